@@ -28,10 +28,18 @@ const char *ovnha_takeover_obstacle(const struct resident *r);
 
 /* Questions.  Those that read the CIB wait for Pacemaker. */
 
-/* Whether another node could take over from one with `motive`.  Bans and maintenance mode
- * count only with `read_cib`. */
-bool ovnha_takeover_is_possible(const struct resident *r, enum ovnha_impediment motive,
-                                bool read_cib);
+enum resident_successor {
+    SUCCESSOR_NONE,
+    SUCCESSOR_REFUSED, /* Pacemaker would not give it the role and the virtual IP */
+    SUCCESSOR_PENDING, /* the scheduler's answer will wake the loop */
+    SUCCESSOR_FOUND,
+};
+
+/* Whether another node could take over from one with `motive`.  Reads the CIB. */
+enum resident_successor ovnha_takeover_find(struct resident *r,
+                                            enum ovnha_impediment motive);
+/* Call on every turn.  Asks the scheduler in advance, so that a crash need not wait. */
+void ovnha_takeover_prepare(struct resident *r);
 /* Whether peer `p` could not take over after a loss of this node.  Reads the CIB, at most
  * once a second. */
 bool ovnha_takeover_is_impeded(const struct resident *r, size_t p);

@@ -5,6 +5,11 @@
 
 #include <ovnha/eligibility.h>
 
+/* If no promotion has begun by then, something in Pacemaker prevents it.  This node then
+ * serves what it can, and does not try again for a while. */
+#define VACANT_MS 20000
+#define STAY_MS   600000
+
 enum effect {
     NONE,      /* it matters only in a successor */
     LOWERS,    /* the score of a replica */
@@ -131,6 +136,31 @@ struct ovnha_takeover ovnha_takeover_decide(const struct ovnha_takeover_facts *f
         }
     }
     return result;
+}
+
+/* The time counts from the end of the switchover, and from each promotion attempt.  A
+ * node whose promotion fails has no service to keep, so it gives way again each time. */
+bool ovnha_vacancy_observe(struct ovnha_vacancy *vacancy,
+                           const struct ovnha_vacancy_facts *facts,
+                           const struct ovnha_takeover *found, ovnha_msec now)
+{
+    const bool can_serve = found->motive != OVNHA_FAILED_PROMOTION;
+
+    if (found->successor == OVNHA_NO_PEER || facts->attempt != vacancy->attempt ||
+        facts->has_role || facts->peer_serves) {
+        vacancy->since = 0;
+    } else if (!vacancy->since) {
+        vacancy->since = now;
+    }
+    vacancy->attempt = facts->attempt;
+    const bool has_lasted = vacancy->since && now >= vacancy->since + VACANT_MS;
+
+    if (has_lasted && can_serve) {
+        vacancy->stay_until = now + STAY_MS;
+    } else if (facts->peer_serves) {
+        vacancy->stay_until = 0;
+    }
+    return has_lasted || (can_serve && now < vacancy->stay_until);
 }
 
 unsigned ovnha_impediments_reduce(unsigned impediments)

@@ -2,6 +2,7 @@
 #ifndef OVNHA_RULES_TAKEOVER_H
 #define OVNHA_RULES_TAKEOVER_H
 
+#include <ovnha/deadline.h>
 #include <ovnha/facts.h>
 
 #include "service_search.h"
@@ -78,6 +79,24 @@ struct ovnha_takeover {
 };
 
 struct ovnha_takeover ovnha_takeover_decide(const struct ovnha_takeover_facts *facts);
+
+struct ovnha_vacancy_facts {
+    uint64_t attempt; /* the counter of the last promotion attempt by any node */
+    bool has_role;    /* this node serves, or is still handing over */
+    bool peer_serves;
+};
+
+/* Initialize with zeros. */
+struct ovnha_vacancy {
+    uint64_t attempt;
+    ovnha_msec since;      /* there is a successor, but no node serves; or 0 */
+    ovnha_msec stay_until; /* this node does not give way before then */
+};
+
+/* Whether this node keeps its score, because giving way has left the role vacant. */
+bool ovnha_vacancy_observe(struct ovnha_vacancy *vacancy,
+                           const struct ovnha_vacancy_facts *facts,
+                           const struct ovnha_takeover *found, ovnha_msec now);
 
 /* The impediments of `peer` that keep it from taking over from a node with `motive`. */
 unsigned ovnha_takeover_obstacles(enum ovnha_impediment motive,

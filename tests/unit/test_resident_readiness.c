@@ -18,13 +18,12 @@ MOCK(unsigned, ovnha_reachability_relay_impediment, const struct resident *resid
     return OVNHA_LACKS_RELAY;
 }
 
-MOCK(bool, ovnha_takeover_is_possible, const struct resident *resident,
-     enum ovnha_impediment motive, bool read_cib)
+MOCK(enum resident_successor, ovnha_takeover_find, struct resident *resident,
+     enum ovnha_impediment motive)
 {
     (void)resident;
     (void)motive;
-    (void)read_cib;
-    return has_successor;
+    return has_successor ? SUCCESSOR_FOUND : SUCCESSOR_NONE;
 }
 
 MOCK(void, ovnha_resident_attempt, struct resident *resident,

@@ -171,6 +171,24 @@ static void an_unwritable_node_gives_way_to_one_whose_promotion_has_failed(void 
     assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_FAILED_PROMOTION), NEVER);
 }
 
+static void a_vacant_role_returns_until_a_peer_serves(void **state)
+{
+    const struct ovnha_takeover found = {.motive = OVNHA_IS_UNWRITABLE, .successor = 0};
+    struct ovnha_vacancy_facts seen = {.attempt = 0};
+    struct ovnha_vacancy vacancy = {.attempt = 0};
+
+    (void)state;
+    assert_false(ovnha_vacancy_observe(&vacancy, &seen, &found, 1000));
+    seen.attempt++;
+    assert_false(ovnha_vacancy_observe(&vacancy, &seen, &found, 21000));
+    assert_false(ovnha_vacancy_observe(&vacancy, &seen, &found, 22000));
+    assert_true(ovnha_vacancy_observe(&vacancy, &seen, &found, 42000));
+    seen.has_role = true;
+    assert_true(ovnha_vacancy_observe(&vacancy, &seen, &found, 600000));
+    seen.peer_serves = true;
+    assert_false(ovnha_vacancy_observe(&vacancy, &seen, &found, 601000));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -178,6 +196,7 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(the_checks_of_a_start_do_not_demote_the_active_node,
                                set_up),
+        cmocka_unit_test(a_vacant_role_returns_until_a_peer_serves),
         cmocka_unit_test_setup(a_trial_needs_a_way_back, set_up),
         cmocka_unit_test_setup(a_node_gives_way_only_to_one_that_can_take_over, set_up),
         cmocka_unit_test_setup(the_successor_is_the_first_peer_without_an_obstacle,

@@ -198,12 +198,11 @@ bool ovnha_pacemaker_awaits_check(const struct resident *r, int score)
 
 /* Running servers may still use earlier TLS files.  After a refusal they would not start
  * again, and the other nodes may be unable to promote without this one's vote. */
-static bool refusal_helps(const struct resident *r,
-                          const struct ovnha_readiness *readiness)
+static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)
 {
     return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
             ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
-           ovnha_takeover_is_possible(r, OVNHA_IS_NOT_READY, true);
+           ovnha_takeover_find(r, OVNHA_IS_NOT_READY) >= SUCCESSOR_PENDING;
 }
 
 void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request)

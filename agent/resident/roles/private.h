@@ -42,6 +42,7 @@ struct resident_handover {
 struct resident_restart {
     bool served; /* the node was serving, and no crash has been handled since */
     ovnha_msec near_until;
+    ovnha_msec asked_at; /* the recovery waits for a forecast; or 0 */
     bool put_off; /* handling of the last crash is postponed, and that was logged */
     struct ovnha_restarts past;
 };

@@ -33,6 +33,9 @@
 /* For what is left of killed servers to be gone. */
 #define DEATH_MS 1000
 
+/* Without a forecast by then, the server is restarted in place. */
+#define FORECAST_MS 5000
+
 /* When quorum is back, for Pacemaker to start enough copies on hosts that were off:
  * nobody else could serve sooner.  Then a monitor reports this copy, and Pacemaker
  * promotes whichever it can. */
@@ -56,7 +59,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
             strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
             !ovnha_sync_record(r)->attempt_node[0],
         .turn_is_free = ovnha_resident_may_begin(r),
-        .has_candidate = ovnha_takeover_is_possible(r, OVNHA_IS_STOPPED, false),
+        .has_candidate = true,
         .restarts = r->roles->restart.past,
     };
 
@@ -64,16 +67,30 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
         facts.bytes[i] = ovnha_database_file_size(r->context->paths.file[i]);
     }
     ovnha_recovery(&facts, ovnha_now(), verdict);
-    if (verdict->recovery != OVNHA_RECOVERY_MOVE || !facts.has_candidate) {
-        return;
-    }
-    /* Clients are waiting, so bans are read only if they can change the verdict. */
+
+    /* Clients are waiting, so Pacemaker is asked only if that can change the verdict. */
+    struct ovnha_facts copy = *facts.copy;
+    const bool prefers_move = copy.settings.on_crash == OVNHA_ON_CRASH_MOVE;
     struct ovnha_recovery_verdict alone;
 
+    copy.settings.on_crash = OVNHA_ON_CRASH_AUTO;
+    facts.copy = &copy;
     facts.has_candidate = false;
     ovnha_recovery(&facts, ovnha_now(), &alone);
-    if (alone.recovery != OVNHA_RECOVERY_MOVE &&
-        !ovnha_takeover_is_possible(r, OVNHA_IS_STOPPED, true)) {
+    const enum resident_successor successor =
+        verdict->recovery == alone.recovery ? SUCCESSOR_FOUND
+                                            : ovnha_takeover_find(r, OVNHA_IS_STOPPED);
+    const bool is_overdue = ovnha_resident_lasts(
+        &r->roles->restart.asked_at, successor == SUCCESSOR_PENDING, FORECAST_MS);
+
+    if (successor == SUCCESSOR_PENDING && !is_overdue) {
+        *verdict = (struct ovnha_recovery_verdict){
+            .recovery = OVNHA_RECOVERY_LATER,
+            .reason = "asking Pacemaker whether the virtual IP would follow"};
+        /* A monitor would report the crash, and so move the role. */
+        r->roles->restart.near_until = ovnha_deadline_after(ovnha_now(), FORECAST_MS);
+    } else if (successor == SUCCESSOR_NONE ? !prefers_move
+                                           : successor != SUCCESSOR_FOUND) {
         *verdict = alone;
     }
 }
@@ -118,6 +135,8 @@ void ovnha_resident_recover(struct resident *r)
     await_deaths(r);
     if (!r->roles->restart.served || !ovnha_recovery_is_due(ovnha_instance_facts(r))) {
         r->roles->restart.put_off = false;
+        r->roles->restart.asked_at = 0;
+        ovnha_takeover_prepare(r);
         return;
     }
     if (ovnha_pacemaker_job(r) == RESIDENT_NORTHD) {

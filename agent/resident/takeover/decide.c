@@ -14,11 +14,6 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 
-/* If no promotion has begun by then, something in Pacemaker prevents it.  This node then
- * serves what it can, and does not try again for a while. */
-#define VACANT_MS 20000
-#define STAY_MS   600000
-
 static const char *name_of(const struct resident *r, int p)
 {
     return ovnha_peers_at(r, (size_t)p)->state.node;
@@ -53,52 +48,31 @@ static struct ovnha_takeover find_successor(struct resident *r,
 
     while (result.successor != OVNHA_NO_PEER && !was_asked[result.successor]) {
         const size_t p = (size_t)result.successor;
-        const unsigned in_cib = ovnha_takeover_read_cib(r, p);
 
         was_asked[p] = true;
-        facts->peer[p].impediments |=
-            in_cib || !has_role(r) ? in_cib : ovnha_takeover_forecast(r, p);
+        facts->peer[p].impediments |= ovnha_takeover_ask_pacemaker(
+            r, p, has_role(r) ? FORECAST_FRESH : FORECAST_NONE);
         result = ovnha_takeover_decide(facts);
     }
     return result;
 }
 
-/* The time counts from the end of the switchover, and from each promotion attempt. */
-static bool is_vacant(struct resident *r, bool has_successor)
-{
-    struct resident_takeover *self = r->takeover;
-    const uint64_t attempt = ovnha_repl_counter(ovnha_sync_record(r));
-    const bool is_same_attempt = attempt == self->attempt;
-
-    self->attempt = attempt;
-    return ovnha_resident_lasts(
-        &self->vacant_since,
-        has_successor && is_same_attempt && !ovnha_resident_may_acknowledge(r) &&
-            !ovnha_resident_serving_peer(r) && !ovnha_resident_awaits_handover(r),
-        VACANT_MS);
-}
-
-/* A node whose promotion fails has no service to keep, so it gives way again each time.
- */
 static struct ovnha_takeover decide(struct resident *r, int score,
                                     struct ovnha_takeover_facts *facts)
 {
-    struct resident_takeover *self = r->takeover;
+    const struct ovnha_vacancy_facts vacancy = {
+        .attempt = ovnha_repl_counter(ovnha_sync_record(r)),
+        .has_role =
+            ovnha_resident_may_acknowledge(r) || ovnha_resident_awaits_handover(r),
+        .peer_serves = ovnha_resident_serving_peer(r) != NULL};
 
     ovnha_takeover_gather(r, facts);
     facts->score = score;
     const struct ovnha_takeover found = find_successor(r, facts);
-    const bool can_serve = found.motive != OVNHA_FAILED_PROMOTION;
 
-    facts->must_stay = is_vacant(r, found.successor != OVNHA_NO_PEER);
-    if (facts->must_stay && can_serve) {
-        self->stay_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
-    } else if (ovnha_resident_serving_peer(r)) {
-        self->stay_until = 0;
-    }
     facts->must_stay =
-        facts->must_stay || is_needed_as_voter(r) ||
-        (can_serve && !ovnha_deadline_passed(self->stay_until, ovnha_now()));
+        ovnha_vacancy_observe(&r->takeover->vacancy, &vacancy, &found, ovnha_now()) ||
+        is_needed_as_voter(r);
     return ovnha_takeover_decide(facts);
 }
 
@@ -215,7 +189,7 @@ void ovnha_takeover_lower_score(struct resident *r, struct ovnha_eligibility *el
     self->obstacle.text[0] = '\0';
     self->is_withheld = self->blocks_successor = false;
     if (eligibility->score <= OVNHA_SCORE_NEVER) {
-        self->vacant_since = self->has_amended ? self->vacant_since : 0;
+        self->vacancy.since = self->has_amended ? self->vacancy.since : 0;
         return;
     }
     const struct ovnha_takeover result = decide(r, eligibility->score, &facts);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include <ovnha/recovery.h>
+
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -17,6 +19,9 @@
 
 /* How long an answer from the CIB is used. */
 #define CIB_MS 1000
+
+/* The configuration changes during a move, which a forecast would slow down. */
+#define PREPARE_MS 3000
 
 /*
  * The CIB.
@@ -45,7 +50,7 @@ static unsigned in_cib(const struct resident *r, const char *node)
            ovnha_impediment_if(is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
 }
 
-unsigned ovnha_takeover_read_cib(const struct resident *r, size_t p)
+static unsigned read_cib(const struct resident *r, size_t p)
 {
     struct resident_prospect *prospect = &r->takeover->prospect[p];
 
@@ -54,6 +59,13 @@ unsigned ovnha_takeover_read_cib(const struct resident *r, size_t p)
         prospect->cib_due = ovnha_deadline_after(ovnha_now(), CIB_MS);
     }
     return prospect->in_cib;
+}
+
+unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p, enum forecast_age age)
+{
+    const unsigned found = read_cib(r, p);
+
+    return found || age == FORECAST_NONE ? found : ovnha_takeover_forecast(r, p, age);
 }
 
 /*
@@ -146,30 +158,79 @@ void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts
  * Questions.
  */
 
+/* `more`: the impediments that Pacemaker has reported. */
 static bool is_impeded(const struct resident *r, size_t p, enum ovnha_impediment motive,
-                       bool read_cib)
+                       unsigned more)
 {
-    const struct ovnha_contender self = of_self(r), peer = of_peer(r, p);
+    const struct ovnha_contender self = of_self(r);
+    struct ovnha_contender peer = of_peer(r, p);
 
-    return ovnha_takeover_obstacles(motive, &self, &peer) ||
-           (read_cib && ovnha_takeover_read_cib(r, p));
+    peer.impediments |= more;
+    return ovnha_takeover_obstacles(motive, &self, &peer);
 }
 
 bool ovnha_takeover_is_impeded(const struct resident *r, size_t p)
 {
-    return is_impeded(r, p, OVNHA_IS_STOPPED, true);
+    return is_impeded(r, p, OVNHA_IS_STOPPED, 0) || read_cib(r, p);
 }
 
-bool ovnha_takeover_is_possible(const struct resident *r, enum ovnha_impediment motive,
-                                bool read_cib)
+enum resident_successor ovnha_takeover_find(struct resident *r,
+                                            enum ovnha_impediment motive)
 {
+    const bool has_role = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
+    enum resident_successor found = SUCCESSOR_NONE;
+
+    if (has_role) {
+        r->takeover->version = r->cluster->ops->saved_version(r->cluster);
+    }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (is_impeded(r, p, motive, 0)) {
+            continue;
+        }
         r->takeover->prospect[p].cib_due = 0; /* the answer cannot be revised */
-        if (!is_impeded(r, p, motive, read_cib)) {
-            return true;
+        const unsigned more =
+            ovnha_takeover_ask_pacemaker(r, p, has_role ? FORECAST_KEPT : FORECAST_NONE);
+
+        if (!is_impeded(r, p, motive, more)) {
+            return SUCCESSOR_FOUND;
+        }
+        found = has_role && ovnha_task_is_pending(&r->takeover->forecast)
+                    ? SUCCESSOR_PENDING
+                    : SUCCESSOR_REFUSED;
+    }
+    return found;
+}
+
+/* Otherwise the server is restarted in place, whether or not there is a successor. */
+static bool crash_may_move(const struct resident *r)
+{
+    const enum ovnha_on_crash on_crash = ovnha_instance_settings(r)->on_crash;
+
+    return on_crash == OVNHA_ON_CRASH_MOVE ||
+           ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY ||
+           (on_crash != OVNHA_ON_CRASH_RESTART &&
+            ovnha_instance_database_bytes(r) * OVNHA_LOAD_MS_PER_MB / 1000000 >=
+                OVNHA_MOVE_MS - OVNHA_RESTART_MS);
+}
+
+void ovnha_takeover_prepare(struct resident *r)
+{
+    struct resident_takeover *self = r->takeover;
+    const uint64_t before = self->version;
+
+    if (!ovnha_resident_is_serving(r) ||
+        !ovnha_deadline_passed(self->prepare_due, ovnha_now())) {
+        return;
+    }
+    self->prepare_due = ovnha_deadline_after(ovnha_now(), PREPARE_MS);
+    self->version = crash_may_move(r) ? r->cluster->ops->saved_version(r->cluster) : 0;
+    for (size_t p = 0; before && self->version == before && p < ovnha_peers_count(r);
+         p++) {
+        if (!is_impeded(r, p, OVNHA_IS_STOPPED, 0) &&
+            !ovnha_takeover_forecast(r, p, FORECAST_KEPT)) {
+            return;
         }
     }
-    return false;
 }
 
 bool ovnha_takeover_is_barred(const struct resident *r)

@@ -14,6 +14,7 @@
 #define OBJECTS_MS     5000
 #define OBJECTS_MAX_MS 30000 /* after this many objections in a row: */
 #define OBJECTIONS_MAX 24
+#define KEPT_MS        300000
 
 /* The child's time limit, in case Pacemaker does not answer. */
 #define LIMIT_S (OVNHA_FORECAST_MAX_MS / 1000 + 6)
@@ -79,6 +80,10 @@ static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
     } else {
         *prospect = (struct resident_prospect){.in_forecast = 0};
     }
+    prospect->version = r->takeover->forecast_version;
+    prospect->kept_until = outcome->result == OVNHA_OK && prospect->version
+                               ? ovnha_deadline_after(ovnha_now(), KEPT_MS)
+                               : 0;
     prospect->forecast_due = ovnha_deadline_after(
         ovnha_now(), !prospect->in_forecast                      ? PERMITS_MS
                      : ++prospect->n_objections > OBJECTIONS_MAX ? OBJECTS_MAX_MS
@@ -103,6 +108,7 @@ static void start(struct resident *r, size_t p)
     struct ovnha_task_outcome outcome;
 
     r->takeover->forecast_peer = p;
+    r->takeover->forecast_version = r->takeover->version;
     outcome.result = ovnha_task_start(task, &forecast_task, r, &outcome.err);
     if (outcome.result == OVNHA_OK) {
         outcome.result =
@@ -113,15 +119,25 @@ static void start(struct resident *r, size_t p)
     }
 }
 
-unsigned ovnha_takeover_forecast(struct resident *r, size_t p)
+static bool is_usable(const struct resident_takeover *self, size_t p,
+                      enum forecast_age age)
 {
-    const struct resident_prospect *prospect = &r->takeover->prospect[p];
+    const struct resident_prospect *prospect = &self->prospect[p];
+    const bool is_fresh = !ovnha_deadline_passed(prospect->forecast_due, ovnha_now());
 
-    if (ovnha_deadline_passed(prospect->forecast_due, ovnha_now()) &&
-        !ovnha_task_is_pending(&r->takeover->forecast)) {
+    return age == FORECAST_FRESH
+               ? is_fresh
+               : prospect->version == self->version &&
+                     (is_fresh ||
+                      !ovnha_deadline_passed(prospect->kept_until, ovnha_now()));
+}
+
+unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age age)
+{
+    const struct resident_takeover *self = r->takeover;
+
+    if (!is_usable(self, p, age) && !ovnha_task_is_pending(&self->forecast)) {
         start(r, p);
     }
-    return ovnha_deadline_passed(prospect->forecast_due, ovnha_now())
-               ? OVNHA_LACKS_ADDRESS
-               : prospect->in_forecast;
+    return is_usable(self, p, age) ? self->prospect[p].in_forecast : OVNHA_LACKS_ADDRESS;
 }

@@ -13,6 +13,8 @@ struct resident_prospect {
     ovnha_msec cib_due;
     unsigned in_forecast; /* impediments */
     ovnha_msec forecast_due;
+    uint64_t version;      /* of the configuration that the forecast is for, or 0 */
+    ovnha_msec kept_until; /* for FORECAST_KEPT */
     unsigned n_objections;
     struct ovnha_err objection; /* of the forecast, or "" */
 };
@@ -21,23 +23,31 @@ struct resident_takeover {
     struct resident_prospect prospect[OVNHA_NODES_MAX]; /* by the index of the peer */
     struct ovnha_task forecast;
     size_t forecast_peer;
+    uint64_t forecast_version;
+    uint64_t version; /* of the configuration, when it was last read */
+    ovnha_msec prepare_due;
 
-    uint64_t attempt;        /* the counter of the last promotion attempt by any node */
-    ovnha_msec vacant_since; /* there is a successor, but no node serves; or 0 */
-    ovnha_msec stay_until;   /* this node does not give way before then */
-    bool has_amended;        /* the last verdict */
+    struct ovnha_vacancy vacancy;
+    bool has_amended; /* the last verdict */
 
     char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */
     bool is_withheld, blocks_successor;
     struct ovnha_err obstacle;
 };
 
-/* facts.c.  Only ovnha_takeover_read_cib() waits for Pacemaker. */
+enum forecast_age {
+    FORECAST_NONE, /* this node has no role that it could keep instead */
+    FORECAST_FRESH,
+    FORECAST_KEPT, /* clients are waiting, so one for the same configuration will do */
+};
+
+/* facts.c.  Only ovnha_takeover_ask_pacemaker() waits for the CIB. */
 void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts *facts);
-unsigned ovnha_takeover_read_cib(const struct resident *r, size_t p);
+unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p,
+                                      enum forecast_age age);
 
 /* forecast.c.  Returns the impediments that the scheduler finds in a move to peer `p`.
  * It is asked in the background, and until it has answered the move counts as impeded. */
-unsigned ovnha_takeover_forecast(struct resident *r, size_t p);
+unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age age);
 
 #endif

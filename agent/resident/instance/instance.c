@@ -30,6 +30,7 @@ void ovnha_instance_destroy(struct resident_instance *instance)
 {
     if (instance) {
         ovnha_task_kill(&instance->content_reader.task);
+        ovnha_task_kill(&instance->schema_reader);
         free(instance->attachment);
     }
     free(instance);

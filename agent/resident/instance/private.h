@@ -118,6 +118,8 @@ struct resident_instance {
     bool populated;
     char content[OVNHA_CONTENT_SIZE];
     char schema[OVNHA_DB_MAX][32]; /* the versions */
+    struct ovnha_task schema_reader;
+    ovnha_msec schema_due;
 
     bool served;                            /* written only in instance.c */
     struct resident_attachment *attachment; /* private to attachment.c */

@@ -2,46 +2,85 @@
 /* The versions of the schemas that this node's servers use. */
 #include "private.h"
 
+#include <qb/qblog.h>
+
 #include <ovnha/ovsdb.h>
 #include <ovnha/schema.h>
 #include <ovnha/text.h>
 
+#include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 
-/* The event loop blocks for this long at most. */
-#define ANSWER_MS 500
+#define ANSWER_MS 10000
+#define RETRY_MS  1000
 
-static bool read_version(struct resident *r, size_t i)
+struct versions {
+    char of[OVNHA_DB_MAX][32];
+};
+
+static enum ovnha_result read_versions(const struct ovnha_task_call *call)
 {
-    const char *name = r->instance->facts.settings.db[i].database->schema;
+    const struct resident *r = call->aux;
+    const struct ovnha_settings *settings = &r->instance->facts.settings;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    struct ovnha_ovsdb *db = NULL;
-    json_t *schema = NULL;
-    const bool is_read =
-        ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, NULL) ==
-            OVNHA_OK &&
-        ovnha_ovsdb_get_schema(db, name, &schema, deadline, NULL) == OVNHA_OK;
+    struct versions *versions = call->data;
+    enum ovnha_result result = OVNHA_OK;
 
-    if (is_read) {
-        ovnha_text_copy(r->instance->schema[i], sizeof r->instance->schema[i],
-                        ovnha_schema_version(schema));
+    for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
+        struct ovnha_ovsdb *db = NULL;
+        json_t *schema = NULL;
+
+        result =
+            ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, NULL);
+        if (result == OVNHA_OK) {
+            result = ovnha_ovsdb_get_schema(db, settings->db[i].database->schema, &schema,
+                                            deadline, NULL);
+        }
+        if (result == OVNHA_OK) {
+            ovnha_text_copy(versions->of[i], sizeof versions->of[i],
+                            ovnha_schema_version(schema));
+        }
+        json_decref(schema);
+        ovnha_ovsdb_close(db);
     }
-    json_decref(schema);
-    ovnha_ovsdb_close(db);
-    return is_read;
+    return result;
+}
+
+static void take_versions(void *aux)
+{
+    struct resident *r = aux;
+    struct ovnha_task_outcome outcome;
+    struct versions versions;
+
+    if (!ovnha_task_take(&r->instance->schema_reader, &outcome, &versions) ||
+        outcome.result != OVNHA_OK) {
+        return;
+    }
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        ovnha_text_copy(r->instance->schema[i], sizeof r->instance->schema[i],
+                        versions.of[i]);
+    }
+    r->instance->schema_due = OVNHA_NO_DEADLINE;
+    ovnha_resident_tell(r);
+    ovnha_resident_wake(r);
 }
 
 /* Only the start of an instance converts a file, and that also starts a new daemon. */
 void ovnha_instance_read_schemas(struct resident *r)
 {
-    bool has_read = false;
+    static const struct ovnha_task_class reader = {.name = "ovnha-schemas",
+                                                   .run = read_versions,
+                                                   .data_size = sizeof(struct versions)};
+    struct ovnha_task *task = &r->instance->schema_reader;
 
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        if (r->instance->marks_known && !r->instance->schema[i][0]) {
-            has_read |= read_version(r, i);
-        }
+    if (!r->instance->marks_known || ovnha_task_is_pending(task) ||
+        !ovnha_deadline_passed(r->instance->schema_due, ovnha_now())) {
+        return;
     }
-    if (has_read) {
-        ovnha_resident_tell(r);
+    r->instance->schema_due = ovnha_deadline_after(ovnha_now(), RETRY_MS);
+    if (ovnha_task_start(task, &reader, r, NULL) != OVNHA_OK ||
+        ovnha_task_watch(task, r->loop, QB_LOOP_HIGH, take_versions, r, NULL) !=
+            OVNHA_OK) {
+        qb_log(LOG_DEBUG, "cannot start to read the schema versions");
     }
 }

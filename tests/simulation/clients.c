@@ -139,9 +139,9 @@ static size_t database_of(unsigned port)
 
 static bool listens(const struct host *host, unsigned port)
 {
-    return port == RELAY
-               ? path_of(host)->relay != RELAY_STOPPED
-               : is_open(host, database_of(port)) && !(path_of(host)->taken & port);
+    return port == RELAY ? path_of(host)->relay != RELAY_STOPPED
+                         : is_open(host, database_of(port)) &&
+                               !((path_of(host)->taken | clients.unlisted) & port);
 }
 
 static bool replies(const struct host *host, unsigned port)
@@ -358,6 +358,7 @@ int tear_down_clients(void **unused)
 {
     const int result = tear_down_address(unused);
 
+    unsetenv("OCF_RESKEY_on_crash");
     unsetenv("OCF_RESKEY_move_if_not_served");
     forget_clients();
     return result;

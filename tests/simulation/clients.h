@@ -46,6 +46,9 @@ extern struct clients {
     unsigned arriving; /* the ports with clients that come for one transaction */
     int route_ms;      /* for the network to follow the virtual IP */
     bool is_address_unmanaged, is_balancer_down;
+    unsigned unlisted;  /* the ports that no Connection row opens */
+    unsigned encrypted; /* the ports that a Connection row has changed to TLS */
+    int forecast_ms;    /* for the scheduler to answer */
     struct path path[HOSTS_MAX];
 } clients;
 

@@ -18,6 +18,8 @@ static const char *const names[N_FAULT_KINDS] = {
     [SERVER_ONLY_CERTIFICATE] = "certificate for servers only",
     [WRONG_KEY] = "the key file does not match",
     [FULL_DISK] = "full disk",
+    [HUNG_DISK] = "hung disk",
+    [CRASH] = "crash",
     [FULL_RUN] = "full /run",
     [FAILING_PROMOTION] = "failing promotion",
     [BAN] = "ban",
@@ -56,12 +58,15 @@ static unsigned draw_subset(unsigned set)
     return subset;
 }
 
-/* Faults of single ports are the most varied, so they are drawn more often. */
+/* Faults of single ports are the most varied, and a crash meets every other fault, so
+ * they are drawn more often. */
 static enum fault_kind draw_kind(const struct sequence *sequence)
 {
     for (;;) {
-        const unsigned n = draw(N_FAULT_KINDS + 4);
-        const enum fault_kind kind = n < N_FAULT_KINDS ? n : n % 2;
+        const unsigned n = draw(N_FAULT_KINDS + 6);
+        const enum fault_kind kind = n < N_FAULT_KINDS       ? n
+                                     : n < N_FAULT_KINDS + 2 ? CRASH
+                                                             : n % 2;
 
         if ((kind != FAILING_GATE || sequence->mode) &&
             (kind < STOPPED_RELAY || sequence->ports & RELAY)) {
@@ -89,13 +94,16 @@ static void add_fault(struct sequence *sequence, int from)
 {
     static const int durations[] = {3, 25, 70, FOR_GOOD, FOR_GOOD};
     struct timed_fault *fault = &sequence->fault[sequence->n_faults++];
-    const int duration = durations[draw(sizeof durations / sizeof durations[0])];
+    int duration = durations[draw(sizeof durations / sizeof durations[0])];
 
     fault->kind = draw_kind(sequence);
     fault->hosts = draw_hosts(sequence, fault->kind);
     if (fault->kind <= TAKEN_PORTS) {
         fault->ports =
             draw_subset(sequence->ports & ~(fault->kind == TAKEN_PORTS ? RELAY : 0));
+    } else if (fault->kind == CRASH) {
+        fault->ports = draw_subset(BOTH);
+        duration = 1;
     }
     fault->from = from;
     fault->until = duration == FOR_GOOD ? FOR_GOOD : from + duration;
@@ -124,6 +132,7 @@ struct sequence draw_sequence(unsigned seed)
         add_fault(&sequence, from);
         from += pauses[draw(sizeof pauses / sizeof pauses[0])];
     }
+    sequence.database_bytes = draw(2) ? 1000000 : 20000000;
     return sequence;
 }
 
@@ -149,6 +158,7 @@ void print_sequence(const struct sequence *sequence)
 
     printf("# %zu hosts, %ssynchronous, route %d ms", sequence->n_hosts,
            sequence->mode ? "" : "a", sequence->route_ms);
+    printf(", %d MB", (int)(sequence->database_bytes / 1000000));
     print_set("; ports:", sequence->ports, ports, N_PORTS);
     print_set("; clients stay on:", sequence->staying, ports, N_PORTS);
     print_set("; clients arrive on:", sequence->arriving, ports, N_PORTS);
@@ -175,6 +185,20 @@ bool hits(const struct timed_fault *fault, const struct host *host)
     return fault->kind == UNMANAGED_ADDRESS || fault->hosts >> (host - hosts) & 1;
 }
 
+unsigned crashes_at(const struct sequence *sequence, const struct host *host, int second)
+{
+    unsigned ports = 0;
+
+    for (size_t i = 0; i < sequence->n_faults; i++) {
+        const struct timed_fault *fault = &sequence->fault[i];
+
+        if (fault->kind == CRASH && fault->from == second && hits(fault, host)) {
+            ports |= fault->ports;
+        }
+    }
+    return ports;
+}
+
 static void apply_to_path(struct path *path, const bool has[], const unsigned ports[])
 {
     *path = (struct path){
@@ -198,6 +222,7 @@ static void apply_to_path(struct path *path, const bool has[], const unsigned po
 static void apply_to_host(struct host *host, const bool has[])
 {
     static const struct ovnha_step opening = {.kind = OVNHA_STEP_OPEN_CLIENTS};
+    static const struct ovnha_step starting = {.kind = OVNHA_STEP_START_SERVER};
 
     if (has[LOST_HOST] && host->is_on) {
         power_off(host);
@@ -207,8 +232,11 @@ static void apply_to_host(struct host *host, const bool has[])
     host->has_taken_port = has[TAKEN_PORTS];
     host->has_unusable_key = has[WRONG_KEY];
     host->has_full_disk = has[FULL_DISK];
+    host->write_ms = has[HUNG_DISK] ? FOR_GOOD * 1000 : 0;
     host->has_full_run = has[FULL_RUN];
-    host->failing_step = has[FAILING_PROMOTION] ? &opening : NULL;
+    host->failing_step = has[HUNG_DISK]           ? &starting
+                         : has[FAILING_PROMOTION] ? &opening
+                                                  : NULL;
     host->managed.is_banned = has[BAN];
     host->cannot_start_gate = has[FAILING_GATE];
     host->obstacle = has[FAILING_GATE] ? "the gate cannot start" : NULL;
@@ -235,5 +263,10 @@ void apply_faults(const struct sequence *sequence, int second)
         apply_to_path(path_of(&hosts[h]), has, ports);
         apply_to_host(&hosts[h], has);
         clients.is_address_unmanaged = has[UNMANAGED_ADDRESS];
+        for (size_t db = 0; db < DATABASES; db++) {
+            if (ports[CRASH] >> db & 1 && hosts[h].world.server[db].process != GONE) {
+                kill_server(&hosts[h], db);
+            }
+        }
     }
 }

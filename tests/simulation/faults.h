@@ -21,7 +21,9 @@ enum fault_kind {
     SERVER_ONLY_CERTIFICATE,
     WRONG_KEY,
     FULL_DISK,
+    HUNG_DISK, /* for state files, flushes and the start of a server */
     FULL_RUN,
+    CRASH, /* of the servers of `ports`, once */
     FAILING_PROMOTION,
     BAN,
     LOST_HOST,
@@ -49,6 +51,7 @@ struct sequence {
     enum synchronous_mode mode;
     unsigned ports, staying, arriving;
     int route_ms;
+    uint64_t database_bytes;
     size_t n_faults;
     struct timed_fault fault[FAULTS_MAX];
     int last_change;
@@ -59,5 +62,7 @@ void print_sequence(const struct sequence *sequence);
 /* Gives each host exactly the faults that it has at `second`. */
 void apply_faults(const struct sequence *sequence, int second);
 bool hits(const struct timed_fault *fault, const struct host *host);
+/* The ports whose servers crash on `host` at `second`. */
+unsigned crashes_at(const struct sequence *sequence, const struct host *host, int second);
 
 #endif

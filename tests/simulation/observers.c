@@ -54,6 +54,15 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
     (void)deadline;
     *result =
         (struct ovnha_probe_result){.attempt = try_port(here, port), .err = {"it fails"}};
+    result->rows = (struct ovnha_port_rows){
+        .is_known = clients.ports && port != RELAY,
+        .protocol = clients.encrypted & port ? OVNHA_SSL : OVNHA_TCP,
+        .is_faulty = clients.unlisted & port,
+        .uses_ssl_row = clients.encrypted & port};
+    if (result->rows.is_known &&
+        result->rows.uses_ssl_row != (strncmp(probe->method, "ssl:", 4) == 0)) {
+        result->attempt = OVNHA_ATTEMPT_NONE;
+    }
     if (result->attempt == OVNHA_ATTEMPT_TLS_FAILED) {
         result->distrusts_itself = path_of(here)->has_expired;
         result->is_own_fault = has_own_tls_fault(here);
@@ -98,7 +107,7 @@ bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound
     (void)address;
     (void)is_bound;
     (void)pid;
-    return path_of(here)->taken & port_of(port);
+    return (path_of(here)->taken | clients.unlisted) & port_of(port);
 }
 
 MOCK(bool, ovnha_pacemaker_may_hold_expired, const struct resident *r)

@@ -161,7 +161,7 @@ static void note_faults(struct moment *now)
     const struct host *host = now->active;
     const struct path *path = path_of(host);
 
-    now->is_diagnosed = !accepts_writes(host) || host->has_full_disk ||
+    now->is_diagnosed = !accepts_writes(host) || host->has_full_disk || host->write_ms ||
                         path->lacks_carrier || path->has_expired ||
                         path->taken & now->failing ||
                         (now->failing & RELAY &&
@@ -172,7 +172,9 @@ static void note_faults(struct moment *now)
     now->is_address_unmanaged = clients.is_address_unmanaged;
 }
 
-static struct moment pass_second(const struct moment *before, int second)
+/* A crash is a diagnosed fault, and a move that follows it is voluntary. */
+static struct moment pass_second(const struct moment *before, int second,
+                                 bool has_crashed)
 {
     const unsigned changes = count_role_changes(), moves = n_voluntary_moves;
 
@@ -180,7 +182,10 @@ static struct moment pass_second(const struct moment *before, int second)
     struct moment now = {
         .service = service_now(),
         .active = promoted_host() ? promoted_host() : before->active,
-        .moved_at = n_voluntary_moves != moves ? second : before->moved_at,
+        .moved_at =
+            n_voluntary_moves != moves || (has_crashed && count_role_changes() != changes)
+                ? second
+                : before->moved_at,
         .calm = count_role_changes() != changes ? 0 : before->calm + 1,
     };
 
@@ -196,7 +201,8 @@ static bool is_promotable(const struct host *host)
 {
     return host->helper && is_quorate(host) && is_in_sync(host, host) &&
            !host->managed.is_banned && !host->cannot_start_gate &&
-           (accepts_writes(host) || !(host->has_full_run || host->failing_step));
+           (accepts_writes(host) ||
+            !(host->has_full_run || host->write_ms || host->failing_step));
 }
 
 static void note_candidates(struct run_record *run)
@@ -232,9 +238,11 @@ static void run_sequence(const struct sequence *sequence, bool may_move, int len
     struct host *others[2];
 
     setenv("OCF_RESKEY_move_if_not_served", may_move ? "yes" : "no", 1);
+    setenv("OCF_RESKEY_on_crash", may_move ? "auto" : "restart", 1);
     begin_clients(sequence->n_hosts, sequence->seed, sequence->ports);
     set_synchronous_mode(sequence->mode);
     ignores_negative_scores = !may_move;
+    database_bytes = sequence->database_bytes;
     write_every_ms = 5000;
     clients.staying = sequence->staying;
     clients.arriving = sequence->arriving;
@@ -249,7 +257,10 @@ static void run_sequence(const struct sequence *sequence, bool may_move, int len
          run->n++) {
         assert_in_range(run->n, 0, RUN_MAX - 1);
         apply_faults(sequence, run->n);
-        run->moment[run->n] = now = pass_second(&now, run->n);
+        const bool has_crashed = crashes_at(sequence, now.active, run->n) != 0;
+
+        run->moment[run->n] = now = pass_second(&now, run->n, has_crashed);
+        run->moment[run->n > 0 ? run->n - 1 : 0].is_diagnosed |= has_crashed;
     }
     note_candidates(run);
     tear_down_clients(NULL);

@@ -456,16 +456,16 @@ static enum ovnha_result forecast_move(const struct ovnha_provider *p, const cha
     return OVNHA_OK;
 }
 
-/* There is no copy of the CIB on disk. */
 static uint64_t saved_version(const struct ovnha_provider *p)
 {
-    uint64_t version = 2 + is_in_maintenance;
+    uint64_t version = 2 * (here->epoch + 1) + clients.is_address_unmanaged;
 
     (void)p;
     for (size_t i = 0; i < n_hosts; i++) {
+        version = 2 * version + hosts[i].managed.is_banned;
         version = 2 * version + hosts[i].is_in_maintenance;
     }
-    return version;
+    return 2 * version + is_in_maintenance;
 }
 
 static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
@@ -560,9 +560,9 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
      void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
-    const bool is_watched = strcmp(name, "ovnha-readiness") == 0 ||
-                            strcmp(name, "ovnha-forecast") == 0 ||
-                            strcmp(name, "ovnha-holder") == 0;
+    const bool is_watched =
+        strcmp(name, "ovnha-readiness") == 0 || strcmp(name, "ovnha-schemas") == 0 ||
+        strcmp(name, "ovnha-holder") == 0 || strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here) && !ovnha_pacemaker_claim(here->helper)) {
@@ -589,7 +589,8 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
         fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 1); /* above the simulated ones */
     close(fds[0]);
     if (is_watched) {
-        later(here, ms, end_child, (void *)(intptr_t)child->fd);
+        later(here, ms + (strcmp(name, "ovnha-forecast") == 0 ? clients.forecast_ms : 0),
+              end_child, (void *)(intptr_t)child->fd);
     }
     return OVNHA_OK;
 }

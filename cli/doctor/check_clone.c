@@ -48,8 +48,8 @@ void ovnha_check_notify(const struct ovnha_doctor_facts *facts,
     }
     ovnha_say(findings, OVNHA_WARNING,
               "notify is not enabled on the clone: after a promotion, replicas find the "
-              "new active node only at their next monitor operation, and no failover is "
-              "possible until then");
+              "new active node later, and unguarded ones only at their next monitor "
+              "operation");
     ovnha_by_meta(findings, facts, "notify", "true");
 }
 

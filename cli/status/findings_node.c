@@ -150,7 +150,8 @@ static void judge_helper(const struct ovnha_overview *o,
 {
     const char *name = node->name;
 
-    if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node)) {
+    if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node) &&
+        (node->seen->online || !node->serving)) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_HELPER, name,
                            "the ovnha daemon on %s is unreachable", name);
         ovnha_by_daemon_restart(f, &o->cluster, node->seen);

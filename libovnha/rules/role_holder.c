@@ -34,6 +34,9 @@ static enum ovnha_response respond_to_promote(const struct ovnha_order_facts *fa
 {
     const enum ovnha_holder holder = ovnha_holder_judge(&facts->holder);
 
+    if (facts->role == OVNHA_ROLE_BACKUP && !facts->is_candidate) {
+        return OVNHA_RESPONSE_SKIP; /* Pacemaker has acted on an outdated score */
+    }
     if (holder == OVNHA_HOLDER_GONE) {
         return OVNHA_RESPONSE_RUN;
     }

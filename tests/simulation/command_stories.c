@@ -3,6 +3,8 @@
  * The simulated Pacemaker sends no notification before a promotion. */
 #include "stories.h"
 
+#include "agent/resident/peers/private.h"
+
 static struct host *active, *others[2];
 
 /*
@@ -281,6 +283,35 @@ static void node_in_maintenance_is_read_only_without_quorum(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
+static void replace_other_daemons(struct host *host)
+{
+    host->after_work = NULL;
+    kill_helper(others[0]);
+    kill_helper(others[1]);
+    here = host;
+    ovnha_resident_lose(host->helper, others[0]->id);
+    ovnha_resident_lose(host->helper, others[1]->id);
+}
+
+/* A reload replaces the daemons of the voters, before or during the promote. */
+static void promote_on_an_outdated_score_does_not_fail(void **state)
+{
+    (void)state;
+    active = start(others);
+    for (int is_during = 0; is_during < 2; is_during++) {
+        is_in_maintenance = true;
+        run_on(active, "demote");
+        if (is_during) {
+            active->after_work = replace_other_daemons;
+        } else {
+            replace_other_daemons(active);
+        }
+        run_on(active, "promote");
+        assert_false(somebody_serves());
+        assert_recovers();
+    }
+}
+
 static void unpromoted_monitor_demotes_only_a_managed_instance(void **state)
 {
     (void)state;
@@ -326,6 +357,7 @@ static const struct CMUnitTest stories[] = {
     STORY(node_without_a_cluster_keeps_the_role),
     STORY(node_in_maintenance_fails_over_when_lost),
     STORY(node_in_maintenance_is_read_only_without_quorum),
+    STORY(promote_on_an_outdated_score_does_not_fail),
     STORY(unpromoted_monitor_demotes_only_a_managed_instance),
     STORY(replicas_follow_without_a_notification),
     STORY(stop_does_not_repeat_a_failed_demote),

@@ -65,7 +65,10 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
     if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
         qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", active);
     } else if (response == OVNHA_RESPONSE_SKIP && facts.action == OVNHA_PROMOTE) {
-        qb_log(LOG_NOTICE, "skipping the promotion: %s is still active", active);
+        qb_log(LOG_NOTICE, "skipping the promotion: %s %s",
+               facts.is_candidate ? active : "this node",
+               facts.is_candidate ? "is still active"
+                                  : ovnha_instance_facts(r)->lineage.reason);
     } else if (response == OVNHA_RESPONSE_DEMOTE) {
         qb_log(LOG_NOTICE, "demoting: Pacemaker monitors this instance as unpromoted");
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */

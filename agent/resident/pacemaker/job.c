@@ -44,6 +44,7 @@ static const char for_something_else[] = "cancelled in favor of another operatio
                                          "this resource";
 
 static void go_on(struct resident *r);
+static void abort_job(struct resident *r, bool begins_again);
 
 /*
  * Workers.
@@ -214,6 +215,12 @@ static void attempt_recorded(bool refused, const char *text, void *aux)
     if (refused && ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
         r->pacemaker->job.recording = NULL;
         r->pacemaker->job.awaits_server = true;
+    } else if (refused && ovnha_resident_is_promoting(r) &&
+               r->pacemaker->calls.call[0]->is_order &&
+               ovnha_instance_facts(r)->lineage.candidacy != OVNHA_MAY) {
+        /* The servers are still read-only, so the promote can be skipped after all. */
+        r->pacemaker->job.recording = NULL;
+        abort_job(r, true);
     } else {
         recorded(refused, text, r);
     }
@@ -413,8 +420,6 @@ static void give_up_recording(struct resident *r, const char *why)
     ovnha_request_abandon(r->pacemaker->job.recording);
     end_recording(r, OVNHA_ERR_TIMEOUT, why);
 }
-
-static void abort_job(struct resident *r, bool begins_again);
 
 /* A job that began earlier would wait for the blocked server until its deadline.  A
  * monitor notices the hang by itself. */

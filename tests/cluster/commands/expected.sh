@@ -6,7 +6,7 @@
 # In a maintenance, service must continue unless a command may have interrupted it, because Pacemaker does not finish
 # a move then.  Otherwise, a node that no command has taken out of service must be able to serve.
 
-# shellcheck disable=SC2154 # the test sets nodes and needed; find_inverse sets inverse
+# shellcheck disable=SC2154 # the test sets nodes, notify and needed; find_inverse sets inverse
 
 reset_expectation() {
 	pending=()        # the steps that undo the commands so far
@@ -48,6 +48,8 @@ note_step() { # STEP
 	end_maintenance) ! is_pending start || interrupted=yes ;;
 	push) ! is_pending 'start|clear|unstandby|enable|enable_address' || interrupted=yes ;;
 	esac
+	# After a probe, Pacemaker plans a reload as a restart.  Only notifications delay that until it is aborted.
+	[[ $notify == true || $1 != @(set:*|unset:*|push) ]] || interrupted=yes
 	update_pending "$1"
 }
 

@@ -194,6 +194,10 @@ run_step_of_round() { # STEP
 	[[ $1 != *:* ]] || argument=${1#*:}
 	[[ $argument != [ABC] ]] || argument=${node[$argument]}
 	declare -F "step_$name" >/dev/null || { echo "unknown step '$1': see cluster/commands/steps.sh"; return 1; }
+	# Pacemaker would fence a node that has left the cluster with running resources.  Only two nodes have fencing.
+	if [[ $stopped && $name == @(manage*|end_*maintenance|push) && ${node[B]} == "${node[C]}" ]]; then
+		step_start "$stopped" || return
+	fi
 	echo "+ $(date +%T.%3N) $name $argument"
 	"step_$name" ${argument:+"$argument"}
 }

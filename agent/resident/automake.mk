@@ -142,6 +142,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/record_store.c \
+	agent/resident/sync/reports.c \
 	agent/resident/sync/sync.c \
 	agent/resident/sync/unbroken.c \
 	agent/resident/sync/upkeep.c \

@@ -19,6 +19,8 @@ void ovnha_sync_destroy(struct resident_sync *sync);
 const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r);
 /* The record in the CIB when it was last read. */
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r);
+/* Whether that record belongs to another cluster (promotion.h). */
+bool ovnha_sync_shared_is_foreign(const struct resident *r);
 /* The path of the record file if it is invalid, otherwise "". */
 const char *ovnha_sync_unreadable(const struct resident *r);
 /* Whether the last write of the record file failed. */

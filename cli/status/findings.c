@@ -275,7 +275,7 @@ static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findi
                     "; if the reason above persists: ovnha accept-loss");
 }
 
-static void advise_on_promotion(const struct ovnha_overview *o,
+static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reason code,
                                 const struct ovnha_cli_failure *failure,
                                 struct ovnha_findings *f)
 {
@@ -297,11 +297,10 @@ static void advise_on_promotion(const struct ovnha_overview *o,
                      absent, n_absent > 1 ? "the nodes are" : "the node is");
     } else if (o->n_awaited > 0) {
         advise_on_running(o, f);
-    } else if (o->reason_code == OVNHA_REASON_SPLIT_BRAIN ||
-               o->reason_code == OVNHA_REASON_HISTORY_SPLIT) {
+    } else if (code == OVNHA_REASON_SPLIT_BRAIN || code == OVNHA_REASON_HISTORY_SPLIT) {
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
                         "accept-loss; " OVNHA_SEE("Split brain"));
-    } else if (ovnha_reason_command(o->reason_code) == OVNHA_BY_ACCEPT_LOSS) {
+    } else if (ovnha_reason_command(code) == OVNHA_BY_ACCEPT_LOSS) {
         ovnha_advise(f, CHECK_MOUNTS
                      "; to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
@@ -326,10 +325,23 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
             failure = one;
         }
     }
-    if (o->reason[0]) {
+    const char *node = o->self, *reason = o->reason;
+    enum ovnha_reason code = o->reason_code;
+
+    /* Why the only in-sync node is refused says more than that this one is not in sync.
+     */
+    for (size_t i = 0; i < o->n_nodes && code == OVNHA_REASON_NOT_IN_SYNC; i++) {
+        if (o->cluster.record.in_sync.n == 1 &&
+            ovnha_members_find(&o->cluster.record.in_sync, o->node[i].name) &&
+            ovnha_reason_command(o->node[i].reason_code) == OVNHA_BY_ACCEPT_LOSS) {
+            node = o->node[i].name;
+            reason = o->node[i].reason;
+            code = o->node[i].reason_code;
+        }
+    }
+    if (reason[0]) {
         ovnha_findings_add(f, OVNHA_CRITICAL, kind, "", "no node is promoted: %s%s %s",
-                           o->self, ovnha_reason_lacks_subject(o->reason_code) ? "" : ":",
-                           o->reason);
+                           node, ovnha_reason_lacks_subject(code) ? "" : ":", reason);
     } else if (failure) {
         ovnha_findings_add(f, OVNHA_CRITICAL, kind, "",
                            "no node is promoted: %s failed on %s: %s", failure->task,
@@ -337,7 +349,7 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
     } else {
         ovnha_findings_add(f, OVNHA_CRITICAL, kind, "", "no node is promoted");
     }
-    advise_on_promotion(o, failure, f);
+    advise_on_promotion(o, code, failure, f);
 }
 
 static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f)

@@ -33,6 +33,94 @@ static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict 
     va_end(args);
 }
 
+static const struct ovnha_node_report *
+find_report(const struct ovnha_promotion_facts *facts, const char *node)
+{
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        if (strcmp(facts->report[i].node, node) == 0) {
+            return &facts->report[i];
+        }
+    }
+    return NULL;
+}
+
+/*
+ * Foreign and reverted records.
+ */
+
+static bool names_voter(const struct ovnha_repl_state *record, const char *id)
+{
+    return ovnha_voters_find_id(&record->voters, id) ||
+           ovnha_voters_find_id(&record->before, id);
+}
+
+bool ovnha_promotion_are_unrelated(const struct ovnha_repl_state *a,
+                                   const struct ovnha_repl_state *b)
+{
+    for (size_t i = 0; i < a->voters.n; i++) {
+        if (names_voter(b, a->voters.voter[i].id)) {
+            return false;
+        }
+    }
+    return a->voters.n > 0 && b->voters.n > 0 &&
+           strcmp(a->generation.uuid, b->generation.uuid) != 0;
+}
+
+/* A node without a record proves nothing, because its volume may not be mounted. */
+static bool may_hold_unseen_record(const struct ovnha_promotion_facts *facts,
+                                   const char *node)
+{
+    const struct ovnha_node_report *report = find_report(facts, node);
+    bool is_configured = facts->n_configured == 0;
+
+    for (size_t i = 0; i < facts->n_configured; i++) {
+        is_configured = is_configured || strcmp(facts->configured[i], node) == 0;
+    }
+    return report ? !ovnha_repl_exists(report->record) : is_configured;
+}
+
+/* An unrelated record can be genuine, if all voters changed while this node was away. */
+bool ovnha_promotion_shared_is_foreign(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_repl_state *shared = &facts->shared;
+    const struct ovnha_node_report *own = find_report(facts, facts->self);
+    size_t unseen = 0;
+
+    if (!own || !ovnha_repl_exists(own->record)) {
+        return false;
+    }
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        if (names_voter(shared, report->id) ||
+            (ovnha_repl_exists(report->record) &&
+             !ovnha_promotion_are_unrelated(shared, report->record))) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < shared->voters.n; i++) {
+        unseen += may_hold_unseen_record(facts, shared->voters.voter[i].node);
+    }
+    return facts->lived_through || 2 * unseen < shared->voters.n;
+}
+
+static const struct ovnha_repl_state *
+shared_record(const struct ovnha_promotion_facts *facts)
+{
+    static const struct ovnha_repl_state none;
+
+    return ovnha_promotion_shared_is_foreign(facts) ? &none : &facts->shared;
+}
+
+/* Every revision by a node other than the active one has an attempt. */
+bool ovnha_promotion_shows_rollback(const struct ovnha_repl_state *offered,
+                                    const struct ovnha_repl_state *own, const char *self)
+{
+    return strcmp(own->active, self) == 0 && !offered->attempt_node[0] &&
+           strcmp(offered->generation.uuid, own->generation.uuid) == 0 &&
+           offered->revision > own->revision;
+}
+
 /*
  * The newest record.
  */
@@ -69,7 +157,7 @@ static bool find_newest(const struct ovnha_promotion_facts *facts, bool ignore_v
         consistent = true;
         for (size_t i = 0; i <= facts->n_reports; i++) {
             const struct ovnha_repl_state *record =
-                i == 0 ? &facts->shared : facts->report[i - 1].record;
+                i == 0 ? shared_record(facts) : facts->report[i - 1].record;
 
             if (ignore_voters) {
                 stripped = *record;
@@ -104,7 +192,7 @@ bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,
 
 uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts)
 {
-    uint64_t highest = ovnha_repl_counter(&facts->shared);
+    uint64_t highest = ovnha_repl_counter(shared_record(facts));
 
     for (size_t i = 0; i < facts->n_reports; i++) {
         const uint64_t counter = ovnha_repl_counter(facts->report[i].record);
@@ -131,17 +219,6 @@ void ovnha_promotion_first_voters(const struct ovnha_promotion_facts *facts,
 /*
  * Reports.
  */
-
-static const struct ovnha_node_report *
-find_report(const struct ovnha_promotion_facts *facts, const char *node)
-{
-    for (size_t i = 0; i < facts->n_reports; i++) {
-        if (strcmp(facts->report[i].node, node) == 0) {
-            return &facts->report[i];
-        }
-    }
-    return NULL;
-}
 
 /* Whether the report comes from a voter's host, but not from that voter's disk. */
 static bool has_new_id(const struct ovnha_voters *voters,
@@ -363,10 +440,41 @@ bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts)
             (facts->marks_known && !has_markers(facts, &newest)));
 }
 
+static bool has_final_barrier(const struct ovnha_node_report *report,
+                              const struct ovnha_repl_state *newest)
+{
+    return report->final_barrier[0] && ovnha_repl_is_current(newest, report->node) &&
+           strcmp(report->record->generation.uuid, newest->generation.uuid) == 0;
+}
+
+/* Unlike a power loss, a reverted disk can lack any number of writes, so neither a ban
+ * nor a deadline ends this wait.  Lists the nodes that have the barrier in the verdict.
+ */
+static bool lacks_final_barrier(const struct evaluation *e,
+                                struct ovnha_candidacy_verdict *verdict)
+{
+    bool lacks = false;
+
+    for (size_t i = 0; i < e->facts->n_reports; i++) {
+        const struct ovnha_node_report *other = &e->facts->report[i];
+
+        for (size_t db = 0; db < e->facts->n_dbs; db++) {
+            if (has_final_barrier(other, e->newest) &&
+                strcmp(e->facts->marks[db].barrier, other->final_barrier) != 0) {
+                verdict->n_awaited = lacks ? verdict->n_awaited : 0;
+                await(verdict, other->node);
+                lacks = true;
+            }
+        }
+    }
+    return lacks;
+}
+
 static int rank(const struct ovnha_node_report *report,
                 const struct ovnha_repl_state *newest)
 {
-    return (report->unbroken ? 2 : 0) + (strcmp(newest->active, report->node) == 0);
+    return (report->unbroken ? 4 : 0) + (has_final_barrier(report, newest) ? 2 : 0) +
+           (strcmp(newest->active, report->node) == 0);
 }
 
 /* A torn file normally lacks one unconfirmed write, and a power loss takes more. */
@@ -489,6 +597,10 @@ static void check_databases(const struct evaluation *e,
     } else if (!has_tokens(e->facts, member)) {
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
                  "its databases are older than when it was confirmed to be in sync");
+    } else if (lacks_final_barrier(e, verdict)) {
+        conclude_waiting(e, verdict,
+                         "which stopped with writes that this node lacks (was its disk "
+                         "reverted to a snapshot?)");
     } else {
         check_rank(e, verdict);
     }

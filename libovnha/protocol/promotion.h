@@ -16,6 +16,7 @@
  *  4. Each of its databases has the record's marker and the node's token.
  *  5. The node has kept its power, or no other in-sync node that is online may have kept
  *     its own.  Nodes that have reported that they are ineligible do not count.
+ *     If an in-sync node reports the barrier that ended the generation, it has that too.
  *  6. At least half of the voters are reachable, so that the attempt can be committed.
  *     This does not apply if the record names no voters, or only this node is in sync.
  *
@@ -38,6 +39,7 @@ struct ovnha_node_report {
     bool kept_power; /* likewise, but a file may be torn, as by a crash during a write */
     bool candidate;  /* it can be promoted, and is not banned */
     bool ineligible; /* it cannot be promoted, and no restart will change that */
+    char final_barrier[OVNHA_UUID_SIZE]; /* that ended its record's generation, or "" */
 };
 
 struct ovnha_promotion_facts {
@@ -80,6 +82,20 @@ bool ovnha_promotion_is_ruled_out(const struct ovnha_promotion_facts *facts);
 /* Whether the newest record lists this node as in sync, but the node does not have the
  * voter ID or the databases to which that refers, as after a boot without its volume. */
 bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts);
+
+/* Whether both records name voters, but share neither a voter nor their generation.  A
+ * node never stores a record from the CIB that is unrelated to its own. */
+bool ovnha_promotion_are_unrelated(const struct ovnha_repl_state *a,
+                                   const struct ovnha_repl_state *b);
+
+/* Whether the reports show that the CIB's record belongs to another cluster, as after a
+ * saved configuration was pushed.  The CIB then counts as having no record. */
+bool ovnha_promotion_shared_is_foreign(const struct ovnha_promotion_facts *facts);
+
+/* Whether `offered` is a revision that `self` must have created after `own`, the one in
+ * its file.  An author stores each revision first, so its disk has been reverted. */
+bool ovnha_promotion_shows_rollback(const struct ovnha_repl_state *offered,
+                                    const struct ovnha_repl_state *own, const char *self);
 
 /* The record on which an attempt is based: the newest of the reports and the CIB, with
  * conflicts merged and the voters' current names.  Returns false for a split brain. */

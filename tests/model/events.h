@@ -50,7 +50,7 @@ static inline bool can_read(const struct host *host, record_id record)
 /* hosts.c: power, network, quorum and administration. */
 event_fn on_power_off, on_blackout, on_boot, on_crash, on_cut, on_heal, on_demote,
     on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_upgrade,
-    on_downgrade;
+    on_downgrade, on_push, on_revert;
 bool quorate(const struct config *config, const struct world *world, unsigned h);
 /* The hosts whose daemons exchange messages with that of `h`, including `h`. */
 uint8_t present(const struct config *config, const struct world *world, unsigned h);
@@ -87,6 +87,9 @@ uint8_t find_covered(const struct config *config, const struct world *world, uns
 
 /* promotion.c */
 event_fn on_begin, on_attempt, on_mark, on_open, on_listen;
+/* Whether `a` takes the record in the CIB for that of another cluster. */
+bool finds_cib_foreign(const struct config *config, const struct world *world,
+                       unsigned a);
 /* The judgement of `a` when all present hosts have reported. */
 struct judgement judge(const struct config *config, const struct world *world,
                        unsigned a);

@@ -309,3 +309,41 @@ bool on_downgrade(const struct config *config, struct world *world, struct step 
     host->file = 0;
     return possible;
 }
+
+/* Its generation number is above the initial one, and promotions can pass it. */
+bool on_push(const struct config *config, struct world *world, struct step step)
+{
+    struct small_record record = {.generation = ID_MAX, .counter = 2, .active = 1};
+
+    (void)step;
+    record.in_sync = record.voters = configured(config, world);
+    memset(record.voter_id, ID_MAX, config->n);
+    world->cib[0] = protocol_intern(&record);
+    return true;
+}
+
+/* The handover has proven that all hosts have the write.  The snapshot precedes it. */
+bool on_revert(const struct config *config, struct world *world, struct step step)
+{
+    const struct small_record *record = protocol_record(world->host[step.a].file);
+
+    if (!world_is_served(config, world) || record->attempt ||
+        record->in_sync != configured(config, world)) {
+        return false;
+    }
+    for (unsigned h = 0; h < config->n; h++) {
+        struct host *host = &world->host[h];
+
+        if (host->file != world->host[step.a].file || !host->memory.write ||
+            (host->role != ACTIVE &&
+             (!host->source || host->attachment != record->in_sync_entry[h]))) {
+            return false;
+        }
+        host->disk = host->memory;
+        host->disk.write = h != step.a;
+        host->final = h != step.a ? record->counter : 0;
+        power_off(config, world, h);
+    }
+    world->protected_ = 1;
+    return true;
+}

@@ -57,9 +57,24 @@ static struct judgement_query describe(const struct config *config,
             query.id[h] = host->old ? 0 : reported_id(peer);
             query.populated |= peer->memory.write ? bit(h) : 0;
             query.unbroken |= peer->unbroken ? bit(h) : 0;
+            if (peer->final && peer->final == protocol_record(peer->file)->counter &&
+                config->mutation != NO_FINAL_BARRIER) {
+                query.final |= bit(h);
+            }
         }
     }
     return query;
+}
+
+bool finds_cib_foreign(const struct config *config, const struct world *world, unsigned a)
+{
+    if (!protocol_are_unrelated(world->cib[side(world, a)], world->host[a].file)) {
+        return false;
+    }
+    const struct judgement_query query =
+        describe(config, world, a, present(config, world, a));
+
+    return protocol_judge(&query).foreign;
 }
 
 static struct judgement judge_with(const struct config *config, const struct world *world,

@@ -213,7 +213,7 @@ static record_id shrink(const struct ovnha_repl_state *record)
  * Operations on records.
  */
 
-enum operation { COMPARE = 1, SUPERSEDES, ATTEMPT, OPEN };
+enum operation { COMPARE = 1, UNRELATED, SUPERSEDES, ATTEMPT, OPEN };
 
 struct call {
     record_id a, b;
@@ -261,6 +261,8 @@ static int evaluate(const struct call *call)
     switch (call->operation) {
     case COMPARE:
         return ovnha_repl_compare(&one, &other);
+    case UNRELATED:
+        return ovnha_promotion_are_unrelated(&one, &other);
     case SUPERSEDES:
         return ovnha_repl_supersedes(&one, &other, call->x);
     case ATTEMPT:
@@ -284,6 +286,11 @@ static int cached(struct call call)
 int protocol_compare(record_id a, record_id b)
 {
     return cached((struct call){a, b, COMPARE, 0, 0, 0});
+}
+
+bool protocol_are_unrelated(record_id a, record_id b)
+{
+    return cached((struct call){a, b, UNRELATED, 0, 0, 0});
 }
 
 bool protocol_supersedes(record_id received, record_id own, bool served)
@@ -324,6 +331,7 @@ static void add_report(const struct judgement_query *query, unsigned h,
     report->unbroken = has(query->unbroken, h);
     report->candidate = has(query->candidates, h);
     report->ineligible = has(query->ineligible, h);
+    name(report->final_barrier, 'b', has(query->final, h));
     expand(query->file[h], &kept[h]);
     name_id(id[h], h, query->id[h]);
     report->record = &kept[h];
@@ -359,6 +367,7 @@ static void expand_judgement(const struct judgement_query *query,
     name(facts->marks[0].generation, 'g', query->marker);
     name(facts->marks[0].parent, 'g', query->parent);
     name(facts->marks[0].attachment, 't', query->token);
+    name(facts->marks[0].barrier, 'b', has(query->final, query->self));
 }
 
 static struct judgement judge(const struct judgement_query *query)
@@ -372,6 +381,7 @@ static struct judgement judge(const struct judgement_query *query)
     result.may = verdict.candidacy == OVNHA_MAY;
     result.may_not = verdict.candidacy == OVNHA_MAY_NOT;
     result.preferred = verdict.preferred;
+    result.foreign = ovnha_promotion_shared_is_foreign(&facts);
     result.counter = (uint8_t)ovnha_promotion_counter(&facts);
     result.split = !ovnha_promotion_newest(&facts, &one);
     if (!result.split) {

@@ -39,6 +39,7 @@ const struct small_record *protocol_record(record_id id);
 record_id protocol_intern(const struct small_record *record);
 
 int protocol_compare(record_id a, record_id b);
+bool protocol_are_unrelated(record_id a, record_id b);
 bool protocol_supersedes(record_id received, record_id own, bool served);
 
 record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
@@ -53,12 +54,14 @@ struct judgement_query {
     uint8_t configured, self, quorate;
     uint8_t online, reported, populated, unbroken, candidates, ineligible;
     uint8_t lived_through, marker, parent, token;
-    uint8_t recent[RECENT_MAX], unused;
+    uint8_t recent[RECENT_MAX];
+    uint8_t final; /* the hosts that have the final barrier of their generation */
 };
 
 struct judgement {
     record_id newest; /* the base of an attempt */
     bool may, may_not, preferred, split;
+    bool foreign; /* the CIB's record is */
     uint8_t counter;
 };
 

@@ -47,6 +47,15 @@ static record_id without_leaving(record_id id)
     return protocol_intern(&record);
 }
 
+static bool was_set_back(const struct config *config, const struct world *world,
+                         unsigned a, record_id known)
+{
+    const record_id cib = world->cib[side(world, a)];
+
+    return !cib || finds_cib_foreign(config, world, a) ||
+           (is_newer(known, cib) && !protocol_are_unrelated(known, world->host[a].file));
+}
+
 /* The daemon rolls its file back if the CIB refuses, so a refusal is no step. */
 bool publish(const struct config *config, struct world *world, struct step step,
              record_id expected, record_id record, bool share)
@@ -62,7 +71,7 @@ bool publish(const struct config *config, struct world *world, struct step step,
     }
     if (!quorate(config, world, step.a) || !accepts(config, host, record, true) ||
         !can_read(host, *cib) ||
-        (*cib != expected && !is_newer(expected, *cib) &&
+        (*cib != expected && !was_set_back(config, world, step.a, expected) &&
          !(config->options & UNORDERED_CIB))) {
         return false;
     }
@@ -83,7 +92,7 @@ bool on_rewrite(const struct config *config, struct world *world, struct step st
     const struct host *host = &world->host[step.a];
     record_id *cib = &world->cib[side(world, step.a)];
 
-    if (!is_newer(host->file, *cib) || !can_read(host, *cib)) {
+    if (!was_set_back(config, world, step.a, host->file) || !can_read(host, *cib)) {
         return false;
     }
     *cib = host->file;
@@ -114,7 +123,10 @@ bool on_receive(const struct config *config, struct world *world, struct step st
             receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
         }
     }
-    receive(config, host, world->cib[side(world, a)], false);
+    if (config->mutation == OBEY_FOREIGN ||
+        !protocol_are_unrelated(world->cib[side(world, a)], host->file)) {
+        receive(config, host, world->cib[side(world, a)], false);
+    }
     const struct small_record *record = protocol_record(host->file);
 
     if (host->role == ACTIVE && record->active != a + 1) {

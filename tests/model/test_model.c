@@ -50,6 +50,7 @@ struct row {
     "write A, sync A, crash B, notice A B, leave A B 1, begin B, attempt B, boot A"
 #define A_HAS_REBOOTED "write A, replicate B, acknowledge A, power-off A, boot A"
 #define B_HAS_REBOOTED "write A, replicate B, replicate C, power-off B, boot B"
+#define A_IS_REVERTED  "write A, replicate B, replicate C, revert A, boot A, boot B"
 #define C_IS_DISMISSED "stop C, dismiss A C"
 #define C_IS_GONE      C_IS_DISMISSED ", receive B, settle A, receive B, exit C"
 #define C_IS_ADMITTED  "attach C A, receive C, token A C, admit A C"
@@ -141,6 +142,15 @@ static const struct row explorations[] = {
      {3, NETWORK | STOPS | VERSIONS, 0, 0},
      SERVING,
      C_IS_GONE ", downgrade C, start C"},
+    {"2 hosts, old state", {2, TWO_NODE | STOPS | OLD_STATE, 0, 0}, SERVING, "write A"},
+    {"3 hosts, old state in the CIB",
+     {3, NETWORK | STOPS | OLD_STATE, 0, 0},
+     SERVING,
+     "push"},
+    {"3 hosts, old state on a disk",
+     {3, NETWORK | STOPS | OLD_STATE, 0, 0},
+     SERVING,
+     A_IS_REVERTED},
     {"3 hosts, all options", {3, EVERYTHING | FENCING, 0, 0}, SERVING, ""},
     {"4 hosts and a witness, one is new",
      {4, LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
@@ -295,6 +305,14 @@ static const struct row mutations[] = {
      {3, LAG, 1, OPEN_ALONE},
      SERVING,
      ""},
+    {"old state in the CIB is stored",
+     {2, FENCING | OLD_STATE, 2, OBEY_FOREIGN},
+     SERVING,
+     ""},
+    {"old state on a disk needs no final barrier",
+     {3, OLD_STATE, 1, NO_FINAL_BARRIER},
+     SERVING,
+     A_IS_REVERTED},
     {"a promise is broken",
      {3, PARTITIONS | UNORDERED_CIB, 1, BREAK_PROMISE},
      SERVING,

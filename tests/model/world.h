@@ -67,7 +67,7 @@ struct host {
     struct database memory, disk;
     uint8_t queue[QUEUE_MAX]; /* transactions in transit from the source */
     uint8_t excused; /* it, or the host that it loaded from, lost power after the write */
-    uint8_t unused;
+    uint8_t final;   /* the counter of the generation whose final barrier it has */
     struct gate gate;
 };
 
@@ -127,6 +127,8 @@ enum mutation {
     STRICT_REMOVES,
     OPEN_ALONE,
     LAGGING_HAS_NO_RANK,
+    OBEY_FOREIGN,
+    NO_FINAL_BARRIER,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -146,6 +148,7 @@ enum option {
     STRICT = 1U << 12U, /* synchronous_strict */
     FAILED_DISK =
         1U << 13U, /* the last host reports one, even if it still stores records */
+    OLD_STATE = 1U << 14U, /* a foreign record in the CIB, and reverted disks */
 };
 
 struct config {
@@ -186,6 +189,8 @@ enum event {
     REMOVE,
     UPGRADE,
     DOWNGRADE,
+    PUSH,
+    REVERT,
     AWAIT,
     ACKNOWLEDGE,
     STALL,

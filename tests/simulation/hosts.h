@@ -246,6 +246,8 @@ extern const struct ovnha_provider_class simulated_provider;
 void regroup(void);
 /* Somebody puts back the whole configuration, as it was before the last change. */
 void set_back_cib(struct host *host);
+/* The same with the configuration of another cluster. */
+void push_foreign_cib(struct host *host, const struct ovnha_repl_state *record);
 bool is_quorate(const struct host *host);
 
 /* pacemaker.c.  A move is voluntary if the active node's servers run, and only its score

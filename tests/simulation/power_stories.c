@@ -5,6 +5,10 @@
 
 #include <unistd.h>
 
+#include <ovnha/text.h>
+
+#include "agent/state/record_file.h"
+
 /* Shorter and longer than the wait for a report in asynchronous mode. */
 #define SHORT_MS 20000
 #define LONG_MS  120000
@@ -237,6 +241,107 @@ static void a_rebooted_host_does_not_wait_for_replaced_files(void **state)
 }
 
 /*
+ * A disk is reverted to a snapshot of the same generation.
+ */
+
+static struct {
+    struct host *host;
+    struct copy copy[DATABASES];
+    struct ovnha_repl_state record;
+    char record_path[OVNHA_PATH_SIZE], final_path[OVNHA_PATH_SIZE];
+} snapshot;
+
+static void take_snapshot(struct host *host)
+{
+    const struct ovnha_context *context = host->helper->context;
+
+    snapshot.host = host;
+    snapshot.record = host->helper->sync->record;
+    ovnha_text_copy(snapshot.record_path, OVNHA_PATH_SIZE, context->paths.record);
+    ovnha_context_path(context, OVNHA_STATE_FINAL_STATE, snapshot.final_path);
+    for (size_t i = 0; i < DATABASES; i++) {
+        snapshot.copy[i] = host->copy[i];
+        snapshot.copy[i].keys = json_deep_copy(host->copy[i].keys);
+    }
+    pass(SHORT_MS);
+}
+
+static void power_off_all(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        power_off(&hosts[i]);
+    }
+}
+
+/* The replicas stop after the demotion, so they stay in sync. */
+static void shut_down_and_revert(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_banned = true;
+    }
+    pass(SHORT_MS);
+    set_all_standby(true);
+    pass(SHORT_MS);
+    power_off_all();
+    for (size_t i = 0; i < DATABASES; i++) {
+        json_decref(snapshot.host->copy[i].keys);
+        snapshot.host->copy[i] = snapshot.copy[i];
+    }
+    (void)unlink(snapshot.final_path);
+    assert_int_equal(
+        ovnha_record_file_write(snapshot.record_path, &snapshot.record, NULL), OVNHA_OK);
+    allow_older_record(snapshot.host);
+}
+
+static void a_reverted_active_host_is_not_promoted(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < 8; i++) {
+        start_in(i % 2 ? SYNCHRONOUS : ASYNCHRONOUS, 2 + i / 2 % 2);
+        take_snapshot(active);
+        shut_down_and_revert();
+        power_on(active);
+        pass(i / 4 ? LONG_MS : 0);
+        power_on_all();
+        assert_all_is_well();
+    }
+}
+
+static void a_reverted_replica_waits_for_a_banned_node(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    take_snapshot(others[1]);
+    shut_down_and_revert();
+    power_on(others[1]);
+    power_on(survivor);
+    survivor->managed.is_banned = true;
+    pass(LONG_MS);
+    assert_false(somebody_serves());
+    survivor->managed.is_banned = false;
+    assert_all_is_well();
+}
+
+/* No node has every write, so the administrator chooses. */
+static void a_reverted_host_that_stopped_last_is_not_promoted(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 2);
+    take_snapshot(active);
+    clients_rest = survivor->managed.is_standby = true;
+    pass(SHORT_MS);
+    shut_down_and_revert();
+    for (int boot = 0; boot < 2; boot++) {
+        power_off_all();
+        power_on_all();
+        pass(LONG_MS);
+        assert_false(somebody_serves());
+    }
+    json_decref(ask_helper(survivor, "ovnha/accept-loss", ""));
+    assert_all_is_well();
+}
+
+/*
  * The restart of a replica's server.
  */
 
@@ -310,6 +415,9 @@ static const struct CMUnitTest stories[] = {
     STORY(a_rebooted_host_waits_for_a_banned_node_if_synchronous),
     STORY(a_rebooted_host_does_not_wait_after_a_clean_stop),
     STORY(a_rebooted_host_does_not_wait_for_replaced_files),
+    STORY(a_reverted_active_host_is_not_promoted),
+    STORY(a_reverted_replica_waits_for_a_banned_node),
+    STORY(a_reverted_host_that_stopped_last_is_not_promoted),
     STORY(a_dead_replica_server_is_restarted_at_once),
     STORY(a_dead_replica_server_takes_over_without_a_monitor),
     STORY(a_dead_replica_server_is_left_to_pacemaker_if_it_keeps_dying),

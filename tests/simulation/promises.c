@@ -440,6 +440,18 @@ void power_on_all(void)
     }
 }
 
+void set_all_standby(bool is_standby)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_standby = is_standby;
+    }
+}
+
+void allow_older_record(const struct host *host)
+{
+    kept[host - hosts] = (struct kept){0};
+}
+
 struct host *start(struct host *others[2])
 {
     struct host *active;

@@ -297,11 +297,13 @@ static enum ovnha_result read_record(const struct ovnha_provider *p,
     return OVNHA_OK;
 }
 
+static struct ovnha_repl_state foreign;
+
 /* A newer record names a promise that its maker and others have given.  Without quorum
  * others may have gone on, and their records are the newer ones. */
 static void assert_may_replace(const struct ovnha_repl_state *fresh)
 {
-    if (ovnha_repl_exists(&here->shared) &&
+    if (ovnha_repl_exists(&here->shared) && !ovnha_repl_same(&here->shared, &foreign) &&
         ovnha_repl_compare(fresh, &here->shared) <= 0) {
         fail_msg("%s replaces a newer record in the CIB", here->name);
     }
@@ -337,6 +339,12 @@ void set_back_cib(struct host *host)
     const struct ovnha_repl_state before = host->before;
 
     put_in_cib(host, &before, true);
+}
+
+void push_foreign_cib(struct host *host, const struct ovnha_repl_state *record)
+{
+    foreign = *record;
+    put_in_cib(host, record, false);
 }
 
 static enum ovnha_result swap_record(const struct ovnha_provider *p,

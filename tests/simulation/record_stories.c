@@ -344,6 +344,96 @@ static void a_host_still_has_the_first_version(void **state)
     assert_all_is_well();
 }
 
+/*
+ * The saved configuration of another cluster.
+ */
+
+static struct ovnha_repl_state saved;
+
+static void save_configuration(uint64_t counter, bool has_same_names)
+{
+    static const char *const ids[HOSTS_MAX] = {"x", "y", "z"};
+
+    memset(&saved, 0, sizeof saved);
+    ovnha_repl_attempt(&saved, has_same_names ? hosts[0].name : ids[0], "foreign");
+    ovnha_repl_open(&saved);
+    saved.generation.counter = counter;
+    for (size_t i = 0; i < n_hosts && i < HOSTS_MAX; i++) {
+        const char *node = has_same_names ? hosts[i].name : ids[i];
+
+        ovnha_voters_put(&saved.voters, node, ids[i]);
+        ovnha_repl_join(&saved, node, "");
+    }
+}
+
+/* Two and three hosts, the same and other names, and a lower, equal and higher number. */
+static void with_each_configuration(void (*scenario)(struct host *active))
+{
+    for (unsigned i = 0; i < 12; i++) {
+        struct host *others[2];
+
+        end_hosts();
+        begin(2 + i % 2, 1);
+        write_every_ms = 1000;
+        struct host *active = start(others);
+
+        save_configuration(active->shared.generation.counter - 1 + i / 4, i / 2 % 2);
+        scenario(active);
+        assert_all_is_well();
+    }
+}
+
+static void push_while_serving(struct host *active)
+{
+    push_foreign_cib(active, &saved);
+    assert_serves_again(active);
+}
+
+static void push_before_failover(struct host *active)
+{
+    push_foreign_cib(active, &saved);
+    power_off(active);
+}
+
+static void push_while_stopped(struct host *active)
+{
+    set_all_standby(true);
+    pass(SETTLE_MS);
+    push_foreign_cib(active, &saved);
+    set_all_standby(false);
+}
+
+static void a_foreign_record_does_not_disturb_the_service(void **state)
+{
+    (void)state;
+    with_each_configuration(push_while_serving);
+}
+
+static void a_foreign_record_does_not_prevent_a_failover(void **state)
+{
+    (void)state;
+    with_each_configuration(push_before_failover);
+}
+
+static void a_foreign_record_does_not_prevent_a_restart(void **state)
+{
+    (void)state;
+    with_each_configuration(push_while_stopped);
+}
+
+/* The same happens if no host has mounted its volume. */
+static void a_foreign_record_keeps_empty_hosts_waiting(void **state)
+{
+    (void)state;
+    save_configuration(2, true);
+    power_on_all();
+    push_foreign_cib(&hosts[0], &saved);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    json_decref(ask_helper(&hosts[1], "ovnha/accept-loss", ""));
+    assert_all_is_well();
+}
+
 #undef STORY
 #define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, mend)
 
@@ -361,6 +451,10 @@ static const struct CMUnitTest stories[] = {
     STORY(without_quorum_a_promotion_is_not_opened),
     STORY(a_record_that_cannot_be_read_promotes_nobody),
     STORY(a_host_still_has_the_first_version),
+    STORY(a_foreign_record_does_not_disturb_the_service),
+    STORY(a_foreign_record_does_not_prevent_a_failover),
+    STORY(a_foreign_record_does_not_prevent_a_restart),
+    STORY(a_foreign_record_keeps_empty_hosts_waiting),
 };
 
 const struct stories record_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -35,6 +35,10 @@ extern const struct stories host_stories, server_stories, record_stories, person
     slow_disk_stories;
 
 void power_on_all(void);
+/* Stops or starts the resource on all hosts at once. */
+void set_all_standby(bool is_standby);
+/* The host's disk was reverted, so its record may be older than before. */
+void allow_older_record(const struct host *host);
 /* All hosts: the active, and the other two. */
 struct host *start(struct host *others[2]);
 /* The same with two hosts instead of three. */

@@ -4,8 +4,8 @@
 
 #include "agent/base/context.h"
 
-/* A node whose database file was damaged is banned from promotion until it has
- * resynchronized.  The ban survives a reboot. */
+/* A node whose database file was damaged or reverted is banned from promotion until it
+ * has resynchronized.  The ban survives a reboot. */
 
 /* The ban is on disk on return. */
 enum ovnha_result ovnha_promotion_ban_add(const struct ovnha_context *context,

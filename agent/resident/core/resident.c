@@ -64,8 +64,8 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
     }
     if (result == OVNHA_OK) {
         ovnha_resident_join_clients(r);
-        ovnha_resident_load_record(r);
         ovnha_resident_load_unbroken(r);
+        ovnha_resident_load_record(r);
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
         ovnha_divergence_load(r);

@@ -14,6 +14,7 @@
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "libovnha/base/json_member.h"
 
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
@@ -142,6 +143,8 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
         ovnha_peers_take_schemas(peer, json_object_get(message, "schemas"));
         peer->votes = !told.unwritable || json_is_true(json_object_get(message, "votes"));
         peer->state.has_failed_disk = json_is_true(json_object_get(message, "state-failed"));
+        ovnha_text_copy(peer->report.final_barrier, OVNHA_UUID_SIZE,
+                        ovnha_json_string_or_empty(message, "final-barrier"));
         forget_former_name(r, peer);
     }
     ovnha_sync_recall_failure(

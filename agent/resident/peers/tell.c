@@ -51,6 +51,8 @@ void ovnha_resident_tell(struct resident *r)
     json_object_set_new(message, "failures", ovnha_peers_failures_to_json(r));
     json_object_set_new(message, "schemas", ovnha_peers_schemas_to_json(r));
     json_object_set_new(message, "answers-feeders", json_true());
+    json_object_set_new(message, "final-barrier",
+                        json_string(ovnha_final_state_barrier(r)));
     json_object_set(message, "drained", ovnha_roles_drained(r));
     free(record);
     r->peers->told_serving = serving;

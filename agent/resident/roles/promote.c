@@ -137,7 +137,8 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
 static bool something_else_is_shared(const struct resident *r)
 {
     return !ovnha_repl_same(ovnha_sync_shared(r), &r->roles->promotion) &&
-           ovnha_repl_compare(&r->roles->promotion, ovnha_sync_shared(r)) <= 0;
+           ovnha_repl_compare(&r->roles->promotion, ovnha_sync_shared(r)) <= 0 &&
+           !ovnha_sync_shared_is_foreign(r);
 }
 
 /* After a restore, a replica is promotable only when it has all of the restored data. */

@@ -368,6 +368,7 @@ void ovnha_proofs_answer(struct resident *r)
         if (was_drained(r, &peer->drained) &&
             strcmp(peer->drained.generation, handover->completed_in) != 0) {
             complete(r, peer->drained.barrier);
+            ovnha_final_state_remember(r, handover->completed, NULL);
         }
         asking = can_compare(r, peer) ? peer : asking;
     }

@@ -8,6 +8,7 @@
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>
+#include <ovnha/text.h>
 
 #include "agent/state/writer.h"
 #include "agent/resident/instance.h"
@@ -17,13 +18,25 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_FINAL_STATE)
 
+static bool has_barrier(const struct resident *r, const char *barrier)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (!barrier[0] || strcmp(ovnha_instance_marks(r)[i].barrier, barrier) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void ovnha_final_state_remember(struct resident *r, const char *barrier,
                                 const struct ovnha_tails *tails)
 {
     json_decref(r->storage->final_state.proof);
-    r->storage->final_state.proof = json_pack(
-        "{s:i,s:s,s:s,s:o}", "format", FORMAT, "generation", ovnha_roles_completed_in(r),
-        "barrier", barrier, "tails", ovnha_resident_tails_to_json(tails));
+    r->storage->final_state.proof =
+        json_pack("{s:i,s:s,s:s,s:b,s:o*}", "format", FORMAT, "generation",
+                  ovnha_roles_completed_in(r), "barrier", barrier, "has-barrier",
+                  has_barrier(r, barrier), "tails",
+                  tails ? ovnha_resident_tails_to_json(tails) : NULL);
 }
 
 static bool is_of_current_generation(const struct resident *r, const json_t *proof)
@@ -51,31 +64,55 @@ void ovnha_final_state_save(struct resident *r)
     }
 }
 
-static bool has_barrier(const struct resident *r, const char *barrier)
+static json_t *read_proof(const struct resident *r)
 {
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (!barrier[0] || strcmp(ovnha_instance_marks(r)[i].barrier, barrier) != 0) {
-            return false;
-        }
+    char path[OVNHA_PATH_SIZE];
+    json_t *proof = json_load_file(
+        ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path), 0, NULL);
+
+    if (json_integer_value(json_object_get(proof, "format")) != FORMAT) {
+        json_decref(proof);
+        return NULL;
     }
-    return true;
+    return proof;
+}
+
+void ovnha_final_state_load(struct resident *r)
+{
+    struct ovnha_final_state *state = &r->storage->final_state;
+    json_t *proof = read_proof(r);
+
+    ovnha_text_copy(state->generation, sizeof state->generation,
+                    ovnha_json_string_or_empty(proof, "generation"));
+    ovnha_text_copy(state->barrier, sizeof state->barrier,
+                    ovnha_json_string_or_empty(proof, "barrier"));
+    state->had_barrier = json_is_true(json_object_get(proof, "has-barrier"));
+    json_decref(proof);
+}
+
+const char *ovnha_final_state_barrier(const struct resident *r)
+{
+    const struct ovnha_final_state *state = &r->storage->final_state;
+    const bool is_current =
+        strcmp(state->generation, ovnha_sync_record(r)->generation.uuid) == 0;
+    const bool is_held = ovnha_instance_marks_known(r) ? has_barrier(r, state->barrier)
+                                                       : state->had_barrier;
+
+    return is_current && is_held ? state->barrier : "";
 }
 
 bool ovnha_final_state_matches(struct resident *r)
 {
     struct ovnha_summary_reader *reader = &r->storage->final_state.reader;
     struct ovnha_tails tails = {.known = false};
-    char path[OVNHA_PATH_SIZE];
 
     if (!ovnha_instance_marks_known(r) ||
         ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
         return false;
     }
-    json_t *proof = json_load_file(
-        ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path), 0, NULL);
+    json_t *proof = read_proof(r);
     const char *barrier = ovnha_json_string_or_empty(proof, "barrier");
     const bool matches =
-        json_integer_value(json_object_get(proof, "format")) == FORMAT &&
         is_of_current_generation(r, proof) &&
         ovnha_resident_tails_read(json_object_get(proof, "tails"), &tails) &&
         (ovnha_resident_tails_are_all(&tails) || has_barrier(r, barrier)) &&

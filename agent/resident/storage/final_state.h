@@ -13,22 +13,35 @@
  *
  * The proof is stored beside the record as "final.json":
  *
- *   {"format": 1, "generation": UUID, "barrier": UUID, "tails": [...]} */
+ *   {"format": 1, "generation": UUID, "barrier": UUID, "has-barrier": BOOL,
+ *    "tails": [...]}
+ *
+ * A replica that only its sessions have proven complete stores no tails.  The barrier
+ * alone still exposes another node whose disk was reverted. */
 
 struct ovnha_tails;
 
 struct ovnha_final_state {
     json_t *proof; /* NULL: no handover has completed since the daemon started */
     struct ovnha_summary_reader reader;
+    char generation[OVNHA_UUID_SIZE], barrier[OVNHA_UUID_SIZE]; /* as loaded, or "" */
+    bool had_barrier; /* as loaded; a full disk takes no barrier */
 };
 
 /* This node holds all writes of the current generation, which ended with 'barrier' and
- * 'tails'.  Does not touch the disk. */
+ * 'tails', which may be NULL.  Does not touch the disk. */
 void ovnha_final_state_remember(struct resident *r, const char *barrier,
                                 const struct ovnha_tails *tails);
 
 /* Stores that on disk, when the daemon exits. */
 void ovnha_final_state_save(struct resident *r);
+
+/* Call before the daemon first reports its state. */
+void ovnha_final_state_load(struct resident *r);
+
+/* The barrier that ended the current generation before this daemon started.  "" if there
+ * is none, or if the databases turn out to lack it. */
+const char *ovnha_final_state_barrier(const struct resident *r);
 
 /* Whether the databases are in the state that was stored.  False until a task has
  * compared them, so call it repeatedly. */

@@ -55,6 +55,10 @@ void ovnha_sync_add_power_facts(const struct resident *r,
         const struct resident_peer *peer = ovnha_resident_peer(r, facts->report[i].node);
 
         facts->report[i].ineligible = peer && is_ineligible(r, peer);
+        if (strcmp(facts->report[i].node, facts->self) == 0) {
+            ovnha_text_copy(facts->report[i].final_barrier, OVNHA_UUID_SIZE,
+                            ovnha_final_state_barrier(r));
+        }
     }
 }
 
@@ -87,10 +91,15 @@ void ovnha_sync_time_power_wait(struct resident *r)
 {
     const bool has_deadline = may_have_to_wait(r) && !r->context->params.synchronous &&
                               !ovnha_membership_is_unmanaged(r) && lacks_report(r);
+    const bool has_final_barrier = *ovnha_final_state_barrier(r);
 
     r->sync->reports_overdue =
         ovnha_resident_lasts(&r->sync->silent_since, has_deadline,
                              has_deadline ? ovnha_peers_recovery_ms(r) : 0);
+    if (r->sync->had_final_barrier != has_final_barrier) {
+        r->sync->had_final_barrier = has_final_barrier;
+        ovnha_resident_tell(r);
+    }
 }
 
 void ovnha_sync_check_completeness(struct resident *r)

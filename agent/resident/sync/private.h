@@ -66,6 +66,7 @@ struct resident_sync {
     /* power_wait.c */
     ovnha_msec silent_since; /* an awaited node has not reported; or 0 */
     bool reports_overdue;
+    bool had_final_barrier;            /* as the other nodes were last told */
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
 
     struct resident_failure failure;
@@ -77,6 +78,8 @@ enum ovnha_result ovnha_sync_store(struct resident *r,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 /* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
 void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
+/* Stores `shared` if it supersedes this node's record and is related to it. */
+void ovnha_sync_obey_shared(struct resident *r);
 
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */
@@ -89,10 +92,13 @@ void ovnha_sync_continuity_established(struct resident *r);
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                                                const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
+/* Initializes `facts` with the nodes and their records. */
+void ovnha_sync_gather_reports(const struct resident *r,
+                               struct ovnha_promotion_facts *facts);
 /* Sets the facts for the wait of a node that lost power.  Add the reports first. */
 void ovnha_sync_add_power_facts(const struct resident *r,
                                 struct ovnha_promotion_facts *facts);
-/* Call before each verdict.  Updates `reports_overdue`. */
+/* Call before each verdict.  Updates `reports_overdue` and `had_final_barrier`. */
 void ovnha_sync_time_power_wait(struct resident *r);
 /* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
  * can be slow, so call it only after a verdict to wait. */

@@ -20,6 +20,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 
 /* How long the CIB may lack that a promotion is open, and who has joined since: it gets
  * all at once.  Each change makes Pacemaker compute its plan anew; and before 3.0.2 its
@@ -53,6 +54,9 @@ static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *er
         r->cluster->ops->read_record(r->cluster, &shared, err);
 
     if (result == OVNHA_OK) {
+        if (ovnha_promotion_are_unrelated(&shared, &r->sync->shared)) {
+            r->sync->recheck_at = ovnha_now();
+        }
         r->sync->shared = shared;
     }
     return result;
@@ -63,7 +67,7 @@ enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_er
     const enum ovnha_result result = look_at_shared(r, err);
 
     if (result == OVNHA_OK) {
-        ovnha_resident_obey_record(r, &r->sync->shared, false);
+        ovnha_sync_obey_shared(r);
     }
     return result;
 }
@@ -85,6 +89,8 @@ void ovnha_resident_load_record(struct resident *r)
                ovnha_sync_store(r, &r->sync->record, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
+    ovnha_final_state_load(r);
+    r->sync->had_final_barrier = *ovnha_final_state_barrier(r);
     if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
@@ -148,8 +154,9 @@ static enum ovnha_result swap_shared(struct resident *r,
  * reason to stop: nobody obeys it.  A newer one is. */
 static bool was_set_back(const struct resident *r, const struct ovnha_repl_state *known)
 {
-    return !ovnha_repl_exists(&r->sync->shared) ||
-           ovnha_repl_compare(known, &r->sync->shared) > 0;
+    return !ovnha_repl_exists(&r->sync->shared) || ovnha_sync_shared_is_foreign(r) ||
+           (ovnha_repl_compare(known, &r->sync->shared) > 0 &&
+            !ovnha_promotion_are_unrelated(known, &r->sync->record));
 }
 
 static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_state *fresh,
@@ -278,12 +285,13 @@ enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                : ovnha_resident_change_record(r, fresh, err);
 }
 
-/* Whether the CIB has this node's record, or an older one, whatever brought it there. */
+/* Whether the CIB has this node's record, an older one or a foreign one. */
 static bool shared_is_ours(const struct resident *r)
 {
     return !ovnha_repl_exists(&r->sync->shared) ||
            ovnha_repl_same(&r->sync->shared, &r->sync->record) ||
-           ovnha_repl_compare(&r->sync->record, &r->sync->shared) > 0;
+           ovnha_repl_compare(&r->sync->record, &r->sync->shared) > 0 ||
+           ovnha_sync_shared_is_foreign(r);
 }
 
 enum ovnha_result ovnha_resident_change_record(struct resident *r,
@@ -296,7 +304,7 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
         result = look_at_shared(r, err);
     }
     if (result == OVNHA_OK && !shared_is_ours(r)) {
-        ovnha_resident_obey_record(r, &r->sync->shared, false);
+        ovnha_sync_obey_shared(r);
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
                           "the CIB has a newer replication state, written by %s",
                           r->sync->shared.active);

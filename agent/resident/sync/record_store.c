@@ -14,6 +14,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/stall.h>
 
+#include "agent/host/repair/promotion_ban.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
@@ -146,6 +147,24 @@ void ovnha_sync_continue_storing(struct resident *r, int wait_ms)
     }
 }
 
+/* Storing `record` destroys the evidence, so the ban is saved first.  A host that has
+ * kept its power has lost at most its state file. */
+static void ban_if_reverted(const struct resident *r,
+                            const struct ovnha_repl_state *record)
+{
+    static const char reason[] = "its disk was reverted, for example to a snapshot";
+    struct ovnha_err err;
+
+    if (r->sync->unbroken || !ovnha_promotion_shows_rollback(record, &r->sync->record,
+                                                             ovnha_instance_node(r))) {
+        return;
+    }
+    qb_log(LOG_ERR, "this node will not be promoted: %s", reason);
+    if (ovnha_promotion_ban_add(r->context, reason, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+}
+
 void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
                                 bool served)
 {
@@ -154,10 +173,18 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_stat
         store->has_received ? &store->received : &r->sync->record;
 
     if (!r->sync->unreadable[0] && ovnha_repl_supersedes(record, newest, served)) {
+        ban_if_reverted(r, record);
         store->received = *record;
         store->has_received = true;
         ovnha_sync_continue_storing(
             r, ovnha_io_job_runs(&store->job) ? 0 : OVNHA_STATE_BRIEFLY_MS);
+    }
+}
+
+void ovnha_sync_obey_shared(struct resident *r)
+{
+    if (!ovnha_promotion_are_unrelated(&r->sync->shared, &r->sync->record)) {
+        ovnha_resident_obey_record(r, &r->sync->shared, false);
     }
 }
 

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gathers the replication states that the nodes and the CIB report. */
+#include "private.h"
+
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+
+static void add_report(struct ovnha_promotion_facts *facts,
+                       const struct ovnha_node_report *report,
+                       const struct ovnha_repl_state *kept, const char *id)
+{
+    const size_t n = facts->n_reports;
+
+    if (n < OVNHA_NODES_MAX) {
+        facts->report[n] = *report;
+        facts->report[n].record = kept;
+        facts->report[n].id = id;
+        facts->n_reports++;
+    }
+}
+
+/* A node without a record counts once it has read its databases.  One with an invalid
+ * record is included so that the reason can name it. */
+static bool has_reported(const struct resident_peer *peer)
+{
+    return peer->state.present && (peer->looked || ovnha_repl_exists(&peer->state.kept) ||
+                                   peer->report.unreadable[0]);
+}
+
+static void add_own_report(const struct resident *r, struct ovnha_promotion_facts *facts)
+{
+    struct ovnha_node_report own = {.populated = ovnha_instance_is_populated(r),
+                                    .unbroken = r->sync->unbroken,
+                                    .kept_power = r->sync->kept_power};
+
+    ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
+    ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
+    ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
+    if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||
+        r->sync->unreadable[0]) {
+        add_report(facts, &own, &r->sync->record, ovnha_membership_voter_id(r));
+    }
+}
+
+static void add_reports(const struct resident *r, struct ovnha_promotion_facts *facts)
+{
+    add_own_report(r, facts);
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        if (has_reported(peer)) {
+            add_report(facts, &peer->report, &peer->state.kept, peer->state.id);
+        }
+        if (!peer->state.present && peer->state.off) {
+            ovnha_voters_put(&facts->off, peer->state.node, peer->state.id);
+        }
+        if (peer->state.present && peer->offered &&
+            ovnha_repl_is_lagging(&r->sync->record, peer->state.node)) {
+            facts->lagging_is_offered = true;
+        }
+    }
+}
+
+/* A first start awaits the nodes that may have databases.  In format 1, all vote. */
+static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *facts)
+{
+    struct ovnha_voters nodes;
+
+    if (ovnha_repl_exists(&r->sync->record) || ovnha_repl_exists(&r->sync->shared)) {
+        ovnha_resident_all_nodes(r, &nodes);
+    } else {
+        ovnha_resident_candidates(r, &nodes);
+    }
+    facts->n_configured = nodes.n;
+    for (size_t i = 0; i < nodes.n; i++) {
+        ovnha_text_copy(facts->configured[i], OVNHA_NODE_SIZE, nodes.voter[i].node);
+    }
+}
+
+void ovnha_sync_gather_reports(const struct resident *r,
+                               struct ovnha_promotion_facts *facts)
+{
+    memset(facts, 0, sizeof *facts);
+    ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
+    facts->quorate = ovnha_resident_quorum(r);
+    name_nodes(r, facts);
+    add_reports(r, facts);
+    facts->shared = r->sync->shared;
+    facts->lived_through = r->sync->lived_through;
+}
+
+bool ovnha_sync_shared_is_foreign(const struct resident *r)
+{
+    struct ovnha_promotion_facts facts;
+
+    if (!ovnha_promotion_are_unrelated(&r->sync->shared, &r->sync->record)) {
+        return false;
+    }
+    ovnha_sync_gather_reports(r, &facts);
+    return ovnha_promotion_shared_is_foreign(&facts);
+}

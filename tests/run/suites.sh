@@ -165,14 +165,15 @@ plan_check_debian13() {
 	entry test "make check in it" "$tree" check
 }
 
-plan_check_newest() { # VERSIONS: part of each command, so that an update repeats the tests
-	local tree=$SOURCE/tests/cluster/newest-root root
+plan_check_newest() {
+	local tree=$SOURCE/tests/cluster/newest-root root versions
+	versions=$("$tree" versions | xargs) # part of each command, so that an update repeats the tests
 	root=$("$tree" path)
 	group 1
-	entry step "tests with real servers in it" env VERSIONS="$1" "$tree" check "${NEWEST_CHECKS[@]}"
+	entry step "tests with real servers in it" env VERSIONS="$versions" "$tree" check "${NEWEST_CHECKS[@]}"
 	group "${JOBS[@]}"
 	tests_in cluster | only "$NEWEST_CLUSTER" |
-		cluster_entries gcc VERSIONS="$1" OVNHA_PREFIX="$root/usr" OVNHA_SANDBOX_UP_OPTIONS="--root $root"
+		cluster_entries gcc VERSIONS="$versions" OVNHA_PREFIX="$root/usr" OVNHA_SANDBOX_UP_OPTIONS="--root $root"
 }
 
 plan_check_packages() {

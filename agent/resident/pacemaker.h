@@ -41,7 +41,7 @@ bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */
 bool ovnha_pacemaker_is_stopping(const struct resident *r);
-/* Whether this instance was promoted, and no demote has ended since. */
+/* Whether this instance was promoted, and has been neither demoted nor stopped since. */
 bool ovnha_pacemaker_holds_role(const struct resident *r);
 /* The number of the generation whose active node must hand over to this one, or 0. */
 uint64_t ovnha_pacemaker_claim(const struct resident *r);

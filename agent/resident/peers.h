@@ -40,10 +40,11 @@ struct resident_peer_beat {
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     bool changes_ports;   /* its ovnha_pacemaker_changes_ports() */
     bool holds_role;      /* it serves, or ovnha_pacemaker_holds_role() */
-    uint64_t claim;       /* its ovnha_pacemaker_claim() */
-    ovnha_msec at;        /* of the last heartbeat, or 0 */
-    ovnha_msec storing_until; /* it is saving a replication state */
-    ovnha_msec busy_at;       /* of the last one with ovnha_roles_is_catching_up() */
+    bool is_unmanaged, has_rival; /* as in membership.h */
+    uint64_t claim;               /* its ovnha_pacemaker_claim() */
+    ovnha_msec at;                /* of the last heartbeat, or 0 */
+    ovnha_msec storing_until;     /* it is saving a replication state */
+    ovnha_msec busy_at;           /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */

@@ -25,8 +25,8 @@ enum ovnha_holder ovnha_holder_judge(const struct ovnha_holder_facts *facts)
     if (!may_serve(facts) || (!facts->is_heard && facts->answers == OVNHA_NO)) {
         return OVNHA_HOLDER_GONE;
     }
-    return facts->in_maintenance || !facts->is_member ? OVNHA_HOLDER_STAYS
-                                                      : OVNHA_HOLDER_YIELDS;
+    return facts->must_stay || !facts->is_member ? OVNHA_HOLDER_STAYS
+                                                 : OVNHA_HOLDER_YIELDS;
 }
 
 /* A failure would restart a healthy replica, and need a cleanup. */
@@ -46,6 +46,7 @@ static enum ovnha_response respond_to_promote(const struct ovnha_order_facts *fa
     if (!ovnha_holder_serves(&facts->holder)) {
         return OVNHA_RESPONSE_WAIT;
     }
+    /* An instance with a fault must not make the holder give up the role. */
     return holder == OVNHA_HOLDER_YIELDS && facts->is_candidate ? OVNHA_RESPONSE_CLAIM
                                                                 : OVNHA_RESPONSE_SKIP;
 }

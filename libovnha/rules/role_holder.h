@@ -17,8 +17,9 @@ struct ovnha_holder_facts {
     bool is_member;   /* of Corosync */
     /* Whether its servers answered the last request since that heartbeat. */
     enum ovnha_tristate answers;
-    bool is_unmanaged;   /* so it may stay writable without Corosync */
-    bool in_maintenance; /* it is unmanaged, but the resource as a whole is not */
+    bool is_unmanaged; /* so it may stay writable without Corosync */
+    /* It is unmanaged although the resource as a whole is not, or it ignores claims. */
+    bool must_stay;
 };
 
 enum ovnha_holder {

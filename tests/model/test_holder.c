@@ -92,8 +92,7 @@ static struct ovnha_holder_facts holder(state s)
                    : s & ANSWERED                    ? OVNHA_YES
                                                      : OVNHA_UNKNOWN,
         .is_unmanaged = !a_is_managed(s) || (s & WAS_UNMANAGED && variant != NO_MEMORY),
-        .in_maintenance =
-            s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};
+        .must_stay = s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};
 }
 
 /*

@@ -259,6 +259,19 @@ static void node_without_a_cluster_keeps_the_role(void **state)
     assert_recovers();
 }
 
+/* A date rule does not change the CIB file. */
+static void maintenance_window_reaches_the_replicas(void **state)
+{
+    (void)state;
+    has_fencing = false;
+    active = start(others);
+    active->is_in_maintenance = active->has_maintenance_rule = true;
+    pass(8000);
+    stop_cluster(active);
+    assert_keeps_role(10000);
+    assert_recovers();
+}
+
 static void node_in_maintenance_fails_over_when_lost(void **state)
 {
     (void)state;
@@ -355,6 +368,7 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_waits_for_an_active_node_without_daemon),
     STORY(node_in_maintenance_keeps_the_role),
     STORY(node_without_a_cluster_keeps_the_role),
+    STORY(maintenance_window_reaches_the_replicas),
     STORY(node_in_maintenance_fails_over_when_lost),
     STORY(node_in_maintenance_is_read_only_without_quorum),
     STORY(promote_on_an_outdated_score_does_not_fail),

@@ -93,7 +93,7 @@ struct host {
     char name[OVNHA_NODE_SIZE], addr[OVNHA_ADDR_SIZE], directory[64];
     uint32_t id;
     int side; /* of the network, when it is cut */
-    bool is_on, has_full_disk, is_in_maintenance;
+    bool is_on, has_full_disk, is_in_maintenance, has_maintenance_rule;
     bool is_outside;              /* its cluster is stopped, but its network works */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     bool is_stuck;                /* its databases' connections stand still */

@@ -471,7 +471,8 @@ static uint64_t saved_version(const struct ovnha_provider *p)
     (void)p;
     for (size_t i = 0; i < n_hosts; i++) {
         version = 2 * version + hosts[i].managed.is_banned;
-        version = 2 * version + hosts[i].is_in_maintenance;
+        version =
+            2 * version + (hosts[i].is_in_maintenance && !hosts[i].has_maintenance_rule);
     }
     return 2 * version + is_in_maintenance;
 }

@@ -12,45 +12,76 @@
 #include "agent/host/listeners/listener_probe.h"
 #include "gather.h"
 
-/* One lost SYN is repeated after a second. */
-#define CONNECT_MS 1200
-
 #define REPROBE_MS 30000
+
+/* One lost SYN is repeated after a second. */
+static const struct {
+    int connect_ms, hold_ms, answer_ms;
+} limits[] = {
+    [OVNHA_PATIENCE_NONE] = {1200, 0, 600},
+    [OVNHA_PATIENCE_SOME] = {1200, 500, 3000},
+    [OVNHA_PATIENCE_FULL] = {5000, 500, 15000},
+};
+
+/* A port without an answer counts as closed.  With patience, a refusal is an answer too,
+ * because this node's TLS settings may be at fault. */
+static enum ovnha_listener ask(const struct ovnha_client_probe *probe,
+                               enum ovnha_patience patience)
+{
+    const enum ovnha_listener port = ovnha_listener_probe(
+        probe->method, limits[patience].connect_ms, limits[patience].hold_ms);
+    const ovnha_msec deadline =
+        ovnha_deadline_after(ovnha_now(), limits[patience].answer_ms);
+    const ovnha_msec prompt = ovnha_deadline_part(deadline, ovnha_now(), 50);
+    struct ovnha_probe_result result;
+
+    if (port != OVNHA_LISTENER_OPEN) {
+        return port;
+    }
+    ovnha_client_probe(probe, deadline, &result);
+    return result.attempt == OVNHA_ATTEMPT_SERVED ||
+                   (patience != OVNHA_PATIENCE_NONE &&
+                    !ovnha_deadline_passed(prompt, ovnha_now()))
+               ? OVNHA_LISTENER_OPEN
+               : OVNHA_LISTENER_CLOSED;
+}
 
 bool ovnha_active_node_answers(const struct ovnha_context *context,
                                const struct ovnha_facts *local,
-                               const struct ovnha_repl_state *record, int answer_ms)
+                               const struct ovnha_repl_state *record,
+                               enum ovnha_patience patience)
 {
+    const struct ovnha_settings *settings = &local->settings;
+    enum ovnha_listener port = OVNHA_LISTENER_CLOSED;
     struct ovnha_cluster_node node;
-    struct ovnha_probe_result result = {.attempt = OVNHA_ATTEMPT_NONE};
     char method[OVNHA_METHOD_SIZE];
     struct ovnha_client_probe probe = {.params = &context->params,
                                        .method = method,
                                        .generation = record->generation.uuid};
 
     ovnha_links_find(context, record->active, &node);
-    for (; probe.db < local->settings.n_dbs && result.attempt != OVNHA_ATTEMPT_SERVED;
-         probe.db++) {
-        const struct ovnha_db_settings *db = &local->settings.db[probe.db];
+    for (; probe.db < settings->n_dbs && port == OVNHA_LISTENER_CLOSED; probe.db++) {
+        const struct ovnha_db_settings *db = &settings->db[probe.db];
         const char *source = local->memory.remote[probe.db];
 
         if (strcmp(local->memory.promoted, record->active) == 0 && source[0] &&
-            strcmp(source, local->settings.hold) != 0) {
+            strcmp(source, settings->hold) != 0) {
             ovnha_text_copy(method, sizeof method, source);
         } else {
             ovnha_method_active(method, db->protocol, node.link[0].addr,
                                 db->replication_port);
         }
-        const enum ovnha_listener port = ovnha_listener_probe(method, CONNECT_MS, 0);
-
-        if (port == OVNHA_LISTENER_OPEN) {
-            ovnha_client_probe(&probe, ovnha_deadline_after(ovnha_now(), answer_ms),
-                               &result);
-        } else if (port != OVNHA_LISTENER_CLOSED) {
-            break;
-        }
+        port = ask(&probe, patience);
     }
-    return result.attempt == OVNHA_ATTEMPT_SERVED;
+    /* An unmanaged node misses a change of the replication ports. */
+    if (port == OVNHA_LISTENER_CLOSED && patience != OVNHA_PATIENCE_NONE &&
+        settings->master_ip[0]) {
+        probe.db = settings->n_dbs - 1;
+        ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
+                            settings->db[probe.db].port);
+        port = ask(&probe, OVNHA_PATIENCE_NONE);
+    }
+    return port == OVNHA_LISTENER_OPEN;
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

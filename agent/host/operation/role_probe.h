@@ -5,11 +5,13 @@
 #include "agent/base/context.h"
 #include "libovnha/protocol/repl_state.h"
 
-/* Whether a server of the recorded active node answers on its replication port.  Blocks
- * for a connection, and for `answer_ms` for each database. */
+enum ovnha_patience { OVNHA_PATIENCE_NONE, OVNHA_PATIENCE_SOME, OVNHA_PATIENCE_FULL };
+
+/* Whether a server of the recorded active node answers.  Blocks. */
 bool ovnha_active_node_answers(const struct ovnha_context *context,
                                const struct ovnha_facts *local,
-                               const struct ovnha_repl_state *record, int answer_ms);
+                               const struct ovnha_repl_state *record,
+                               enum ovnha_patience patience);
 
 /* Has Pacemaker probe this instance if it is unmanaged and no instance is promoted;
  * otherwise OVNHA_ERR_UNAVAILABLE. */

@@ -19,7 +19,12 @@
 #include "agent/resident/sync.h"
 #include "libovnha/rules/busy_rule.h"
 
-#define REMIND_MS 5000
+/* Pacemaker moves the virtual IP for each promotion, so a claim that the holder has
+ * ignored is not repeated sooner. */
+#define STAY_MS 300000
+
+#define REMIND_MS     5000
+#define REMINDERS_MAX 3
 
 static enum ovnha_role role_if_healthy(const struct resident *r)
 {
@@ -74,6 +79,9 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */
         ovnha_text_copy(call->operation.name, sizeof call->operation.name, "demote");
     }
+    if (call->claims && facts.is_overdue) {
+        r->pacemaker->holder.stays_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
+    }
     call->claims =
         response == OVNHA_RESPONSE_CLAIM ? ovnha_sync_record(r)->generation.counter : 0;
     return response;
@@ -122,6 +130,7 @@ void ovnha_pacemaker_remind_of_role(struct resident *r)
 
     if (ovnha_task_take(&calls->reminder, &outcome, NULL) &&
         outcome.result != OVNHA_ERR_UNAVAILABLE) {
+        calls->n_reminders++;
         qb_log(
             LOG_NOTICE,
             "Pacemaker has forgotten that this unmanaged instance is active; requesting a probe: %s",
@@ -131,7 +140,9 @@ void ovnha_pacemaker_remind_of_role(struct resident *r)
         !ovnha_membership_is_unmanaged(r) ||
         ovnha_client_address_is_here(ovnha_instance_settings(r)->master_ip)) {
         calls->remind_at = 0;
-    } else if (calls->n == 0 && !ovnha_task_is_pending(&calls->reminder) &&
+        calls->n_reminders = 0;
+    } else if (calls->n == 0 && calls->n_reminders < REMINDERS_MAX &&
+               !ovnha_task_is_pending(&calls->reminder) &&
                ovnha_deadline_passed(calls->remind_at, ovnha_now()) &&
                ovnha_task_start(&calls->reminder, &task, r, NULL) == OVNHA_OK) {
         calls->remind_at = ovnha_deadline_after(ovnha_now(), REMIND_MS);

@@ -18,11 +18,6 @@
 
 #define PROBE_EVERY_MS 900
 
-/* For each server's answer.  A hung host must be recognized before Corosync reports its
- * loss, but one that has outlived its daemon may be busy. */
-#define ANSWER_MS      600
-#define BUSY_ANSWER_MS 15000
-
 /* A date rule or a transient attribute ends maintenance without a change of the CIB file.
  */
 #define REREAD_MS 2000
@@ -42,12 +37,16 @@ static enum ovnha_result probe(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
     const struct ovnha_holder_facts *facts = &r->pacemaker->holder.facts;
-    const bool is_patient = facts->is_unmanaged &&
-                            (facts->answers == OVNHA_YES || !is_overdue(active_peer(r)));
+    /* A lost host must be recognized before Corosync reports it, but an unmanaged one
+     * that has outlived its daemon may only be busy. */
+    const enum ovnha_patience patience =
+        !facts->is_unmanaged          ? OVNHA_PATIENCE_NONE
+        : facts->answers == OVNHA_YES ? OVNHA_PATIENCE_FULL
+        : is_overdue(active_peer(r))  ? OVNHA_PATIENCE_NONE
+                                      : OVNHA_PATIENCE_SOME;
 
     return ovnha_active_node_answers(r->context, ovnha_instance_facts(r),
-                                     ovnha_sync_record(r),
-                                     is_patient ? BUSY_ANSWER_MS : ANSWER_MS)
+                                     ovnha_sync_record(r), patience)
                ? OVNHA_OK
                : OVNHA_ERR_UNAVAILABLE;
 }
@@ -83,7 +82,7 @@ static void keep_probing(struct resident *r)
     }
 }
 
-/* A node without a daemon does not learn that its maintenance has ended. */
+/* The heartbeats report a maintenance too, but later, and not before version 1.1.0. */
 static void read_cib(struct resident *r, bool is_urgent)
 {
     struct resident_holder *self = &r->pacemaker->holder;
@@ -100,14 +99,11 @@ static void read_cib(struct resident *r, bool is_urgent)
          r->cluster->ops->is_managed(r->cluster, "", &elsewhere, NULL) == OVNHA_OK);
 
     if (is_read) {
-        self->facts.in_maintenance = !there && elsewhere;
-        self->facts.is_unmanaged =
-            !there || (self->facts.is_unmanaged && !self->facts.is_heard);
+        self->in_maintenance = !there && elsewhere;
+        self->is_unmanaged = !there;
     }
     self->cib_version = version;
-    self->cib_due = is_read && !self->facts.is_unmanaged
-                        ? 0
-                        : ovnha_deadline_after(ovnha_now(), REREAD_MS);
+    self->cib_due = is_read && there ? 0 : ovnha_deadline_after(ovnha_now(), REREAD_MS);
 }
 
 void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
@@ -127,7 +123,7 @@ void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
                                          .cib_due = ovnha_now()};
         ovnha_text_copy(self->node, sizeof self->node, active);
     }
-    const bool was_member = facts->is_member;
+    const bool was_member = facts->is_member, was_silent = !facts->is_heard;
 
     facts->has_retired = !node || strcmp(active, ovnha_instance_node(r)) == 0 ||
                          (peer && peer->stopped) || (was_heard && !peer->beat.holds_role);
@@ -138,5 +134,14 @@ void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
     if (!facts->has_retired && (facts->is_member || was_member)) {
         read_cib(r, is_urgent);
     }
+    if (facts->has_retired || (was_silent && facts->is_heard)) {
+        self->stays_until = 0;
+    }
+    /* A node without a daemon does not learn that its maintenance has ended. */
+    facts->is_unmanaged = self->is_unmanaged || (peer && peer->beat.is_unmanaged) ||
+                          (facts->is_unmanaged && !facts->is_heard);
+    facts->must_stay = self->in_maintenance ||
+                       (peer && peer->state.present && peer->beat.has_rival) ||
+                       !ovnha_deadline_passed(self->stays_until, ovnha_now());
     keep_probing(r);
 }

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 
@@ -406,7 +407,9 @@ bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kin
         operation->helper.controls_northd = ovnha_standby_controls_northd(r);
         operation->helper.announces_active =
             action == OVNHA_POST_PROMOTE ||
-            (action == OVNHA_LOAD_LATER && !r->pacemaker->calls.follows_port_change);
+            (action == OVNHA_LOAD_LATER && ovnha_pacemaker_holder_serves(r) &&
+             strcmp(ovnha_instance_facts(r)->memory.promoted,
+                    ovnha_sync_record(r)->active) != 0);
         ovnha_text_copy(operation->helper.active, OVNHA_NODE_SIZE,
                         ovnha_sync_record(r)->active);
         begun = ovnha_resident_begin_job(r, kind, operation, NULL, over);

@@ -139,7 +139,9 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
 bool ovnha_pacemaker_holds_role(const struct resident *r)
 {
     return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-           !r->pacemaker->calls.was_demoted;
+           !r->pacemaker->calls.was_demoted &&
+           (ovnha_instance_condition(r) != OVNHA_COPY_STOPPED ||
+            r->pacemaker->job.kind != RESIDENT_IDLE);
 }
 
 uint64_t ovnha_pacemaker_claim(const struct resident *r)

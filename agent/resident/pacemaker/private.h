@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
 
-#include <ovnha/eligibility.h>
 #include <ovnha/announcement.h>
 #include <ovnha/eligibility.h>
 
@@ -57,6 +56,7 @@ struct resident_calls {
     bool is_mistaken; /* Pacemaker takes this replica for promoted */
     struct ovnha_task reminder;
     ovnha_msec remind_at;
+    unsigned n_reminders; /* in a row */
     /* port_change.c */
     bool is_held_for_ports;
     bool follows_port_change; /* until it has a source again */
@@ -67,6 +67,8 @@ struct resident_calls {
 struct resident_holder {
     char node[OVNHA_NODE_SIZE];
     struct ovnha_holder_facts facts;
+    bool is_unmanaged, in_maintenance; /* according to the CIB */
+    ovnha_msec stays_until;            /* after a claim that it has ignored */
     uint64_t cib_version;
     ovnha_msec cib_due; /* 0: only after a change of the version */
     struct ovnha_task probe;

@@ -412,7 +412,7 @@ static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
         "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b,"
-        "s:I}}",
+        "s:I,s:b,s:b}}",
         "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -425,7 +425,8 @@ static json_t *beat_to_json(const struct resident *r)
         "storing", ovnha_sync_is_storing(r),
         "changes-ports", ovnha_pacemaker_changes_ports(r),
         "forgotten-role", ovnha_pacemaker_holds_role(r), "claim",
-        (json_int_t)ovnha_pacemaker_claim(r));
+        (json_int_t)ovnha_pacemaker_claim(r), "unmanaged",
+        ovnha_membership_is_unmanaged(r), "rival", ovnha_membership_has_rival(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -573,24 +574,8 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         if (peer->nodeid == nodeid) {
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
-            const bool changes_ports = json_is_true(json_object_get(beat, "changes-ports"));
-            const bool holds_role =
-                serves || json_is_true(json_object_get(beat, "forgotten-role"));
-            const uint64_t claim =
-                (uint64_t)json_integer_value(json_object_get(beat, "claim"));
 
-            if (serves && !peer->beat.serves) {
-                ovnha_resident_wake(r); /* a feeder can connect now */
-            }
-            if (changes_ports != peer->beat.changes_ports ||
-                holds_role != peer->beat.holds_role || claim != peer->beat.claim) {
-                ovnha_resident_wake(r);
-            }
-            peer->beat.changes_ports = changes_ports;
-            peer->beat.holds_role = holds_role;
-            peer->beat.claim = claim;
-            peer->beat.at = ovnha_now();
-            peer->beat.serves = serves;
+            ovnha_peers_take_role(r, peer, beat);
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);

@@ -99,4 +99,8 @@ void ovnha_peers_take_failure(struct resident_peer *peer, const json_t *failure)
 /* A new object {NODE: FAILURE}. */
 json_t *ovnha_peers_failures_to_json(const struct resident *r);
 
+/* Takes the members of a heartbeat that concern a role change. */
+void ovnha_peers_take_role(struct resident *r, struct resident_peer *peer,
+                           const json_t *beat);
+
 #endif

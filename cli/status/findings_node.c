@@ -129,7 +129,8 @@ static void judge_instance(const struct ovnha_overview *o,
     /* If fencing works, a node is unclean only for seconds.  Pacemaker reports it in its
      * last role until then. */
     (void)ovnha_find_absence(f,
-                             seen->unclean && seen->role == OVNHA_CLI_PROMOTED
+                             (seen->unclean || (!seen->online && !node->serving)) &&
+                                     seen->role == OVNHA_CLI_PROMOTED
                                  ? OVNHA_CRITICAL
                                  : OVNHA_WARNING,
                              &o->cluster, seen);
@@ -151,7 +152,7 @@ static void judge_helper(const struct ovnha_overview *o,
     const char *name = node->name;
 
     if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node) &&
-        (node->seen->online || !node->serving)) {
+        (node->seen->online || node->seen->unclean)) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_HELPER, name,
                            "the ovnha daemon on %s is unreachable", name);
         ovnha_by_daemon_restart(f, &o->cluster, node->seen);

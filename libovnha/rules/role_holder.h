@@ -15,7 +15,7 @@ struct ovnha_holder_facts {
     bool has_retired; /* according to its last heartbeat */
     bool is_heard;    /* that heartbeat is recent */
     bool is_member;   /* of Corosync */
-    /* Whether its servers answered the last request since that heartbeat. */
+    /* Whether all or none of its servers answered the last probe since that heartbeat. */
     enum ovnha_tristate answers;
     bool is_unmanaged; /* so it may stay writable without Corosync */
     /* It is unmanaged although the resource as a whole is not, or it ignores claims. */

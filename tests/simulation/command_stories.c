@@ -259,6 +259,37 @@ static void node_without_a_cluster_keeps_the_role(void **state)
     assert_recovers();
 }
 
+static void start_without_cluster_on_active(void)
+{
+    start_and_forget();
+    toggle_node_maintenance(active);
+    stop_cluster(active);
+    pass(5000);
+}
+
+static void stopped_replicas_do_not_replace_an_untracked_node(void **state)
+{
+    (void)state;
+    start_without_cluster_on_active();
+    others[0]->managed.is_standby = others[1]->managed.is_standby = true;
+    pass(15000);
+    power_off(active);
+    others[0]->managed.is_standby = others[1]->managed.is_standby = false;
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+}
+
+/* No daemon would make its servers read-only when they continue. */
+static void hung_node_without_a_cluster_keeps_the_role(void **state)
+{
+    (void)state;
+    start_without_cluster_on_active();
+    silence_server(active, 0, false, 40000);
+    silence_server(active, 1, false, 40000);
+    pass(45000);
+    assert_ptr_equal(the_active(), active);
+}
+
 /* A date rule does not change the CIB file. */
 static void maintenance_window_reaches_the_replicas(void **state)
 {
@@ -368,6 +399,8 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_waits_for_an_active_node_without_daemon),
     STORY(node_in_maintenance_keeps_the_role),
     STORY(node_without_a_cluster_keeps_the_role),
+    STORY(stopped_replicas_do_not_replace_an_untracked_node),
+    STORY(hung_node_without_a_cluster_keeps_the_role),
     STORY(maintenance_window_reaches_the_replicas),
     STORY(node_in_maintenance_fails_over_when_lost),
     STORY(node_in_maintenance_is_read_only_without_quorum),

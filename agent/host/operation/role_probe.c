@@ -23,10 +23,11 @@ static const struct {
     [OVNHA_PATIENCE_FULL] = {5000, 500, 15000},
 };
 
-/* A port without an answer counts as closed.  With patience, a refusal is an answer too,
- * because this node's TLS settings may be at fault. */
-static enum ovnha_listener ask(const struct ovnha_client_probe *probe,
-                               enum ovnha_patience patience)
+enum sign { UNREACHABLE, NO_SERVER, ALIVE, SERVES };
+
+/* A refusal can be the fault of this node's TLS settings.  A hung server without a daemon
+ * would accept writes again when it continues. */
+static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience patience)
 {
     const enum ovnha_listener port = ovnha_listener_probe(
         probe->method, limits[patience].connect_ms, limits[patience].hold_ms);
@@ -36,23 +37,26 @@ static enum ovnha_listener ask(const struct ovnha_client_probe *probe,
     struct ovnha_probe_result result;
 
     if (port != OVNHA_LISTENER_OPEN) {
-        return port;
+        return port == OVNHA_LISTENER_CLOSED ? NO_SERVER : UNREACHABLE;
     }
     ovnha_client_probe(probe, deadline, &result);
-    return result.attempt == OVNHA_ATTEMPT_SERVED ||
-                   (patience != OVNHA_PATIENCE_NONE &&
+    if (result.attempt == OVNHA_ATTEMPT_SERVED) {
+        return SERVES;
+    }
+    return patience == OVNHA_PATIENCE_FULL ||
+                   (patience == OVNHA_PATIENCE_SOME &&
                     !ovnha_deadline_passed(prompt, ovnha_now()))
-               ? OVNHA_LISTENER_OPEN
-               : OVNHA_LISTENER_CLOSED;
+               ? ALIVE
+               : NO_SERVER;
 }
 
-bool ovnha_active_node_answers(const struct ovnha_context *context,
-                               const struct ovnha_facts *local,
-                               const struct ovnha_repl_state *record,
-                               enum ovnha_patience patience)
+enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
+                                              const struct ovnha_facts *local,
+                                              const struct ovnha_repl_state *record,
+                                              enum ovnha_patience patience)
 {
     const struct ovnha_settings *settings = &local->settings;
-    enum ovnha_listener port = OVNHA_LISTENER_CLOSED;
+    size_t n[SERVES + 1] = {0};
     struct ovnha_cluster_node node;
     char method[OVNHA_METHOD_SIZE];
     struct ovnha_client_probe probe = {.params = &context->params,
@@ -60,7 +64,7 @@ bool ovnha_active_node_answers(const struct ovnha_context *context,
                                        .generation = record->generation.uuid};
 
     ovnha_links_find(context, record->active, &node);
-    for (; probe.db < settings->n_dbs && port == OVNHA_LISTENER_CLOSED; probe.db++) {
+    for (; probe.db < settings->n_dbs && !n[UNREACHABLE]; probe.db++) {
         const struct ovnha_db_settings *db = &settings->db[probe.db];
         const char *source = local->memory.remote[probe.db];
 
@@ -71,17 +75,19 @@ bool ovnha_active_node_answers(const struct ovnha_context *context,
             ovnha_method_active(method, db->protocol, node.link[0].addr,
                                 db->replication_port);
         }
-        port = ask(&probe, patience);
+        n[ask(&probe, patience)]++;
     }
     /* An unmanaged node misses a change of the replication ports. */
-    if (port == OVNHA_LISTENER_CLOSED && patience != OVNHA_PATIENCE_NONE &&
+    if (n[NO_SERVER] == settings->n_dbs && patience != OVNHA_PATIENCE_NONE &&
         settings->master_ip[0]) {
         probe.db = settings->n_dbs - 1;
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);
-        port = ask(&probe, OVNHA_PATIENCE_NONE);
+        return ask(&probe, OVNHA_PATIENCE_NONE) == SERVES ? OVNHA_YES : OVNHA_NO;
     }
-    return port == OVNHA_LISTENER_OPEN;
+    return n[SERVES] == settings->n_dbs ? OVNHA_YES
+           : n[SERVES] || n[ALIVE]      ? OVNHA_UNKNOWN
+                                        : OVNHA_NO;
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

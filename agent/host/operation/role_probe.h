@@ -7,11 +7,12 @@
 
 enum ovnha_patience { OVNHA_PATIENCE_NONE, OVNHA_PATIENCE_SOME, OVNHA_PATIENCE_FULL };
 
-/* Whether a server of the recorded active node answers.  Blocks. */
-bool ovnha_active_node_answers(const struct ovnha_context *context,
-                               const struct ovnha_facts *local,
-                               const struct ovnha_repl_state *record,
-                               enum ovnha_patience patience);
+/* OVNHA_YES if all servers of the recorded active node answer, and OVNHA_UNKNOWN if one
+ * may still accept writes.  Blocks. */
+enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
+                                              const struct ovnha_facts *local,
+                                              const struct ovnha_repl_state *record,
+                                              enum ovnha_patience patience);
 
 /* Has Pacemaker probe this instance if it is unmanaged and no instance is promoted;
  * otherwise OVNHA_ERR_UNAVAILABLE. */

@@ -80,7 +80,9 @@ static void withdraw_if_unrecorded(struct resident *r)
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
 
-    if (is_being_struck_out(r) && active->beat.serves) {
+    if ((is_being_struck_out(r) && active->beat.serves) ||
+        (ovnha_instance_condition(r) == OVNHA_COPY_STOPPED &&
+         ovnha_pacemaker_holder_is_untracked(r))) {
         ovnha_resident_withdraw(
             r, "this replica was stopped, but the active node still lists it as "
                "in sync");

@@ -40,15 +40,14 @@ static enum ovnha_result probe(const struct ovnha_task_call *call)
     /* A lost host must be recognized before Corosync reports it, but an unmanaged one
      * that has outlived its daemon may only be busy. */
     const enum ovnha_patience patience =
-        !facts->is_unmanaged          ? OVNHA_PATIENCE_NONE
-        : facts->answers == OVNHA_YES ? OVNHA_PATIENCE_FULL
-        : is_overdue(active_peer(r))  ? OVNHA_PATIENCE_NONE
-                                      : OVNHA_PATIENCE_SOME;
+        !facts->is_unmanaged             ? OVNHA_PATIENCE_NONE
+        : r->pacemaker->holder.was_alive ? OVNHA_PATIENCE_FULL
+        : is_overdue(active_peer(r))     ? OVNHA_PATIENCE_NONE
+                                         : OVNHA_PATIENCE_SOME;
 
-    return ovnha_active_node_answers(r->context, ovnha_instance_facts(r),
-                                     ovnha_sync_record(r), patience)
-               ? OVNHA_OK
-               : OVNHA_ERR_UNAVAILABLE;
+    *(enum ovnha_tristate *)call->data = ovnha_active_node_answers(
+        r->context, ovnha_instance_facts(r), ovnha_sync_record(r), patience);
+    return OVNHA_OK;
 }
 
 static void take_probe(void *aux)
@@ -56,22 +55,25 @@ static void take_probe(void *aux)
     struct resident *r = aux;
     struct resident_holder *self = &r->pacemaker->holder;
     struct ovnha_task_outcome outcome;
+    enum ovnha_tristate answers;
 
-    if (ovnha_task_take(&self->probe, &outcome, NULL) &&
-        outcome.result != OVNHA_ERR_LOST) {
-        self->facts.answers = outcome.result == OVNHA_OK ? OVNHA_YES : OVNHA_NO;
+    if (ovnha_task_take(&self->probe, &outcome, &answers) && outcome.result == OVNHA_OK) {
+        self->facts.answers = answers;
+        self->was_alive = answers != OVNHA_NO;
         ovnha_resident_wake(r);
     }
 }
 
 static void keep_probing(struct resident *r)
 {
-    static const struct ovnha_task_class task = {.name = "ovnha-holder", .run = probe};
+    static const struct ovnha_task_class task = {
+        .name = "ovnha-holder", .run = probe, .data_size = sizeof(enum ovnha_tristate)};
     struct resident_holder *self = &r->pacemaker->holder;
 
     if (!ovnha_holder_needs_probe(&self->facts)) {
         ovnha_task_abandon(&self->probe);
         self->facts.answers = OVNHA_UNKNOWN;
+        self->was_alive = false;
         self->probe_due = 0;
     } else if (!ovnha_task_is_pending(&self->probe) &&
                ovnha_deadline_passed(self->probe_due, ovnha_now()) &&

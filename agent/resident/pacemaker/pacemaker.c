@@ -154,6 +154,11 @@ bool ovnha_pacemaker_holder_serves(const struct resident *r)
     return ovnha_holder_serves(&r->pacemaker->holder.facts);
 }
 
+bool ovnha_pacemaker_holder_is_untracked(const struct resident *r)
+{
+    return r->pacemaker->holder.facts.is_unmanaged && r->pacemaker->holder.was_alive;
+}
+
 bool ovnha_pacemaker_changes_ports(const struct resident *r)
 {
     const struct resident_calls *calls = &r->pacemaker->calls;

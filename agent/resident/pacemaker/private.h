@@ -73,6 +73,7 @@ struct resident_holder {
     ovnha_msec cib_due; /* 0: only after a change of the version */
     struct ovnha_task probe;
     ovnha_msec probe_due;
+    bool was_alive; /* at the last probe */
 };
 
 struct resident_score {

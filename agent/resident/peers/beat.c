@@ -226,10 +226,10 @@ static void count_own_beat(struct resident *r)
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
     const bool active_is_serving =
-        active && !active->beat.gated &&
-        (ovnha_resident_is_cluster_member(r, active->nodeid)
-             ? active->beat.serves || active->beat.measures
-             : ovnha_pacemaker_holder_serves(r));
+        !(active && active->beat.gated) &&
+        ((active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
+          (active->beat.serves || active->beat.measures)) ||
+         ovnha_pacemaker_holder_is_untracked(r));
 
     ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
                            ovnha_instance_node(r), ovnha_instance_attachment(r),

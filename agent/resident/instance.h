@@ -85,7 +85,7 @@ void ovnha_resident_look_routinely(struct resident *r);
 enum ovnha_result ovnha_resident_write_marker(struct resident *r, const char *uuid,
                                               const char *parent,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
-/* Marks the databases as having all writes of ovnha_roles_completed_in(). */
+/* Marks the databases as having all writes of the recorded generation. */
 enum ovnha_result ovnha_resident_write_complete(struct resident *r,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *node,

@@ -24,6 +24,7 @@
 
 #include "cli/base/progress.h"
 #include "libovnha/copies/kept_files.h"
+#include "libovnha/copies/salvage_plan.h"
 #include "salvage_backup.h"
 #include "salvage_places.h"
 #include "salvage_show.h"
@@ -98,7 +99,8 @@ static void print_previous(const char *resource)
     json_decref(files);
 }
 
-static int print_json_list(const char *resource, const struct ovnha_aside_list *list)
+static int print_json_list(const char *resource, const struct ovnha_aside_store *store,
+                           const struct ovnha_aside_list *list)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE), *copies = json_array();
 
@@ -108,11 +110,11 @@ static int print_json_list(const char *resource, const struct ovnha_aside_list *
 
         json_array_append_new(
             copies,
-            json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:b,s:b,s:o}", "name", entry->name, "db",
+            json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:b,s:b,s:b,s:o}", "name", entry->name, "db",
                       entry->mark.db, "generation", entry->mark.generation, "time",
                       entry->mark.time, "size", (json_int_t)entry->mark.size, "path",
                       entry->path, "copied", entry->copied, "salvaged", entry->salvaged,
-                      "rows",
+                      "in_doubt", ovnha_salvage_is_in_doubt(store, entry), "rows",
                       entry->rows >= 0 ? json_integer(entry->rows) : json_null()));
     }
     json_object_set_new(json, "copies", copies);
@@ -121,7 +123,8 @@ static int print_json_list(const char *resource, const struct ovnha_aside_list *
     return EXIT_OK;
 }
 
-static void print_preserved(const struct ovnha_aside_list *list)
+static void print_preserved(const struct ovnha_aside_store *store,
+                            const struct ovnha_aside_list *list)
 {
     if (list->n == 0) {
         printf("There are no preserved databases (old files with lost writes) on this "
@@ -138,6 +141,7 @@ static void print_preserved(const struct ovnha_aside_list *list)
                (unsigned long long)entry->mark.size, entry->rows >= 0 ? rows : "?",
                !entry->copied    ? "not copied yet"
                : entry->salvaged ? "salvaged"
+               : ovnha_salvage_is_in_doubt(store, entry) ? "in doubt"
                                  : "");
     }
     printf("\nROWS counts the rows with a lost insert, update or deletion.\n"
@@ -145,9 +149,10 @@ static void print_preserved(const struct ovnha_aside_list *list)
            "'ovnha salvage --done NAME'.\n");
 }
 
-static int print_list(const char *resource, const struct ovnha_aside_list *list)
+static int print_list(const char *resource, const struct ovnha_aside_store *store,
+                      const struct ovnha_aside_list *list)
 {
-    print_preserved(list);
+    print_preserved(store, list);
     print_previous(resource);
     return EXIT_OK;
 }
@@ -258,8 +263,8 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
         code = EXIT_UNKNOWN;
     } else {
         code = cli->n_operands > 0 ? for_names(cli, resource, &store, list)
-               : cli->json         ? print_json_list(resource, list)
-                                   : print_list(resource, list);
+               : cli->json         ? print_json_list(resource, &store, list)
+                                   : print_list(resource, &store, list);
     }
     free(list);
     return code;

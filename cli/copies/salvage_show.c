@@ -132,6 +132,8 @@ static void print_json(const struct job *job, json_t *more)
 
     json_object_set_new(head, "resource", json_string(job->resource));
     json_object_set_new(head, "name", json_string(job->request.entry->name));
+    json_object_set_new(head, "in_doubt",
+                        json_boolean(ovnha_salvage_summary(job->plan)->in_doubt));
     json_object_update(head, more);
     ovnha_salvage_print_json(job->plan, head, stdout);
     json_decref(head);
@@ -145,10 +147,11 @@ static void print_doubts(const struct ovnha_salvage_summary *summary, const char
                "unknown.\n",
                prefix);
     }
-    if (summary->to_apply > 0 && !summary->loss_proven) {
+    if (summary->in_doubt && summary->to_apply + summary->skipped > 0) {
         printf(
+            "%sIn doubt: the active node may have had these changes.\n"
             "%sCheck that none of these changes was undone on purpose after the failover.\n",
-            prefix);
+            prefix, prefix);
     }
     if (summary->undecided > 0) {
         printf("%sRows or values that exist only on the active node: %zu. They are left\n"
@@ -161,9 +164,9 @@ static void print_summary(const struct job *job, const char *prefix)
 {
     const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
 
-    printf("%s%s: lost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
-           prefix, job->request.entry->name, summary->inserts, summary->updates,
-           summary->deletions, summary->conflicts);
+    printf("%s%s: %slost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
+           prefix, job->request.entry->name, summary->in_doubt ? "possibly " : "",
+           summary->inserts, summary->updates, summary->deletions, summary->conflicts);
     if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
         printf("%sTables that OVN daemons maintain are omitted; --all includes them.\n",
                prefix);

@@ -609,6 +609,16 @@ static void judge_changes(const struct ovnha_overview *o,
                     "/var/log/ovn/ovn-northd.log");
 }
 
+/* Without a daemon that tells doubt from loss, `in_doubt` is negative. */
+static const char *describe_loss(const struct ovnha_overview_node *node)
+{
+    if (node->in_doubt < 0 || node->in_doubt >= node->set_aside) {
+        return "in doubt: they may be lost, or clients may have undone them";
+    }
+    return node->in_doubt > 0 ? "that were lost, and others that are in doubt"
+                              : "that were lost in a failover or split brain";
+}
+
 static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -645,10 +655,9 @@ static void judge_copy(const struct ovnha_overview *o,
     }
     if (node->set_aside > 0) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SET_ASIDE, node->name,
-                           "%s has %lld preserved database%s with changes that were lost "
-                           "in a failover or split brain",
-                           node->name, (long long)node->set_aside,
-                           node->set_aside == 1 ? "" : "s");
+                           "%s has %lld preserved database%s with changes %s", node->name,
+                           (long long)node->set_aside, node->set_aside == 1 ? "" : "s",
+                           describe_loss(node));
         ovnha_advise(f, "to review the changes, run on %s: ovnha salvage", node->name);
     }
 }

@@ -179,6 +179,7 @@ struct ovnha_overview_node {
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
+    int64_t in_doubt;  /* those of them whose loss is not certain */
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
     int64_t flush_ms;  /* what its flushes to disk have taken lately; -1: unknown */
     bool manages_northd, northd_costly;

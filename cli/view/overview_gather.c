@@ -215,6 +215,7 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     /* They lie in files, helper or not. */
     if (self && self->set_aside < 0 && overview->may_ask) {
         self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
+        self->in_doubt = -1;
     }
     if (self && self->backup_at <= 0) {
         char path[OVNHA_PATH_SIZE];

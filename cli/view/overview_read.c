@@ -425,6 +425,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
+    node->in_doubt = number(from, "in-doubt");
     node->backup_at = number(from, "last-backup");
     node->manages_northd = flag(northd, "managed");
     node->northd_costly = flag(northd, "costly");

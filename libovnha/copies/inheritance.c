@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The list of inherited states: its text, and a replica's position in it. */
+/* The list of inherited generations: its text, its changes, and a replica's position in
+ * it. */
 #include "inheritance.h"
 
 #include <inttypes.h>
@@ -7,70 +8,171 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GENERATIONS_MAX 4
-#define PENDING         "pending"
-#define HASH_DIGITS     16
+#include <ovnha/marks.h>
+#include <ovnha/text.h>
 
-static const char *next_entry(const char *entry)
+#define HASH_DIGITS 16
+#define OWN         "+own"
+
+/* Later entries keep only the beginning of their ID, and one hash. */
+#define FULL_ENTRIES 5
+#define SHORT_ID     8
+
+static const char *const ends[] = {[OVNHA_END_HASHED] = "",
+                                   [OVNHA_END_OPEN] = "open",
+                                   [OVNHA_END_ALL] = "all",
+                                   [OVNHA_END_PENDING] = "pending"};
+
+static bool skip(const char **at, const char *word)
 {
-    entry += strcspn(entry, " ");
-    return entry + strspn(entry, " ");
+    const bool matches = strncmp(*at, word, strlen(word)) == 0;
+
+    *at += matches ? strlen(word) : 0;
+    return matches;
 }
 
-static bool is_entry_of(const char *entry, const char *generation)
+static void parse_id(const char **at, char id[OVNHA_UUID_SIZE])
 {
-    const size_t length = strlen(generation);
+    const size_t length = strcspn(*at, ":+@ ");
 
-    return length > 0 && strncmp(entry, generation, length) == 0 && entry[length] == ':';
+    snprintf(id, OVNHA_UUID_SIZE, "%.*s", (int)length, *at);
+    *at += length;
 }
 
-struct ovnha_states ovnha_inheritance_parse(const char *value, const char *generation)
+static bool parse_entry(const char *at, struct ovnha_inherited *entry)
 {
-    struct ovnha_states states = {.n = 0};
-    const char *at = value ? value : "";
+    struct ovnha_states *states = &entry->states;
 
-    while (*at && !is_entry_of(at, generation)) {
-        at = next_entry(at);
+    memset(entry, 0, sizeof *entry);
+    parse_id(&at, entry->generation);
+    if (!entry->generation[0] || !skip(&at, ":")) {
+        return false;
     }
-    if (!*at) {
-        return states;
+    entry->end = OVNHA_END_PENDING;
+    while (entry->end != OVNHA_END_HASHED && !skip(&at, ends[entry->end])) {
+        entry->end--;
     }
-    at += strlen(generation);
-    states.is_pending = strncmp(at + 1, PENDING, strlen(PENDING)) == 0;
-    while (states.n < OVNHA_STATES_MAX && (*at == ':' || *at == ',') &&
-           strspn(at + 1, "0123456789abcdef") == HASH_DIGITS) {
-        states.hash[states.n++] = strtoull(at + 1, NULL, 16);
-        at += 1 + HASH_DIGITS;
+    if (skip(&at, "=")) {
+        parse_id(&at, entry->heir);
     }
-    return states;
+    while (states->n < OVNHA_STATES_MAX &&
+           strspn(at, "0123456789abcdef") == HASH_DIGITS) {
+        states->hash[states->n++] = strtoull(at, NULL, 16);
+        at += HASH_DIGITS;
+        skip(&at, ",");
+    }
+    entry->is_own = skip(&at, OWN);
+    entry->position = skip(&at, "@") ? strtoull(at, NULL, 10) : 0;
+    return true;
 }
 
-char *ovnha_inheritance_add(const char *value, const char *generation,
-                            const struct ovnha_states *states)
+void ovnha_inheritance_parse(const char *value, struct ovnha_inheritance *list)
+{
+    list->n = 0;
+    for (const char *at = value ? value : ""; *at && list->n < OVNHA_GENERATIONS_MAX;
+         at += strspn(at, " ")) {
+        list->n += parse_entry(at, &list->entry[list->n]);
+        at += strcspn(at, " ");
+    }
+}
+
+static void print_entry(const struct ovnha_inherited *entry, bool is_full, FILE *out)
+{
+    fprintf(out, "%.*s:%s", is_full ? OVNHA_UUID_SIZE : SHORT_ID, entry->generation,
+            ends[entry->end]);
+    if (entry->end == OVNHA_END_ALL) {
+        return;
+    }
+    if (entry->end == OVNHA_END_PENDING) {
+        fprintf(out, "=%s", entry->heir);
+    }
+    for (size_t i = 0; i < entry->states.n && (is_full || i == 0); i++) {
+        fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, entry->states.hash[i]);
+    }
+    fputs(entry->is_own ? OWN : "", out);
+    if (entry->position > 0) {
+        fprintf(out, "@%" PRIu64, entry->position);
+    }
+}
+
+char *ovnha_inheritance_format(const struct ovnha_inheritance *list)
 {
     char *text = NULL;
-    size_t size, n = 1;
+    size_t size, n_incomplete = 0;
     FILE *out = open_memstream(&text, &size);
 
     if (!out) {
         return NULL;
     }
-    fprintf(out, "%s:%s", generation, states->is_pending ? PENDING : "");
-    for (size_t i = 0; i < states->n; i++) {
-        fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, states->hash[i]);
-    }
-    for (const char *at = value ? value : ""; *at && n < GENERATIONS_MAX;
-         at = next_entry(at)) {
-        if (!is_entry_of(at, generation)) {
-            fprintf(out, " %.*s", (int)strcspn(at, " "), at);
-            n++;
-        }
+    for (size_t i = 0; i < list->n; i++) {
+        const struct ovnha_inherited *entry = &list->entry[i];
+
+        fputs(i ? " " : "", out);
+        print_entry(entry, entry->end != OVNHA_END_ALL && n_incomplete++ < FULL_ENTRIES,
+                    out);
     }
     if (fclose(out) != 0) {
         free(text);
         return NULL;
     }
     return text;
+}
+
+struct ovnha_inherited *ovnha_inheritance_find(struct ovnha_inheritance *list,
+                                               const char *generation)
+{
+    for (size_t i = 0; i < list->n; i++) {
+        const char *id = list->entry[i].generation;
+        const size_t length = strlen(id) == SHORT_ID ? SHORT_ID : OVNHA_UUID_SIZE;
+
+        if (strncmp(id, generation, length) == 0) {
+            return &list->entry[i];
+        }
+    }
+    return NULL;
+}
+
+static struct ovnha_inherited *find_or_open(struct ovnha_inheritance *list,
+                                            const char *generation)
+{
+    struct ovnha_inherited *entry = ovnha_inheritance_find(list, generation);
+
+    if (!entry) {
+        entry = list->entry;
+        list->n += list->n < OVNHA_GENERATIONS_MAX;
+        memmove(entry + 1, entry, (list->n - 1) * sizeof *entry);
+        *entry = (struct ovnha_inherited){.end = OVNHA_END_OPEN};
+        ovnha_text_copy(entry->generation, sizeof entry->generation, generation);
+    }
+    return entry;
+}
+
+/* The open entry is not the parent's after "ovnha accept-loss", or after the promotion of
+ * a replica that had not yet loaded the parent. */
+void ovnha_inheritance_advance(struct ovnha_inheritance *list,
+                               const struct ovnha_inheritance_facts *facts)
+{
+    if (facts->parent[0]) {
+        struct ovnha_inherited *parent = find_or_open(list, facts->parent);
+
+        parent->is_own |= facts->is_parent_own;
+        if (parent->end == OVNHA_END_PENDING && !parent->heir[0]) {
+            parent->end = OVNHA_END_OPEN; /* left by a version up to 1.0.0 */
+        }
+    }
+    struct ovnha_inherited *current = find_or_open(list, facts->generation);
+
+    if (facts->position > current->position) {
+        current->position = facts->position;
+    }
+    for (struct ovnha_inherited *e = list->entry; e < list->entry + list->n; e++) {
+        if (e != current && e->end == OVNHA_END_OPEN) {
+            e->end = ovnha_marks_complete_has(facts->complete, e->generation)
+                         ? OVNHA_END_ALL
+                         : OVNHA_END_PENDING;
+            ovnha_text_copy(e->heir, sizeof e->heir, facts->generation);
+        }
+    }
 }
 
 /* The replica's last step must be one that the promoted node took before its own last

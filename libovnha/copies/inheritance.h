@@ -9,33 +9,71 @@
 #include <ovnha/database.h>
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
+#include <ovnha/record.h>
 
-/* Internal: what a promoted node inherited from the previous generation.
+/* Internal: how much of each generation a database has inherited.
  *
- * The active server's rows cannot show whether a row never arrived, or was deleted after
- * the promotion.  The promoted node therefore publishes hashes of the last contents that
- * it had before.  They are in the root row, for the last few generations:
+ * The active server's rows cannot show whether a row never arrived, or was deleted later.
+ * The active node therefore keeps a list in the root row, latest generation first:
  *
- *   ovnha-RESOURCE-inherited = GENERATION:HASH,HASH,... GENERATION:pending ...
- */
+ *   ovnha-RESOURCE-inherited = GENERATION:END[+own][@POSITION] ...
+ *
+ * END is "open", "all", "pending=HEIR", or any number of hashes with commas between them.
+ * Versions up to 1.0.0 read and write only "pending" and hashes, and skip the rest. */
 
 #define OVNHA_INHERITED_SUFFIX "-inherited"
 #define OVNHA_STATES_MAX       16
+#define OVNHA_GENERATIONS_MAX  100
 
 /* Hashes of the successive contents of a database, the latest first.  They cover only
  * what users write, and neighbors differ. */
 struct ovnha_states {
     size_t n;
     uint64_t hash[OVNHA_STATES_MAX];
-    bool is_pending; /* the promoted node is still computing them */
 };
 
-/* What `value`, which may be NULL, says was inherited from `generation`. */
-struct ovnha_states ovnha_inheritance_parse(const char *value, const char *generation);
+enum ovnha_generation_end {
+    OVNHA_END_HASHED,  /* `states` has the last inherited contents, if they are known */
+    OVNHA_END_OPEN,    /* the generation is being served */
+    OVNHA_END_ALL,     /* every write was inherited */
+    OVNHA_END_PENDING, /* the contents before the marker of `heir` are to be hashed */
+};
 
-/* Returns `value` with a new first entry, for the caller to free, or NULL. */
-char *ovnha_inheritance_add(const char *value, const char *generation,
-                            const struct ovnha_states *states);
+struct ovnha_inherited {
+    char generation[OVNHA_UUID_SIZE]; /* abbreviated in old entries */
+    enum ovnha_generation_end end;
+    char heir[OVNHA_UUID_SIZE];
+    struct ovnha_states states;
+    bool is_own; /* its active node began the next generation, and had kept its power */
+    /* Increases while the generation is served, and replicates in order with the data: a
+     * file with a lower position has nothing that this database lacks.  0 if unknown. */
+    uint64_t position;
+};
+
+struct ovnha_inheritance {
+    size_t n;
+    struct ovnha_inherited entry[OVNHA_GENERATIONS_MAX];
+};
+
+/* `value` may be NULL. */
+void ovnha_inheritance_parse(const char *value, struct ovnha_inheritance *list);
+
+/* Returns a string for the caller to free, or NULL. */
+char *ovnha_inheritance_format(const struct ovnha_inheritance *list);
+
+/* Returns NULL if there is no such entry. */
+struct ovnha_inherited *ovnha_inheritance_find(struct ovnha_inheritance *list,
+                                               const char *generation);
+
+struct ovnha_inheritance_facts {
+    const char *generation, *parent, *complete; /* the markers of the database */
+    bool is_parent_own;
+    uint64_t position; /* 0 leaves it unchanged */
+};
+
+/* Opens the entry of the generation and ends all others.  Idempotent. */
+void ovnha_inheritance_advance(struct ovnha_inheritance *list,
+                               const struct ovnha_inheritance_facts *facts);
 
 /* Whether a replica with the states `own` was certainly behind the promoted node.  If a
  * value changes back and forth, it may as well have been ahead. */
@@ -45,16 +83,22 @@ bool ovnha_inheritance_is_behind(const struct ovnha_states *own,
 struct ovnha_inheritance_request {
     const struct ovnha_database *database;
     const char *resource;
-    const char *file, *socket; /* of the server that was just promoted */
-    const char *parent, *generation;
+    const char *file, *socket; /* of the active server */
+    const char *generation;    /* that it serves */
+    bool is_parent_own;
+    uint64_t position;
     ovnha_msec deadline;
 };
 
-/* Marks the parent's entry as pending, replays the file up to the marker of the new
- * generation, and stores the result.  The entry is empty if a compaction has removed that
- * history. */
+/* Advances the server's list, and sets *is_pending if an entry awaits its hashes.
+ * OVNHA_ERR_CONFLICT if the server lacks the marker of the generation. */
 enum ovnha_result
 ovnha_inheritance_publish(const struct ovnha_inheritance_request *request,
-                          struct ovnha_err *err) OVNHA_MUST_USE;
+                          bool *is_pending, struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Replays the file for each pending entry, and stores the hashes.  An entry gets none if
+ * a compaction or a resync has removed that history. */
+enum ovnha_result ovnha_inheritance_hash(const struct ovnha_inheritance_request *request,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -48,47 +48,121 @@ static const char *find_value(json_t *results, const char *column, const char *k
     {
         const char *name = json_string_value(json_array_get(pair, 0));
 
-        if (name && strcmp(name, key) == 0) {
+        if (name && strcmp(name, key) == 0 && json_is_string(json_array_get(pair, 1))) {
             return json_string_value(json_array_get(pair, 1));
+        }
+    }
+    return "";
+}
+
+/* Returns false if the server, whose root row is in `root`, must not be changed. */
+typedef bool edit_fn(struct ovnha_inheritance *list, json_t *root, const void *aux);
+
+/* The daemon and its task both edit the list.  The mutation has no effect unless the old
+ * value is still there, so the edit is repeated until it changes nothing. */
+static enum ovnha_result update(const struct ovnha_inheritance_request *request,
+                                edit_fn *edit, const void *aux,
+                                struct ovnha_inheritance *list, struct ovnha_err *err)
+{
+    const struct ovnha_database *database = request->database;
+    const char *column = database->marker_column;
+    char key[KEY_SIZE];
+
+    snprintf(key, sizeof key, "ovnha-%s" OVNHA_INHERITED_SUFFIX, request->resource);
+    for (int n = 0; n < ATTEMPTS; n++) {
+        json_t *root = NULL, *results = NULL;
+        enum ovnha_result result =
+            transact(request, ovnha_marks_query(database), &root, err);
+        const char *old = find_value(root, column, key);
+
+        ovnha_inheritance_parse(old, list);
+        char *value = result == OVNHA_OK && edit(list, root, aux)
+                          ? ovnha_inheritance_format(list)
+                          : NULL;
+        const bool is_stored = value && strcmp(value, old) == 0;
+
+        if (value && !is_stored) {
+            result = transact(
+                request,
+                json_pack("[{s:s,s:s,s:[],s:[[s,s,[s,[[s,s]]]],[s,s,[s,[[s,s]]]]]}]",
+                          "op", "mutate", "table", database->root_table, "where",
+                          "mutations", column, "delete", "map", key, old, column,
+                          "insert", "map", key, value),
+                &results, err);
+        }
+        free(value);
+        json_decref(root);
+        json_decref(results);
+        if (is_stored || result != OVNHA_OK) {
+            return result;
+        }
+    }
+    return ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s: ovnha's keys in %s have changed",
+                      database->schema, database->root_table);
+}
+
+static bool advance(struct ovnha_inheritance *list, json_t *root, const void *aux)
+{
+    const struct ovnha_inheritance_request *request = aux;
+    char complete[OVNHA_COMPLETE_SIZE];
+    struct ovnha_copy_marks marks;
+
+    if (ovnha_marks_read(request->database, request->resource, "", root, &marks, NULL) !=
+            OVNHA_OK ||
+        strcmp(marks.generation, request->generation) != 0) {
+        return false;
+    }
+    ovnha_marks_read_complete(request->database, request->resource, root, complete);
+    const struct ovnha_inheritance_facts facts = {.generation = marks.generation,
+                                                  .parent = marks.parent,
+                                                  .complete = complete,
+                                                  .is_parent_own = request->is_parent_own,
+                                                  .position = request->position};
+
+    ovnha_inheritance_advance(list, &facts);
+    return true;
+}
+
+static const struct ovnha_inherited *first_pending(const struct ovnha_inheritance *list)
+{
+    for (size_t i = 0; i < list->n; i++) {
+        if (list->entry[i].end == OVNHA_END_PENDING) {
+            return &list->entry[i];
         }
     }
     return NULL;
 }
 
-/* A result only replaces its pending entry, which a resync in between would remove. */
-static enum ovnha_result store(const struct ovnha_inheritance_request *request,
-                               const struct ovnha_states *states, struct ovnha_err *err)
+enum ovnha_result
+ovnha_inheritance_publish(const struct ovnha_inheritance_request *request,
+                          bool *is_pending, struct ovnha_err *err)
 {
-    const struct ovnha_database *database = request->database;
-    const char *column = database->marker_column;
-    json_t *before = NULL, *results = NULL;
-    char key[KEY_SIZE];
+    struct ovnha_inheritance list;
+    const enum ovnha_result result = update(request, advance, request, &list, err);
 
-    snprintf(key, sizeof key, "ovnha-%s" OVNHA_INHERITED_SUFFIX, request->resource);
-    enum ovnha_result result =
-        transact(request, ovnha_marks_query(database), &before, err);
-    const char *old = find_value(before, column, key);
-    char *value = ovnha_inheritance_add(old, request->parent, states);
-
-    if (result == OVNHA_OK && value &&
-        (states->is_pending ||
-         ovnha_inheritance_parse(old, request->parent).is_pending)) {
-        result = transact(
-            request,
-            json_pack("[{s:s,s:s,s:[],s:[[s,s,[s,[s]]],[s,s,[s,[[s,s]]]]]}]", "op",
-                      "mutate", "table", database->root_table, "where", "mutations",
-                      column, "delete", "set", key, column, "insert", "map", key, value),
-            &results, err);
-    }
-    free(value);
-    json_decref(before);
-    json_decref(results);
+    *is_pending |= result == OVNHA_OK && first_pending(&list);
     return result;
 }
 
-/* The log is compared with a server that has nothing but the new generation's marker. */
+/* A result only replaces its pending entry, which a resync in between may remove. */
+static bool add_hashes(struct ovnha_inheritance *list, json_t *root, const void *aux)
+{
+    const struct ovnha_inherited *hashed = aux;
+    struct ovnha_inherited *entry = ovnha_inheritance_find(list, hashed->generation);
+
+    (void)root;
+    if (entry && entry->end == OVNHA_END_PENDING &&
+        strcmp(entry->heir, hashed->heir) == 0) {
+        entry->end = OVNHA_END_HASHED;
+        entry->states = hashed->states;
+    }
+    return true;
+}
+
+/* The log is compared with a server that has nothing but the heir's marker.  If that
+ * arrived together with data, the file does not show the contents at the promotion. */
 static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
-                                struct ovnha_states *states, struct ovnha_err *err)
+                                struct ovnha_inherited *pending, struct ovnha_err *err)
 {
     struct ovnha_aside_entry entry = {.mark.kind = OVNHA_ASIDE_ACTIVE};
     const struct ovnha_salvage_request log = {.entry = &entry,
@@ -103,7 +177,7 @@ static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
     snprintf(key, sizeof key, "ovnha-%s-generation", request->resource);
     s->request = &log;
     s->database = request->database;
-    s->markers = json_pack("{s:s}", key, request->generation);
+    s->markers = json_pack("{s:s}", key, pending->heir);
     enum ovnha_result result = ovnha_saved_copy_schema(entry.path, &s->file_schema, err);
 
     if (result == OVNHA_OK) {
@@ -115,29 +189,34 @@ static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
     for (uint32_t time = 2; result == OVNHA_OK && time <= s->n_records; time++) {
         if (s->records[time].proven) {
             salvage_hash_states(s);
-            *states = salvage_states(s, time);
             result = ovnha_salvage_status(s, err);
+            if (result == OVNHA_OK &&
+                s->records[time].state == s->records[time - 1].state) {
+                pending->states = salvage_states(s, time);
+            }
         }
     }
     ovnha_salvage_free(s);
     return result;
 }
 
-enum ovnha_result
-ovnha_inheritance_publish(const struct ovnha_inheritance_request *request,
-                          struct ovnha_err *err)
+enum ovnha_result ovnha_inheritance_hash(const struct ovnha_inheritance_request *request,
+                                         struct ovnha_err *err)
 {
-    const struct ovnha_states pending = {.is_pending = true}, none = {.n = 0};
-    struct ovnha_states states = none;
-    enum ovnha_result result = store(request, &pending, err);
+    struct ovnha_inheritance list;
+    enum ovnha_result result = update(request, advance, request, &list, err);
 
-    if (result != OVNHA_OK) {
-        return result;
+    for (int n = 0; n < OVNHA_GENERATIONS_MAX && result == OVNHA_OK; n++) {
+        const struct ovnha_inherited *pending = first_pending(&list);
+
+        if (!pending) {
+            break;
+        }
+        struct ovnha_inherited entry = *pending;
+        const enum ovnha_result replayed = replay(request, &entry, err);
+
+        result = update(request, add_hashes, &entry, &list, err);
+        result = result ? result : replayed;
     }
-    result = replay(request, &states, err);
-    if (result != OVNHA_OK) {
-        (void)store(request, &none, NULL);
-        return result;
-    }
-    return store(request, &states, err);
+    return result;
 }

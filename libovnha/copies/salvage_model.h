@@ -156,6 +156,7 @@ struct salvage {
     struct salvage_row *rows, *last_row;
 
     uint64_t file_size;
+    uint64_t position; /* of the log in its generation; see struct ovnha_inherited */
     uint32_t n_records;
     struct salvage_record *records; /* by time */
     bool compacted;                 /* the first record hides earlier history */
@@ -289,8 +290,12 @@ bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *
 void salvage_hash_states(struct salvage *s);
 struct ovnha_states salvage_states(const struct salvage *s, uint32_t time);
 
+/* Whether this pair of the root row has an entry for the log's generation. */
+bool salvage_read_inherited(const struct salvage *s, const char *key, json_t *value,
+                            struct ovnha_inherited *inherited);
+
 /* The last time up to which the node that ended the log's generation is known to have had
- * the log's changes, or 0. */
+ * the log's changes, or 0.  Sets `summary.in_doubt` if it may have had later ones. */
 uint32_t salvage_find_inherited(struct salvage *s);
 
 /* salvage_twins.c */

@@ -14,7 +14,6 @@ void salvage_summarize(struct salvage *s)
     struct ovnha_salvage_summary *summary = &s->summary;
     const struct salvage_row *counted = NULL;
 
-    summary->loss_proven = s->bounds.lost == s->bounds.visible + 1;
     for (const struct salvage_change *c = s->changes; c; c = c->next) {
         summary->inserts += c->kind == SALVAGE_INSERT;
         summary->deletions += c->kind == SALVAGE_DELETE;
@@ -51,6 +50,10 @@ static void find_bounds(struct salvage *s)
     salvage_read_stored(s);
     if (s->stored_format != SALVAGE_LOST_FORMAT) {
         salvage_find_bounds(s, salvage_find_inherited(s));
+        /* The server has a row that the next record deletes, or shares no history. */
+        if (s->bounds.lost == s->bounds.base + 1 || s->bounds.visible == 0) {
+            s->summary.in_doubt = false;
+        }
     }
 }
 

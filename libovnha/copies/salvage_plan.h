@@ -44,8 +44,8 @@ struct ovnha_salvage_summary {
     size_t undecided;
     bool base_known;
     bool is_provisional; /* the promoted node is about to publish what it inherited */
-    /* If not, a change that was replicated and then exactly undone looks lost. */
-    bool loss_proven;
+    /* The changes may instead have been replicated, and undone by clients. */
+    bool in_doubt;
 };
 
 /* The request must outlive the plan.  OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and
@@ -60,6 +60,10 @@ const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *
  * that later comparisons are not misled by later changes, including salvage's own. */
 enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Whether the file has not been compared, or its stored result is in doubt.  Cheap. */
+bool ovnha_salvage_is_in_doubt(const struct ovnha_aside_store *store,
+                               const struct ovnha_aside_entry *entry);
 
 /* Adds the changes that ovnha_salvage_apply() has applied to a list beside the file.  If
  * they are missing again later, they are conflicts. */

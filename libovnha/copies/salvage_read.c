@@ -156,7 +156,12 @@ static void note_markers(struct reader *r, json_t *values)
     json_array_foreach(marker_pairs(r->s, values), i, pair)
     {
         const char *key = json_string_value(json_array_get(pair, 0));
+        struct ovnha_inherited own;
 
+        if (salvage_read_inherited(r->s, key, json_array_get(pair, 1), &own) &&
+            own.position > r->s->position) {
+            r->s->position = own.position;
+        }
         if (key && is_unique_marker(key) &&
             json_equal(json_object_get(r->markers, key), json_array_get(pair, 1))) {
             r->s->records[r->time].proven = true;

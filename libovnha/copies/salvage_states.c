@@ -92,41 +92,91 @@ struct ovnha_states salvage_states(const struct salvage *s, uint32_t time)
     return states;
 }
 
-static struct ovnha_states read_inherited(const struct salvage *s)
+bool salvage_read_inherited(const struct salvage *s, const char *key, json_t *value,
+                            struct ovnha_inherited *inherited)
 {
-    struct ovnha_states states = {.n = 0};
+    const char *suffix = key ? strrchr(key, '-') : NULL;
+    struct ovnha_inheritance list;
+
+    if (!suffix || strcmp(suffix, OVNHA_INHERITED_SUFFIX) != 0) {
+        return false;
+    }
+    ovnha_inheritance_parse(json_string_value(value), &list);
+    const struct ovnha_inherited *entry =
+        ovnha_inheritance_find(&list, s->request->entry->mark.generation);
+
+    if (entry) {
+        *inherited = *entry;
+    }
+    return entry != NULL;
+}
+
+/* The last time up to `time` at which the log had one of `n` states, or 0. */
+static uint32_t find_state(const struct salvage *s, uint32_t time, const uint64_t *hash,
+                           size_t n)
+{
+    for (; time > 0; time--) {
+        for (size_t i = 0; i < n; i++) {
+            if (s->records[time].state == hash[i]) {
+                return time;
+            }
+        }
+    }
+    return 0;
+}
+
+/* `match` is the last time at which the log had the inherited content.  A former active
+ * node can be behind after a power loss.  A node that succeeds itself has all that it
+ * sent, unless its file was truncated: the log then continues after one of its states. */
+static bool was_behind(const struct salvage *s, const struct ovnha_inherited *inherited,
+                       uint32_t match)
+{
+    const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
+    const struct ovnha_states own = salvage_states(s, s->n_records);
+    const struct ovnha_states *states = &inherited->states;
+
+    if (kind != OVNHA_ASIDE_REPLICA) {
+        return kind == OVNHA_ASIDE_ACTIVE && !match &&
+               (!s->compacted || own.n == OVNHA_STATES_MAX) &&
+               ovnha_inheritance_is_behind(&own, states);
+    }
+    const uint32_t shared = find_state(s, s->n_records, states->hash, states->n);
+
+    return ovnha_inheritance_is_behind(&own, states) ||
+           (inherited->is_own && !match && (shared == 0 || shared == s->n_records));
+}
+
+uint32_t salvage_find_inherited(struct salvage *s)
+{
+    const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
+    struct ovnha_inherited inherited = {.position = 0};
+    const struct ovnha_states *states = &inherited.states;
     const char *key;
     json_t *value;
 
     json_object_foreach(s->markers, key, value)
     {
-        if (strcmp(strrchr(key, '-'), OVNHA_INHERITED_SUFFIX) == 0 && states.n == 0 &&
-            !states.is_pending) {
-            states = ovnha_inheritance_parse(json_string_value(value),
-                                             s->request->entry->mark.generation);
+        if (salvage_read_inherited(s, key, value, &inherited)) {
+            break;
         }
     }
-    return states;
-}
-
-uint32_t salvage_find_inherited(struct salvage *s)
-{
-    const struct ovnha_states inherited = read_inherited(s);
-    uint32_t time = s->n_records;
-
-    s->summary.is_provisional = inherited.is_pending;
-    if (inherited.n == 0) {
-        return 0;
+    if (kind != OVNHA_ASIDE_DOUBTED &&
+        (inherited.end == OVNHA_END_ALL ||
+         (s->position > 0 && s->position < inherited.position))) {
+        return s->n_records;
     }
-    salvage_hash_states(s);
-    const struct ovnha_states own = salvage_states(s, time);
+    s->summary.is_provisional = inherited.end == OVNHA_END_PENDING;
+    if (states->n > 0) {
+        salvage_hash_states(s);
+    }
+    const uint32_t match = find_state(s, s->n_records, states->hash, states->n > 0);
 
-    if (s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA &&
-        ovnha_inheritance_is_behind(&own, &inherited)) {
-        return time;
+    if (match == s->n_records || (states->n > 0 && was_behind(s, &inherited, match))) {
+        return s->n_records;
     }
-    while (time > 0 && s->records[time].state != inherited.hash[0]) {
-        time--;
-    }
-    return time;
+    /* The promoted node may have been far ahead, and have returned to an old content. */
+    s->summary.in_doubt =
+        !match || (kind == OVNHA_ASIDE_REPLICA && states->n == OVNHA_STATES_MAX &&
+                   !find_state(s, match, &states->hash[1], 1));
+    return match;
 }

@@ -19,10 +19,10 @@
 
 #define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
 
-static void stored_path(const struct salvage *s, char path[PATH_SIZE])
+static void stored_path(const struct ovnha_aside_store *store,
+                        const struct ovnha_aside_entry *entry, char path[PATH_SIZE])
 {
-    snprintf(path, PATH_SIZE, "%s/%s" OVNHA_ASIDE_LOST, s->request->store->directory,
-             s->request->entry->name);
+    snprintf(path, PATH_SIZE, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
 }
 
 static enum ovnha_result read_file(void *aux, char *bytes, size_t size, size_t *got,
@@ -63,6 +63,7 @@ static bool take_bounds(struct salvage *s, json_t *head)
     }
     s->bounds = (struct salvage_bounds){
         .base = (uint32_t)base, .visible = (uint32_t)visible, .lost = (uint32_t)lost};
+    s->summary.in_doubt = !json_is_false(json_object_get(head, "in_doubt"));
     return true;
 }
 
@@ -73,7 +74,7 @@ void salvage_read_stored(struct salvage *s)
     struct json_pull pull;
     struct ovnha_err err;
 
-    stored_path(s, path);
+    stored_path(s->request->store, s->request->entry, path);
     FILE *file = fopen(path, "re");
 
     if (!file) {
@@ -98,12 +99,32 @@ void salvage_read_stored(struct salvage *s)
     fclose(file);
 }
 
+/* Reads only the first member, which results of versions up to 1.0.0 lack. */
+bool ovnha_salvage_is_in_doubt(const struct ovnha_aside_store *store,
+                               const struct ovnha_aside_entry *entry)
+{
+    char path[PATH_SIZE], value[sizeof "true"];
+
+    stored_path(store, entry, path);
+    FILE *file = entry->rows > 0 ? fopen(path, "re") : NULL;
+
+    if (!file) {
+        return entry->rows < 0;
+    }
+    const bool in_doubt =
+        fscanf(file, "{ \"in_doubt\": %4s", value) == 1 && strcmp(value, "true") == 0;
+
+    fclose(file);
+    return in_doubt;
+}
+
 static bool print_result(struct salvage *s, FILE *file)
 {
-    json_t *head = json_pack(
-        "{s:i,s:I,s:{s:I,s:I,s:I}}", "format", SALVAGE_LOST_FORMAT, "size",
-        (json_int_t)s->file_size, "bounds", "base", (json_int_t)s->bounds.base, "visible",
-        (json_int_t)s->bounds.visible, "lost", (json_int_t)s->bounds.lost);
+    json_t *head =
+        json_pack("{s:b,s:i,s:I,s:{s:I,s:I,s:I}}", "in_doubt", s->summary.in_doubt,
+                  "format", SALVAGE_LOST_FORMAT, "size", (json_int_t)s->file_size,
+                  "bounds", "base", (json_int_t)s->bounds.base, "visible",
+                  (json_int_t)s->bounds.visible, "lost", (json_int_t)s->bounds.lost);
 
     ovnha_salvage_print_json(s, head, file);
     json_decref(head);
@@ -134,7 +155,7 @@ enum ovnha_result ovnha_salvage_remember(struct salvage *s, struct ovnha_err *er
     if (s->stored_format == SALVAGE_LOST_FORMAT || s->request->all) {
         return OVNHA_OK;
     }
-    stored_path(s, path);
+    stored_path(s->request->store, s->request->entry, path);
     snprintf(fresh, sizeof fresh, "%s.%d.new", path, (int)getpid());
     const struct ovnha_atomic_file file = {
         .path = path, .temporary = fresh, .durability = OVNHA_SYNC_CONTENTS};

@@ -11,7 +11,7 @@ import socket
 import threading
 
 import claim_cases as claims
-from salvage_lab import OVNHA, Lab, assert_same_rows, load_schema, main, run, same, wait_for
+from salvage_lab import FIRST, OVNHA, Lab, assert_same_rows, load_schema, main, run, same, wait_for
 
 TESTS = []
 
@@ -116,6 +116,110 @@ def only_what_follows_the_inherited_content_is_lost(lab):
     for kind in "replica", "active":
         lab.preserve(kind=kind)
         same(changes(lab), ["rows Logical_Switch"])
+
+
+def fall_behind(lab, rows=20):
+    lab.serve(lab.former, FIRST)
+    lab.former.nbctl(*set_type("p1", "router"))
+    lab.fork()
+    lab.active.nbctl(*set_type("p1", "localnet"))
+    for number in range(rows):
+        lab.active.transact({"op": "insert", "table": "Address_Set", "row": {"name": str(number)}})
+
+
+def verdict(lab, kind="replica"):
+    lab.preserve(kind=kind)
+    return "nothing" if not changes(lab) else "doubt" if lab.report()["in_doubt"] else "loss"
+
+
+def pass_generations(lab):
+    for number in range(3, 17):
+        lab.serve(lab.active, "g%d" % number, "g%d" % (number - 1), "complete" * (number % 2))
+
+
+@case
+def a_position_outlasts_compactions_and_generations(lab):
+    fall_behind(lab)
+    lab.serve(lab.active, FIRST)
+    for server in lab.former, lab.active:
+        server.ctl("ovsdb-server/compact")
+    lab.promote()
+    pass_generations(lab)
+    same([verdict(lab), verdict(lab, "doubted")], ["nothing", "doubt"])
+
+
+@case
+def a_handover_outlasts_generations(lab):
+    fall_behind(lab)
+    lab.promote(flags="complete")
+    pass_generations(lab)
+    same(verdict(lab, "active"), "nothing")
+
+
+@case
+def a_replica_that_was_ahead_reports_a_loss_after_many_generations(lab):
+    lab.serve(lab.former, FIRST)
+    lab.fork()
+    lab.former.nbctl(*set_type("p1", "router"))
+    lab.promote()
+    same(verdict(lab), "loss")
+    lab.serve(lab.former, FIRST)
+    pass_generations(lab)
+    same(verdict(lab), "loss")
+
+
+@case
+def a_difference_without_evidence_is_called_doubt(lab):
+    fall_behind(lab)
+    lab.promote()
+    same(verdict(lab), "doubt")
+    assert "In doubt" in lab.salvage("--apply")
+    lab.former.nbctl("ls-add", "stored")
+    lab.preserve(kind="replica")
+    lab.salvage()
+    with open("%s/%s.json" % (lab.aside, lab.name)) as note:
+        lab.write(note.name, dict(json.load(note), rows=2))
+    assert "2  in doubt" in run(OVNHA, "salvage", env=dict(os.environ, OVNHA_DURABLE_DIR=lab.directory))
+
+
+@case
+def a_node_that_succeeds_itself_has_what_it_sent(lab):
+    fall_behind(lab)
+    lab.promote(flags="own")
+    same(verdict(lab), "nothing")
+
+
+@case
+def a_node_that_succeeds_itself_with_a_truncated_file_hides_no_loss(lab):
+    lab.fork()
+    lab.former.nbctl(*set_type("p1", "router"))
+    lab.promote(flags="own")
+    same(verdict(lab), "loss")
+
+
+@case
+def a_former_active_node_can_be_behind_after_a_power_loss(lab):
+    fall_behind(lab, rows=2)
+    lab.promote()
+    same(verdict(lab, "active"), "nothing")
+
+
+@case
+def a_later_daemon_finishes_the_hashing(lab):
+    fall_behind(lab, rows=2)
+    lab.promote(flags="killed")
+    same(verdict(lab), "doubt")
+    lab.serve(lab.active, "g3", "g2")
+    same(verdict(lab), "nothing")
+
+
+@case
+def a_pending_entry_of_version_1_0_is_finished(lab):
+    fall_behind(lab, rows=2)
+    lab.active.nbctl("set", "NB_Global", ".", 'external_ids:ovnha-ovndb-inherited="%s:pending g0:pending g:"' % FIRST)
+    lab.promote()
+    same(verdict(lab), "nothing")
+    assert "pending" not in lab.active.nbctl("get", "NB_Global", ".", "external_ids")
 
 
 def end_every_other_session(listener, server):

@@ -11,6 +11,7 @@ import time
 import traceback
 
 OVNHA = os.environ["OVNHA_BUILDDIR"] + "/cli/ovnha"
+FIRST = "a1111111-1111-4111-8111-111111111111"
 SCHEMAS = "/usr/share/ovn/ovn-%s.ovsschema"
 TOOLS = {"nb": "OVN_NB_DB", "sb": "OVN_SB_DB",
          "ic-nb": "OVN_IC_NB_DB", "ic-sb": "OVN_IC_SB_DB"}
@@ -139,12 +140,18 @@ class Lab:
     def fork(self, *options):
         self.active = self.copy(self.former, "active", *options)
 
-    def promote(self, method=None):
+    def serve(self, server, generation, parent=None, flags="", method=None):
+        """Writes the markers and a new position, as an active node does."""
+        markers = {"generation": generation, "parent": parent, "complete": "complete" in flags and parent}
+        server.nbctl("set", "NB_Global", ".", *("external_ids:ovnha-ovndb-%s=%s" % pair
+                                                for pair in markers.items() if pair[1]))
+        run(os.environ["OVNHA_BUILDDIR"] + "/tests/lib/inherit", server.path, method or server.method,
+            generation, flags)
+
+    def promote(self, method=None, flags=""):
         """Ends the generation of `former`, as a failover to `active` does."""
-        self.generation = "g1"
-        self.active.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-generation=g2")
-        run(os.environ["OVNHA_BUILDDIR"] + "/tests/lib/inherit", self.active.path, method or self.active.method,
-            "g1", "g2")
+        self.generation = FIRST
+        self.serve(self.active, "g2", FIRST, flags, method)
 
     def preserve(self, local=None, kind=None):
         local = local or self.active

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* inherit FILE SOCKET PARENT GENERATION: does for a Northbound server what the daemon
- * does after a promotion. */
+/* inherit FILE SOCKET GENERATION FLAGS: does for a Northbound server what the active
+ * node's daemon does.  FLAGS may contain "own", and "killed" to skip the hashing. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "libovnha/copies/inheritance.h"
 
 int main(int argc, char **argv)
 {
-    struct ovnha_err err = {"usage: inherit FILE SOCKET PARENT GENERATION"};
+    struct ovnha_err err = {"usage: inherit FILE SOCKET GENERATION FLAGS"};
+    bool is_pending = false;
 
     if (argc == 5) {
         const struct ovnha_inheritance_request request = {
@@ -16,11 +18,14 @@ int main(int argc, char **argv)
             .resource = "ovndb",
             .file = argv[1],
             .socket = argv[2],
-            .parent = argv[3],
-            .generation = argv[4],
+            .generation = argv[3],
+            .is_parent_own = strstr(argv[4], "own") != NULL,
+            .position = (uint64_t)ovnha_now(),
             .deadline = ovnha_deadline_after(ovnha_now(), 120000)};
 
-        if (ovnha_inheritance_publish(&request, &err) == OVNHA_OK) {
+        if (ovnha_inheritance_publish(&request, &is_pending, &err) == OVNHA_OK &&
+            (!is_pending || strstr(argv[4], "killed") ||
+             ovnha_inheritance_hash(&request, &err) == OVNHA_OK)) {
             return EXIT_SUCCESS;
         }
     }

@@ -481,6 +481,10 @@ static void test_singular_and_plural(void **state)
     assert_non_null(strstr(findings->finding[1].text, "has 1 preserved database with"));
     assert_string_equal(findings->finding[2].text, "ovndb has failed 2 times on node3");
     assert_non_null(strstr(findings->finding[3].text, "has 2 preserved databases with"));
+    o->node[1].in_doubt = o->node[2].in_doubt = 1;
+    ovnha_overview_judge(o, findings);
+    assert_non_null(strstr(findings->finding[1].text, "with changes in doubt"));
+    assert_non_null(strstr(findings->finding[3].text, "were lost, and others"));
     free(findings);
     free(o);
 }

@@ -29,6 +29,14 @@ MOCK(enum ovnha_result, ovnha_resident_write_complete, struct resident *resident
     return OVNHA_OK;
 }
 
+MOCK(void, ovnha_storage_publish_inheritance, struct resident *resident, const char *parent,
+     const char *generation)
+{
+    (void)resident;
+    (void)parent;
+    (void)generation;
+}
+
 /*
  * What there is at first.
  */

@@ -25,6 +25,7 @@
 #include "libovnha/base/patience.h"
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/kept_copy.h"
+#include "libovnha/copies/salvage_plan.h"
 #include "previous_files.h"
 #include "quarantine.h"
 
@@ -262,7 +263,8 @@ static bool awaits_salvage(const struct ovnha_aside_entry *entry)
 }
 
 static size_t count(const struct ovnha_context *context,
-                    bool (*is_meant)(const struct ovnha_aside_entry *entry))
+                    bool (*is_meant)(const struct ovnha_aside_entry *entry),
+                    size_t *in_doubt)
 {
     struct ovnha_aside_list *list = malloc(sizeof *list);
     struct ovnha_aside_store store;
@@ -271,7 +273,12 @@ static size_t count(const struct ovnha_context *context,
     name_places(context, &store);
     if (list && ovnha_aside_list(&store, list, NULL) == OVNHA_OK) {
         for (size_t i = 0; i < list->n; i++) {
-            n += is_meant(&list->entry[i]);
+            const bool counts = is_meant(&list->entry[i]);
+
+            n += counts;
+            if (counts && in_doubt) {
+                *in_doubt += ovnha_salvage_is_in_doubt(&store, &list->entry[i]);
+            }
         }
     }
     free(list);
@@ -280,7 +287,7 @@ static size_t count(const struct ovnha_context *context,
 
 bool ovnha_set_aside_has_unsettled(const struct ovnha_context *context)
 {
-    return count(context, is_unsettled) > 0;
+    return count(context, is_unsettled, NULL) > 0;
 }
 
 bool ovnha_set_aside_is_pending(const struct ovnha_context *context)
@@ -289,9 +296,9 @@ bool ovnha_set_aside_is_pending(const struct ovnha_context *context)
            ovnha_previous_files_are_pending(context);
 }
 
-size_t ovnha_set_aside_waiting(const struct ovnha_context *context)
+size_t ovnha_set_aside_waiting(const struct ovnha_context *context, size_t *in_doubt)
 {
-    return count(context, awaits_salvage);
+    return count(context, awaits_salvage, in_doubt);
 }
 
 /* The new content is there: what a server says of its session is not enough while it

@@ -2,22 +2,12 @@
 /* Records how much of its parent a new generation has. */
 #include "succession.h"
 
-#include <sys/resource.h>
-
 #include <ovnha/marks.h>
 
-#include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "libovnha/copies/inheritance.h"
 
 /* A server that does not respond must not block the daemon's main loop. */
 #define ANSWER_MS 500
-
-/* Limits a background process, which delays no operation. */
-#define LIMIT_S 600
-
-/* The servers come first. */
-#define NICENESS 10
 
 static enum ovnha_result transact(const struct ovnha_context *context, size_t i,
                                   json_t *operations, json_t **results,
@@ -69,60 +59,4 @@ enum ovnha_result ovnha_succession_renew(const struct ovnha_succession *successi
         result = renew(succession, i, err);
     }
     return result;
-}
-
-/* A database that daemons fill is not worth replaying for its listeners. */
-static enum ovnha_result publish(const struct ovnha_task_call *call)
-{
-    const struct ovnha_succession *succession = call->aux;
-    const struct ovnha_context *context = succession->context;
-    const struct ovnha_settings *settings = &context->params.settings;
-    enum ovnha_result result = OVNHA_OK;
-
-    (void)setpriority(PRIO_PROCESS, 0, NICENESS);
-    for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
-        const struct ovnha_inheritance_request request = {
-            .database = settings->db[i].database,
-            .resource = settings->resource,
-            .file = context->paths.file[i],
-            .socket = ovnha_context_socket(context, i),
-            .parent = succession->parent,
-            .generation = succession->generation,
-            .deadline = ovnha_deadline_after(ovnha_now(), (ovnha_msec)LIMIT_S * 1000)};
-
-        if (!request.database->client_tables[0]) {
-            result = ovnha_inheritance_publish(&request, call->err);
-        }
-    }
-    return result;
-}
-
-static void log_failure(const struct ovnha_err *err)
-{
-    ovnha_log(
-        LOG_NOTICE,
-        "cannot record the content at the promotion, so other nodes may report rows "
-        "as lost that clients have changed since: %s",
-        err->text);
-}
-
-void ovnha_succession_start(struct ovnha_task *task, struct ovnha_succession *succession)
-{
-    static const struct ovnha_task_class class = {
-        .name = "ovnha-inherit", .run = publish, .limit_s = LIMIT_S};
-    struct ovnha_err err;
-
-    ovnha_task_abandon(task);
-    if (ovnha_task_start(task, &class, succession, &err) != OVNHA_OK) {
-        log_failure(&err);
-    }
-}
-
-void ovnha_succession_check(struct ovnha_task *task)
-{
-    struct ovnha_task_outcome outcome;
-
-    if (ovnha_task_take(task, &outcome, NULL) && outcome.result != OVNHA_OK) {
-        log_failure(&outcome.err);
-    }
 }

@@ -6,6 +6,7 @@
 #include <ovnha/ovsdb.h>
 
 #include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define ANSWER_MS 500
@@ -91,7 +92,7 @@ static enum ovnha_result add_complete(struct resident *r, size_t i, struct ovnha
     ovnha_marks_read_complete(database, resource, results, complete);
     json_decref(results);
     if (result == OVNHA_OK) {
-        ovnha_marks_complete_add(complete, ovnha_roles_completed_in(r));
+        ovnha_marks_complete_add(complete, ovnha_sync_record(r)->generation.uuid);
         result = ovnha_resident_transact(
             r, i, ovnha_marks_set_complete(database, resource, complete), &results, err);
         json_decref(results);

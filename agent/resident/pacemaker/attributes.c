@@ -68,7 +68,7 @@ static void list_awaited(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
 static void count_set_aside(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
 {
     if (ovnha_deadline_passed(r->pacemaker->attributes.count_at, ovnha_now())) {
-        r->pacemaker->attributes.set_aside = ovnha_set_aside_waiting(r->context);
+        r->pacemaker->attributes.set_aside = ovnha_set_aside_waiting(r->context, NULL);
         r->pacemaker->attributes.count_at =
             ovnha_deadline_after(ovnha_now(), COUNT_EVERY_MS);
     }

@@ -16,7 +16,7 @@
 #include "libovnha/ovsdb/db_log.h"
 
 /* ovnha appends less than this between two calls. */
-#define OWN_BYTES_MAX 8192
+#define OWN_BYTES_MAX 32768
 
 /* `change` is ["map", [[KEY, VALUE], ...]], with only the keys that have changed. */
 static bool has_only_own_keys(json_t *change, const char *resource)

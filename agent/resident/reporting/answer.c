@@ -233,6 +233,7 @@ static json_t *northd_to_json(const struct resident *r)
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
     char trouble[OVNHA_ERR_SIZE];
+    size_t in_doubt = 0;
     json_t *answer, *databases = json_array();
     json_t *files = ovnha_resident_files_to_json(r);
 
@@ -247,9 +248,10 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                        trouble, "serving", ovnha_resident_is_serving(r), "quorate",
                        ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",
                        ovnha_resident_is_restarting(r), "set-aside",
-                       (json_int_t)ovnha_set_aside_waiting(r->context), "master-ip",
+                       (json_int_t)ovnha_set_aside_waiting(r->context, &in_doubt), "master-ip",
                        ovnha_instance_settings(r)->master_ip, "northd", northd_to_json(r),
                        "databases", databases, "replicas", replicas_to_json(r));
+    json_object_set_new(answer, "in-doubt", json_integer((json_int_t)in_doubt));
     json_object_set_new(answer, "down-interface",
                         json_string(ovnha_pacemaker_down_interface(r)));
     json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));

@@ -177,16 +177,18 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
         return;
     }
     const char *parent = r->roles->promotion.generation.uuid;
+    /* An earlier daemon stored the handover, and no power loss has shortened the files. */
+    const bool was_handed_over = ovnha_sync_judgement(r)->complete ||
+                                 (ovnha_final_state_barrier(r)[0] &&
+                                  ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r));
 
-    if (parent[0] && strcmp(r->roles->handover.completed_in, parent) == 0) {
-        if (ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
-            qb_log(LOG_WARNING,
-                   "cannot mark the switchover as complete in the databases: %s", err.text);
-        }
-    } else if (parent[0] &&
-               (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r))) {
-        ovnha_storage_publish_inheritance(r, parent, r->roles->promotion.attempt.uuid);
+    if (parent[0] &&
+        (was_handed_over || strcmp(r->roles->handover.completed_in, parent) == 0) &&
+        ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING,
+               "cannot mark the switchover as complete in the databases: %s", err.text);
     }
+    ovnha_storage_publish_inheritance(r, parent, r->roles->promotion.attempt.uuid);
     ovnha_resident_note_change(r);
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */

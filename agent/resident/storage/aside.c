@@ -14,7 +14,6 @@
 #include <qb/qblog.h>
 
 #include "agent/host/preserve/set_aside.h"
-#include "agent/host/preserve/succession.h"
 #include "libovnha/base/subprocess.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
@@ -81,13 +80,6 @@ pid_t ovnha_resident_start_settling(const struct resident *r)
     return child.pid;
 }
 
-void ovnha_storage_publish_inheritance(struct resident *r, const char *parent,
-                                       const char *generation)
-{
-    ovnha_succession_start(&r->storage->aside.inheritance,
-                           &(struct ovnha_succession){r->context, parent, generation});
-}
-
 static bool is_changing_roles(const struct resident *r)
 {
     return ovnha_roles_promotion_pending(r) || ovnha_roles_barrier(r)[0] ||
@@ -100,7 +92,7 @@ void ovnha_resident_settle_aside(struct resident *r)
         !ovnha_resident_is_stirred(r) && !ovnha_instance_facts(r)->memory.aside_full;
 
     watch_doubts(r);
-    ovnha_succession_check(&r->storage->aside.inheritance);
+    ovnha_storage_update_inheritance(r);
     ovnha_previous_job_run(r->context, is_changing_roles(r));
     if (r->storage->aside.settling > 0 &&
         waitpid(r->storage->aside.settling, NULL, WNOHANG) != 0) {
@@ -124,7 +116,7 @@ void ovnha_resident_settle_aside(struct resident *r)
 void ovnha_resident_leave_aside(struct resident *r)
 {
     ovnha_previous_job_stop();
-    ovnha_task_kill(&r->storage->aside.inheritance);
+    ovnha_task_kill(&r->storage->inheritance.hashing);
     if (r->storage->aside.settling > 0) {
         kill(r->storage->aside.settling, SIGTERM);
         r->storage->aside.settling = 0;

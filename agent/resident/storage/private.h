@@ -47,13 +47,22 @@ struct resident_files {
 struct resident_aside {
     pid_t settling; /* the child; 0: none */
     ovnha_msec settle_at;
-    struct ovnha_task inheritance;
+};
+
+struct resident_inheritance {
+    struct ovnha_task hashing;
+    bool has_served;
+    bool is_parent_own;
+    size_t company; /* at the last check; see count_company() */
+    unsigned n_due; /* updates of the list */
+    ovnha_msec due_at;
 };
 
 struct resident_storage {
     bool replaced;
     struct resident_files files;
     struct resident_aside aside;
+    struct resident_inheritance inheritance;
     struct ovnha_final_state final_state;
 };
 
@@ -65,6 +74,9 @@ bool ovnha_storage_is_detached(const struct resident *r, size_t i);
 
 /* Whether a server may rewrite a bad file of database `i` from its memory. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i);
+
+/* Keeps the list of inherited generations current while this node serves. */
+void ovnha_storage_update_inheritance(struct resident *r);
 
 /* Returns a PID that the caller must wait for, or 0 after a logged failure. */
 pid_t ovnha_resident_start_settling(const struct resident *r);

@@ -142,10 +142,8 @@ dismiss_kept_files() {
 	ovnha "$(observer)" status
 }
 
-empty_databases() {
+remove_old_files() {
 	local host
-	from_client ovsdb-client --timeout=20 transact "tcp:$VIP:6641" \
-		'["OVN_Northbound",{"op":"delete","table":"Address_Set","where":[]}]' || return
 	for host in $(hosts); do
 		on "$host" sh -c 'rm -f "$1"/previous/*.db' sh "/var/lib/ovnha/$RESOURCE" || return
 		[[ ! $unmounted ]] || clear_mount_points "$host" || return

@@ -6,6 +6,8 @@
 #   1. Every acknowledged row is served, or is in a file that `ovnha kept` lists, other than
 #      the undo history.
 #   2. `ovnha status` is not OK while an acknowledged row is not served.
+#   3. `ovnha salvage` reports every such row, unless it is in a quarantined or unconverted file.
+#   4. It reports no served row as lost, even after a client has deleted it.
 #
 # A row without the value that its writer stored counts as missing.  A row is exempt only if a step of the test
 # destroyed its last copy: before the step the row was in some file or server of some host, and after it in none.
@@ -163,4 +165,43 @@ rows_are_served_or_kept() {
 	all_copies >"$work/copies"
 	echo "lost: $(describe_rows "$work/lost" "$work/copies")"
 	return 1
+}
+
+# Prints "ROW lost|doubt HOST:FILE" for the files that await a review.  Fails while a comparison is pending.
+reported_rows() { # HOST
+	local name names
+	! on "$1" grep -rqsE --include='*Z.json' '"rows": -1,' "/var/lib/ovnha/$RESOURCE/aside" || return
+	names=$(salvage "$1") && [[ $names != *'not copied yet'* ]] || return
+	names=$(awk '/^nb-/ && $4 != "salvaged" { print $1 }' <<<"$names")
+	for name in $names; do
+		salvage "$1" --json "$name" | python3 -IS -c 'import json, sys
+report = json.load(sys.stdin)
+for row in report["rows"]:
+    if row["table"] == "Address_Set":
+        print(row["row"]["name"], "doubt" if report["in_doubt"] else "lost", sys.argv[1])' "$1:$name" || return
+	done
+}
+
+write_reports() {
+	local host
+	for host in $(hosts); do reported_rows "$host" || return; done >"$work/reported"
+}
+
+# Call after rows_are_served_or_kept.
+collect_reports() {
+	wait_for "$LIMIT" from_client ovsdb-client --timeout=20 transact "tcp:$VIP:6641" \
+		'["OVN_Northbound",{"op":"delete","table":"Address_Set","where":[]}]' &&
+		wait_for "$LIMIT" write_reports
+}
+
+# Rule 3, for the rows that have no value to lose apart from the row itself.
+lost_rows_are_reported() {
+	! without "$work/reported" <(grep -vE '/previous/|/aside/nb-[0-9a-z]+-[0-9T]+Z\.db' "$work/kept") <"$work/missing" |
+		grep -F .plain
+}
+
+# Rule 4.
+reported_rows_are_lost() {
+	awk 'FILENAME == ARGV[1] { served[$1]; next } $2 == "lost" && $1 in served { print; wrong = 1 }
+		END { exit wrong }' "$work/served" "$work/reported"
 }

@@ -55,6 +55,11 @@ start_clients() {
 	writers=($!)
 }
 
+delete_rows() {
+	from_client ovsdb-client --timeout=20 transact "tcp:$VIP:6641" \
+		'["OVN_Northbound",{"op":"delete","table":"Address_Set","where":[]}]'
+}
+
 count_acks() { # CLIENT-REGEX
 	grep -cE " ($1) " "$round/acks" || true
 }
@@ -131,9 +136,7 @@ prepare_round() { # INTERVALS
 	node+=([B]=${replicas[0]} [C]=${replicas[-1]})
 	for host in $(hosts); do role_nodes[$host]=$(role_node "$host") || return; done
 	admin cibadmin --query --scope configuration >"$round/configuration.xml" || return
-	from_client ovsdb-client --timeout=20 transact "tcp:$VIP:6641" \
-		'["OVN_Northbound",{"op":"delete","table":"Address_Set","where":[]}]' || return
-	start_clients && is_served outside && is_served "${node[A]}" 1
+	delete_rows && start_clients && is_served outside && is_served "${node[A]}" 1
 }
 
 begin_round() { # INTERVALS: of the promoted and the unpromoted monitor, such as 10,30

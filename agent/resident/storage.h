@@ -63,6 +63,9 @@ void ovnha_storage_damage_suspected(struct resident *r, size_t i);
 
 /* Flushing, compaction and repair.  None of these waits for the disk. */
 
+/* Has the file rewritten from the server's memory soon, whatever its size. */
+void ovnha_storage_request_compaction(struct resident *r, size_t i);
+
 /* Starts the child that flushes the files. */
 enum ovnha_result ovnha_resident_keep_files(struct resident *r,
                                             struct ovnha_err *err) OVNHA_MUST_USE;

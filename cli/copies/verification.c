@@ -112,7 +112,10 @@ static void add_node(struct comparison *c, const char *node, const json_t *answe
     const char *attachment = ovnha_json_string(answer, "attachment");
 
     if (earlier) {
-        set_content(result, "diverged", "found by an earlier verification");
+        set_content(result, "diverged",
+                    json_object_get(earlier, "logged")
+                        ? "its server has logged a consistency violation"
+                        : "found by an earlier verification");
         json_object_update_existing(result, earlier);
     } else if (failure_in(answer)) {
         set_content(result,

@@ -23,6 +23,7 @@
 #include "agent/host/operation/execute_steps.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/database/file_stamp.h"
+#include "agent/host/service/server_log.h"
 #include "agent/host/service/ovs_monitor.h"
 #include "agent/host/repair/scrubber.h"
 #include "agent/host/database/file_sync.h"
@@ -730,6 +731,15 @@ MOCK(bool, ovnha_worker_end, const struct ovnha_worker *worker, int ms)
     here->has_lost_worker = true;
     later(here, 1, tell_end, (void *)(intptr_t)worker->pidfd);
     return true;
+}
+
+bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t server,
+                           struct ovnha_server_log *log,
+                           char table[OVNHA_LOGGED_TABLE_SIZE])
+{
+    (void)context, (void)i, (void)server, (void)log;
+    table[0] = '\0';
+    return false;
 }
 
 uint64_t ovnha_file_stamp(const char *path)

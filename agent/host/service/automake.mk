@@ -32,6 +32,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/service/run_northd.h \
 	agent/host/service/server_files.c \
 	agent/host/service/server_files.h \
+	agent/host/service/server_log.c \
+	agent/host/service/server_log.h \
 	agent/host/service/service.c \
 	agent/host/service/service.h \
 	agent/host/service/start_failure.c \

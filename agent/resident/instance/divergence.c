@@ -15,12 +15,14 @@
 #include "agent/state/writer.h"
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
-     * at the time.  Every new replication session reloads the whole database. */
+     * at the time.  Every new replication session reloads the whole database.
+     * "logged" means that the server itself has reported the difference. */
     json_t *databases;
     bool reloaded[OVNHA_DB_MAX];
 };
@@ -112,28 +114,69 @@ void ovnha_divergence_free(struct resident *r)
     r->instance->divergence = NULL;
 }
 
-void ovnha_divergence_note(struct resident *r, const json_t *tables)
+/* Takes `tables`. */
+static void add_finding(struct resident *r, size_t i, json_t *tables, bool logged)
 {
-    json_t *databases = json_object();
+    /* The last sample can be of the session before the one that was compared. */
+    const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
     char why[OVNHA_ERR_SIZE];
 
+    if (!r->instance->divergence) {
+        replace(r, json_object());
+    }
+    json_object_set_new(ovnha_divergence_to_json(r), name_of(r, i),
+                        json_pack("{s:o,s:i,s:s,s:o*}", "tables", tables, "pid",
+                                  (int)r->instance->facts.server[i].pid, "stream",
+                                  stream.name, "logged", logged ? json_true() : NULL));
+    save(r);
+    if (r->instance->divergence) {
+        r->instance->divergence->reloaded[i] = false;
+        (void)ovnha_divergence_explain(r, why);
+        qb_log(LOG_ERR, "this replica %s", why);
+    }
+}
+
+void ovnha_divergence_note(struct resident *r, const json_t *tables)
+{
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         json_t *differing = json_object_get(tables, name_of(r, i));
 
         if (differing) {
-            /* The last sample can be of the session before the one that was compared. */
-            const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
-
-            json_object_set_new(databases, name_of(r, i),
-                                json_pack("{s:O,s:i,s:s}", "tables", differing, "pid",
-                                          (int)r->instance->facts.server[i].pid, "stream",
-                                          stream.name));
+            add_finding(r, i, json_incref(differing), false);
         }
     }
-    replace(r, databases);
-    save(r);
-    if (ovnha_divergence_explain(r, why)) {
-        qb_log(LOG_ERR, "this replica %s", why);
+}
+
+void ovnha_divergence_read_logs(struct resident *r)
+{
+    const struct ovnha_facts *facts = &r->instance->facts;
+    char table[OVNHA_LOGGED_TABLE_SIZE];
+
+    for (size_t i = 0; i < facts->settings.n_dbs && !r->instance->waits_for_disk; i++) {
+        if (ovnha_server_log_read(r->context, i, facts->server[i].pid,
+                                  &r->instance->log[i], table) &&
+            !ovnha_resident_is_serving(r)) {
+            ovnha_resident_withdraw(r, "its server has logged a consistency violation");
+            add_finding(r, i, json_pack("[s]", table), true);
+        }
+    }
+}
+
+static bool is_logged(const struct resident *r, size_t i)
+{
+    return json_is_true(json_object_get(finding_of(r, i), "logged"));
+}
+
+bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
+{
+    return is_logged(r, i) && !r->instance->divergence->reloaded[i] &&
+           !ovnha_instance_attachment(r)[0];
+}
+
+void ovnha_divergence_session_ended(struct resident *r, size_t i)
+{
+    if (ovnha_divergence_needs_reload(r, i)) {
+        r->instance->divergence->reloaded[i] = true;
     }
 }
 
@@ -186,6 +229,13 @@ void ovnha_divergence_update(struct resident *r)
         (ovnha_divergence_excludes(r) || !ovnha_instance_is_confirmed(r))) {
         return;
     }
+    /* A reload appends the differences from the server's memory.  If that memory was
+     * wrong, they do not fit the file's rows, and the file could not be loaded again. */
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        if (finding_of(r, i) && r->instance->divergence->reloaded[i]) {
+            ovnha_storage_request_compaction(r, i);
+        }
+    }
     ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
     if (unlink(path) != 0 && errno != ENOENT) {
         qb_log(LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
@@ -214,11 +264,13 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
 {
     enum { TABLES_MAX = 3 }; /* of each database; `ovnha verify` names all */
     char tables[OVNHA_ERR_SIZE / 2] = "";
+    bool reloads = true;
 
     for (size_t i = 0; r->instance->divergence && i < r->instance->facts.settings.n_dbs;
          i++) {
         const json_t *names = json_object_get(finding_of(r, i), "tables");
 
+        reloads = reloads && (!names || is_logged(r, i));
         for (size_t t = 0; t < json_array_size(names) && t <= TABLES_MAX; t++) {
             const char *name = json_string_value(json_array_get(names, t));
             const size_t used = strlen(tables);
@@ -232,7 +284,8 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
         }
     }
     snprintf(text, OVNHA_ERR_SIZE,
-             "has diverged from the active server (%s): run 'ovnha reinit %.100s'",
-             tables, r->instance->facts.self);
+             "has diverged from the active server (%s): %srun 'ovnha reinit %.100s'",
+             tables, reloads ? "if it does not reload by itself, " : "",
+             r->instance->facts.self);
     return r->instance->divergence != NULL;
 }

@@ -4,8 +4,8 @@
 
 #include "agent/resident/resident.h"
 
-/* Keeps a replica that `ovnha verify` found to differ from the active server out of the
- * in-sync set until it has reloaded the affected databases.
+/* Keeps a replica that differs from the active server, according to `ovnha verify` or to
+ * its server's log, out of the in-sync set until it has reloaded the affected databases.
  *
  * The finding is kept in the file "diverged" beside the record, so it outlives the
  * daemon.   */

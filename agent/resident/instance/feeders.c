@@ -216,6 +216,7 @@ static void disconnect(struct resident_feeder *feeder)
     struct resident *r = feeder->r;
 
     if (ovnha_instance_reconnect(r, feeder->i, r->instance->facts.settings.hold, "")) {
+        ovnha_divergence_session_ended(r, feeder->i);
         ovnha_feeder_link_close(feeder);
         ovnha_resident_wake(r);
     }
@@ -277,6 +278,10 @@ static void supervise(struct resident_feeder *feeder)
     const struct ovnha_feeder_facts facts = gather(feeder);
     enum ovnha_feeder_duty duty = ovnha_feeder_duty(&facts);
 
+    if (facts.active_serves && ovnha_divergence_needs_reload(r, feeder->i) &&
+        ovnha_resident_is_managed(r)) {
+        duty = OVNHA_FEEDER_DISCONNECT;
+    }
     if (duty == OVNHA_FEEDER_APPLY) {
         duty = consent(feeder)                   ? OVNHA_FEEDER_LEAVE
                : feeder->refusals < REFUSALS_MAX ? OVNHA_FEEDER_DISCONNECT

@@ -311,6 +311,7 @@ static void look(struct resident *r, bool may_keep_marks)
     }
     ovnha_instance_read_schemas(r);
     ovnha_instance_update_content(r);
+    ovnha_divergence_read_logs(r);
     follow_attachment(r);
     confirm_attachment(r);
     ovnha_divergence_update(r);

@@ -5,6 +5,7 @@
 #include <ovnha/recovery.h>
 
 #include "agent/host/service/northd_lock.h"
+#include "agent/host/service/server_log.h"
 #include "agent/loop/control_link.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/loop/task.h"
@@ -124,6 +125,7 @@ struct resident_instance {
     bool served;                            /* written only in instance.c */
     struct resident_attachment *attachment; /* private to attachment.c */
     struct ovnha_divergence *divergence;    /* private to divergence.c; may be NULL */
+    struct ovnha_server_log log[OVNHA_DB_MAX];
 
     /* follow.c */
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
@@ -193,6 +195,12 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
 void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
 /* Whether the process has exited or was never watched. */
 bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
+
+/* divergence.c.  Part of each check, before the attachment is judged. */
+void ovnha_divergence_read_logs(struct resident *r);
+/* Whether server `i` has logged a violation, and still has the same session. */
+bool ovnha_divergence_needs_reload(const struct resident *r, size_t i);
+void ovnha_divergence_session_ended(struct resident *r, size_t i);
 
 /* schemas.c */
 void ovnha_instance_read_schemas(struct resident *r);

@@ -176,6 +176,10 @@ static bool is_due(struct resident *r, size_t i)
         .retry_at = r->storage->files.compact_again_at,
     };
 
+    if (r->storage->files.must_compact[i]) {
+        return (facts.loaded || ovnha_resident_is_serving(r)) && !facts.moving &&
+               !facts.running && ovnha_deadline_passed(facts.retry_at, ovnha_now());
+    }
     if (!r->storage->files.wanted_at[i] && ovnha_compaction_is_wanted(&facts)) {
         r->storage->files.wanted_at[i] = ovnha_now();
     }
@@ -292,6 +296,7 @@ static void take_outcome(struct resident *r)
     }
     if (outcome.result == OVNHA_OK) {
         r->storage->files.n_compacted[i]++;
+        r->storage->files.must_compact[i] = false;
         r->storage->files.compaction_fails_until[i] = 0;
         r->storage->files.repair[i].error[0] = '\0';
         r->storage->files.wanted_at[i] = 0;

@@ -32,8 +32,9 @@ struct resident_files {
     struct ovnha_open_file open[OVNHA_DB_MAX];
     bool has_returned; /* a change of mounts was undone; the child must start again */
     struct ovnha_compactor compactor;
-    uint64_t size[OVNHA_DB_MAX];        /* of the file, before any reload in progress */
-    bool is_reloaded[OVNHA_DB_MAX];     /* since the last compaction */
+    uint64_t size[OVNHA_DB_MAX];    /* of the file, before any reload in progress */
+    bool is_reloaded[OVNHA_DB_MAX]; /* since the last compaction */
+    bool must_compact[OVNHA_DB_MAX];
     ovnha_msec wanted_at[OVNHA_DB_MAX]; /* a compaction is needed since then; or 0 */
     unsigned n_compacted[OVNHA_DB_MAX];
     ovnha_msec compact_again_at; /* after a failure; or 0 */

@@ -121,3 +121,8 @@ void ovnha_storage_stop(struct resident *r)
     storage->files.scrub = NULL;
     ovnha_task_abandon(&storage->files.compactor.task);
 }
+
+void ovnha_storage_request_compaction(struct resident *r, size_t i)
+{
+    r->storage->files.must_compact[i] = true;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Follows a server's log, to learn that a replica has skipped changes. */
+#include "server_log.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/state/writer.h"
+#include "libovnha/base/owned_file.h"
+#include "agent/state/record_file.h"
+#include "ovn_ctl.h"
+
+/* Debug logging must not stall the caller, so each call reads at most 16 MiB. */
+#define CHUNK_SIZE 16384
+#define CHUNKS_MAX 1024
+
+#define POSITION_SIZE 80
+
+/* Other messages can quote a client's text, so the match begins at the module's name. */
+static void check_line(const char *line, char table[OVNHA_LOGGED_TABLE_SIZE])
+{
+    int end = 0;
+
+    (void)sscanf(line, "%*[^|]|%*[^|]|ovsdb_error|ERR|%*[^:]: consistency violation%n",
+                 &end);
+    if (end > 0) {
+        const char *name = strstr(line + end, " table ");
+
+        if (!name || sscanf(name, " table %63[A-Za-z0-9_]", table) != 1) {
+            ovnha_text_copy(table, OVNHA_LOGGED_TABLE_SIZE, "unknown");
+        }
+    }
+}
+
+/* Returns whether the end was reached.  An unfinished line is left for the next call. */
+static bool read_lines(struct ovnha_server_log *log, char table[OVNHA_LOGGED_TABLE_SIZE])
+{
+    char chunk[CHUNK_SIZE];
+    struct stat file;
+
+    if (fstat(log->fd, &file) != 0) {
+        return true;
+    }
+    if (file.st_size < log->offset) {
+        log->offset = 0;
+    }
+    for (int k = 0; k < CHUNKS_MAX && log->offset < file.st_size; k++) {
+        const ssize_t n = pread(log->fd, chunk, sizeof chunk, log->offset);
+        ssize_t used = 0;
+        char *end;
+
+        while (used < n && (end = memchr(chunk + used, '\n', (size_t)(n - used)))) {
+            *end = '\0';
+            check_line(chunk + used, table);
+            used = end + 1 - chunk;
+        }
+        if (used == 0 && n < CHUNK_SIZE) {
+            return true;
+        }
+        log->offset += used > 0 ? used : n;
+    }
+    return log->offset >= file.st_size;
+}
+
+static off_t first_offset(const char *note, pid_t server, const struct stat *file)
+{
+    char text[POSITION_SIZE], *rest;
+
+    if (server <= 0 || ovnha_text_file_read(note, text, sizeof text, NULL) != OVNHA_OK ||
+        strtol(text, &rest, 10) != server) {
+        return file->st_size;
+    }
+    return strtoull(rest, &rest, 10) == file->st_ino ? strtoll(rest, NULL, 10) : 0;
+}
+
+bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t server,
+                           struct ovnha_server_log *log,
+                           char table[OVNHA_LOGGED_TABLE_SIZE])
+{
+    const struct ovnha_server_log before = *log;
+    char path[OVNHA_PATH_SIZE], note[OVNHA_PATH_SIZE], text[POSITION_SIZE];
+    struct stat file;
+
+    table[0] = '\0';
+    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
+    ovnha_context_db_path(context, OVNHA_STATE_LOG_POSITION, i, note);
+
+    /* The server may write to a rotated file for as long as the new one is empty. */
+    const bool is_new = stat(path, &file) == 0 && S_ISREG(file.st_mode) &&
+                        file.st_ino != log->inode && (file.st_size > 0 || !log->inode);
+    const bool is_done = !log->inode || read_lines(log, table);
+    const int fd = is_new && is_done
+                       ? ovnha_owned_file_open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
+                       : -1;
+
+    if (fd >= 0) {
+        *log = (struct ovnha_server_log){.inode = file.st_ino, .fd = fd};
+        if (before.inode) {
+            close(before.fd);
+        } else {
+            log->offset = first_offset(note, server, &file);
+        }
+        (void)read_lines(log, table);
+    }
+    log->server = server;
+    if (log->inode &&
+        (fd >= 0 || log->offset != before.offset || server != before.server)) {
+        snprintf(text, sizeof text, "%d %llu %lld", (int)server,
+                 (unsigned long long)log->inode, (long long)log->offset);
+        (void)!ovnha_state_write(OVNHA_STATE_LOG_POSITION, note, text, NULL);
+    }
+    return table[0] != '\0';
+}

@@ -187,15 +187,33 @@ static void set_day(time_t now, const struct zone *zone, int days, struct tm *br
     broken->tm_mday = today.tm_mday;
 }
 
-/* False for February 30, and for a time that daylight saving time skips. */
-static bool to_epoch(const struct tm *given, const struct zone *zone, time_t *at)
-{
-    struct tm broken = *given;
+enum occurrence { NO_SUCH_DAY, ONCE, SKIPPED, REPEATED };
 
-    broken.tm_isdst = -1;
-    *at = zone->is_given ? timegm(&broken) - zone->offset : mktime(&broken);
-    return broken.tm_mday == given->tm_mday &&
-           (broken.tm_hour == given->tm_hour || given->tm_hour == 0);
+/* Stores the time by the zone's offsets before and after a change of the clocks.  Both are
+ * the same unless that change skips or repeats it. */
+static enum occurrence to_epoch(const struct tm *given, const struct zone *zone,
+                                time_t at[2])
+{
+    struct tm broken = *given, local;
+    const time_t wall = timegm(&broken);
+    bool fits[2] = {true, true};
+
+    at[0] = at[1] = wall - zone->offset;
+    for (int i = 0; i < 2 && !zone->is_given; i++) {
+        const time_t nearby = wall + (i ? DAY : -DAY);
+
+        localtime_r(&nearby, &local);
+        at[i] = wall - local.tm_gmtoff;
+        localtime_r(&at[i], &local);
+        fits[i] = at[i] + local.tm_gmtoff == wall;
+    }
+    if (fits[0] != fits[1]) {
+        at[0] = at[1] = fits[0] ? at[0] : at[1];
+    }
+    if (broken.tm_mday != given->tm_mday) {
+        return NO_SUCH_DAY;
+    }
+    return at[0] == at[1] ? ONCE : fits[0] ? REPEATED : SKIPPED;
 }
 
 static const struct time_format {
@@ -220,12 +238,13 @@ static const struct time_format {
 };
 
 static bool read_as(const struct time_format *format, const char *text, time_t now,
-                    int64_t *at)
+                    int64_t *at, struct ovnha_err *err)
 {
     struct tm broken = {0};
     struct ovnha_stamp fraction = {0};
     struct zone zone;
-    time_t seconds;
+    time_t seconds[2];
+    char first[OVNHA_STAMP_ZONED_SIZE], second[OVNHA_STAMP_ZONED_SIZE];
     const char *end = strptime(text, format->format, &broken);
 
     if (end && strchr(format->format, 'S')) {
@@ -243,24 +262,34 @@ static bool read_as(const struct time_format *format, const char *text, time_t n
     } else if (format->day != DATED) {
         set_day(now, &zone, format->day == YESTERDAY ? -1 : 0, &broken);
     }
-    bool is_valid = to_epoch(&broken, &zone, &seconds);
+    enum occurrence occurs = to_epoch(&broken, &zone, seconds);
 
-    if (format->day == NEAREST && seconds > now + DAY / 2) {
+    if (format->day == NEAREST && seconds[0] > now + DAY / 2) {
         set_day(now, &zone, -1, &broken);
-        is_valid = to_epoch(&broken, &zone, &seconds);
+        occurs = to_epoch(&broken, &zone, seconds);
     }
-    *at = (int64_t)seconds * 1000 + fraction.at;
-    return is_valid;
+    *at = (int64_t)seconds[0] * 1000 + fraction.at;
+    /* A date alone means the start of that day. */
+    if (occurs == NO_SUCH_DAY || occurs == ONCE || !strchr(format->format, 'H')) {
+        return occurs != NO_SUCH_DAY;
+    }
+    ovnha_fail(err, OVNHA_ERR_REFUSED,
+               "this local time %s because the clocks change; use %s or %s",
+               occurs == REPEATED ? "occurs twice" : "does not exist",
+               ovnha_stamp_iso(*at, first),
+               ovnha_stamp_iso((int64_t)seconds[1] * 1000 + fraction.at, second));
+    return false;
 }
 
-bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at)
+bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at,
+                            struct ovnha_err *err)
 {
     if (strcasecmp(text, "now") == 0) {
         *at = (int64_t)now * 1000 + 999;
         return true;
     }
     for (size_t i = 0; i < sizeof time_formats / sizeof time_formats[0]; i++) {
-        if (read_as(&time_formats[i], text, now, at)) {
+        if (read_as(&time_formats[i], text, now, at, err)) {
             return true;
         }
     }

@@ -6,6 +6,8 @@
 #include <stdint.h>
 #include <time.h>
 
+#include <ovnha/err.h>
+
 /* Points in time, as logs, Pacemaker's rules and people write them, and as we do.  Here
  * they are milliseconds since the epoch; what has no zone is local. */
 
@@ -29,8 +31,10 @@ const char *ovnha_stamp_read(const char *text, time_t now, struct ovnha_stamp *s
  *   - as in the journal: "Jan 31 09:30:15", the last such day up to tomorrow;
  *   - the text of ovnha_stamp_zoned().
  *
- * A zone may follow a date or a time of day. */
-bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at);
+ * A zone may follow a date or a time of day.  Without one, a time that a change of the
+ * clocks skips or repeats is refused.  Only that failure sets `err`. */
+bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at,
+                            struct ovnha_err *err);
 
 /* "2026-11-21 16:58:40Z", as Pacemaker's rules have it, and the same in local time. */
 #define OVNHA_STAMP_SIZE 32

@@ -51,13 +51,13 @@ struct job {
 
 static bool read_time(const char *option, const char *text, int64_t now, int64_t *at)
 {
-    if (ovnha_stamp_read_since(text, (time_t)(now / 1000), at)) {
+    struct ovnha_err err = {.text = "expected one argument such as 14:03, '20 min ago' "
+                                    "or 2026-01-31T14:03:00+01:00"};
+
+    if (ovnha_stamp_read_since(text, (time_t)(now / 1000), at, &err)) {
         return true;
     }
-    fprintf(stderr,
-            "ovnha: invalid --%s '%s': expected one argument such as 14:03, '20 min ago' "
-            "or 2026-01-31T14:03:00+01:00\n",
-            option, text);
+    fprintf(stderr, "ovnha: invalid --%s '%s': %s\n", option, text, err.text);
     return false;
 }
 

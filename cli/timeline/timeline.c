@@ -180,12 +180,10 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
     struct ovnha_log_set logs = {.n = 0};
     int64_t since = 0;
     int code = EXIT_UNKNOWN;
+    struct ovnha_err err = {.text = "expected a time such as 2h, 09:30 or '2026-01-31 09:30'"};
 
-    if (cli->since && !ovnha_stamp_read_since(cli->since, time(NULL), &since)) {
-        fprintf(stderr,
-                "ovnha: invalid --since '%s': expected a time such as 2h, 09:30 or "
-                "'2026-01-31 09:30'\n",
-                cli->since);
+    if (cli->since && !ovnha_stamp_read_since(cli->since, time(NULL), &since, &err)) {
+        fprintf(stderr, "ovnha: invalid --since '%s': %s\n", cli->since, err.text);
         return EXIT_UNKNOWN;
     }
     char *cib = read_cib(cli);

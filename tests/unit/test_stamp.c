@@ -111,13 +111,13 @@ static void test_of_people(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        if (!ovnha_stamp_read_since(cases[i].text, NOW, &at) ||
+        if (!ovnha_stamp_read_since(cases[i].text, NOW, &at, NULL) ||
             at != (NOW - cases[i].before) * 1000) {
             fail_msg("%s: %lld s before", cases[i].text, (long long)(NOW - at / 1000));
         }
     }
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++) {
-        if (ovnha_stamp_read_since(none[i], NOW, &at)) {
+        if (ovnha_stamp_read_since(none[i], NOW, &at, NULL)) {
             fail_msg("'%s' is one", none[i]);
         }
     }
@@ -133,10 +133,40 @@ static void test_with_zone(void **state)
                         "2026-11-21 18:00:00 CET (+01:00)");
     assert_string_equal(ovnha_stamp_iso(NOW * 1000LL + 40, text),
                         "2026-11-21T18:00:00.040+01:00");
-    assert_true(ovnha_stamp_read_since(text, 0, &at));
+    assert_true(ovnha_stamp_read_since(text, 0, &at, NULL));
     assert_int_equal(at, NOW * 1000LL + 40);
-    assert_true(ovnha_stamp_read_since("2026-11-21T17:00:00,123456789+00:00", 0, &at));
+    assert_true(ovnha_stamp_read_since("2026-11-21T17:00:00,123456789+00:00", 0, &at, NULL));
     assert_int_equal(at, NOW * 1000LL + 123);
+
+    static const char york[] = "EST5EDT,M3.2.0,M11.1.0", cuba[] = "CST5CDT,M3.2.0/0,M11.1.0/1";
+    static const struct {
+        const char *zone, *given, *result; /* the time, or a part of the error */
+    } changes[] = {
+        {york, "01:30", "use 2026-11-01T01:30:00-04:00 or 2026-11-01T01:30:00-05:00"},
+        {york, "Nov 1 01:00", "occurs twice"},
+        {york, "00:59:59", "2026-11-01T00:59:59-04:00"},
+        {york, "02:00", "2026-11-01T02:00:00-05:00"},
+        {york, "2026-11-01T01:30:00-05:00", "2026-11-01T01:30:00-05:00"},
+        {york, "2026-03-08 02:30", "does not exist"},
+        {cuba, "2026-03-08 00:30", "does not exist"},
+        {cuba, "2026-03-08", "2026-03-08T01:00:00-04:00"},
+        {cuba, "2026-11-01", "2026-11-01T00:00:00-04:00"},
+        {"AAA-10:30BBB-11,M10.1.0,M4.1.0", "2026-10-04 02:15", "does not exist"},
+    };
+
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        struct ovnha_err err = {.text = ""};
+
+        setenv("TZ", changes[i].zone, 1);
+        tzset();
+        if (ovnha_stamp_read_since(changes[i].given, NOW - 20 * 86400, &at, &err)) {
+            assert_string_equal(ovnha_stamp_iso(at, text), changes[i].result);
+        } else if (changes[i].result[0] == '2' || !strstr(err.text, changes[i].result)) {
+            fail_msg("%s: %s", changes[i].given, err.text);
+        }
+    }
+    setenv("TZ", "CET-1", 1);
+    tzset();
 }
 
 /* What is written to a rule is read from it. */

@@ -15,6 +15,10 @@
 /* Two reports are of the same operation when they begin within so long of each other. */
 #define SAME_MS 1500
 
+/* A log can end during an operation.  Lines this far from its start are of another one.
+ */
+#define OPERATION_MS 3600000
+
 /* From the token that is missing to the membership without its node: corosync's timeouts
  * are longer in large clusters. */
 #define MEMBERSHIP_MS 120000
@@ -157,39 +161,48 @@ static struct ovnha_event *add_operation(struct ovnha_events *events, const char
     return event;
 }
 
-/* Finds the operation that has begun on that host and has not ended yet. */
-static struct ovnha_event *find_open(struct ovnha_events *events, const char *host,
+/* Returns the host's last such operation if `entry` can continue it, or NULL. */
+static struct ovnha_event *find_open(struct ovnha_events *events,
+                                     const struct ovnha_log_entry *entry,
                                      const char *resource, const char *action)
 {
     for (size_t i = events->n; i > 0; i--) {
         struct ovnha_event *event = &events->event[i - 1];
 
-        if (event->open && strcmp(event->host, host) == 0 &&
+        if (strcmp(event->host, entry->host) == 0 &&
             strcmp(event->resource, resource) == 0 &&
             strcmp(event->action, action) == 0) {
-            return event;
+            return event->open && llabs(entry->stamp.at - event->from) < OPERATION_MS
+                       ? event
+                       : NULL;
         }
     }
     return NULL;
 }
 
+/* The controller logs its request, and then the executor logs the start. */
 void ovnha_events_begin(struct ovnha_events *events, const struct ovnha_log_entry *entry,
                         const char *resource, const char *action)
 {
-    if (is_ours(events, resource) && tells_something(action) &&
-        !find_open(events, entry->host, resource, action)) {
-        struct ovnha_event *event =
-            add_operation(events, entry->host, resource, action, entry->stamp.at);
+    if (!is_ours(events, resource) || !tells_something(action)) {
+        return;
+    }
+    const bool executes = strcmp(entry->program, "pacemaker-execd") == 0;
+    struct ovnha_event *event = find_open(events, entry, resource, action);
 
+    if (!event || ((event->executed || !executes) &&
+                   llabs(entry->stamp.at - event->from) >= SAME_MS)) {
+        event = add_operation(events, entry->host, resource, action, entry->stamp.at);
         event->open = true;
         describe(events, event);
     }
+    event->executed = event->executed || executes;
 }
 
 void ovnha_events_end(struct ovnha_events *events, const struct ovnha_log_entry *entry,
                       const char *resource, const char *action, bool failed)
 {
-    struct ovnha_event *event = find_open(events, entry->host, resource, action);
+    struct ovnha_event *event = find_open(events, entry, resource, action);
 
     if (event) {
         event->open = false;

@@ -59,6 +59,7 @@ struct ovnha_event {
     bool failed;
     bool of_cib; /* from the CIB: whole seconds */
     bool open;   /* its end is not known */
+    bool executed; /* the executor has logged its start */
 };
 
 /* Begins as {0}, with the resource's name; free(event). */

@@ -55,6 +55,19 @@ says_not "kill: none of them in the words of the log" "nobody|upkeep|obeys|: don
 told=$(timeline --json --cib "$work/cib.xml" "$data"/kill-node?.txt)
 says "kill: --json keeps those words" "attached to nobody as" "upkeep: settle : done"
 
+# An earlier log ends during a promote, long ago or just before a reboot.
+whole=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt)
+for earlier in "Aug 23 16:53" "Nov 21 16:45"; do
+	for lines in 1 2; do
+		grep -E -m "$lines" 'execution of promote|action:promote' "$data/kill-node1.txt" |
+			sed "s/^Nov 21 16:53/$earlier/" >"$work/cut.txt"
+		is "an unfinished promote of $earlier, with $lines lines, changes nothing" \
+			"$(timeline --cib "$work/cib.xml" "$work/cut.txt" "$data"/kill-node?.txt)" "$whole"
+	done
+done
+
+told=$(TZ=EST5EDT,M3.2.0,M11.1.0 timeline --cib "$work/cib.xml" --since "2026-11-01 01:30") || true
+says "an ambiguous time is refused" "occurs twice" 01:30:00-04:00 01:30:00-05:00
 
 # What a monitor of the active says, in both vocabularies.
 {

@@ -235,10 +235,12 @@ static void check_relay(const struct database *sb, const char *vip,
         ovnha_advise(findings, "set rbac_role=%s and protocol=ssl on %s", sb->access.role,
                      relay->id);
     } else if (!names_client_port(sb, vip, methods)) {
-        ovnha_say(findings, OVNHA_WARNING,
-                  "relay %s forwards to %s, bypassing the restricted port, and a relay "
-                  "cannot fully enforce RBAC",
-                  relay->id, methods);
+        ovnha_say(
+            findings, OVNHA_WARNING,
+            "relay %s forwards to %s, bypassing the restricted port, and a relay "
+            "cannot fully enforce RBAC: its clients can change any column and delete "
+            "any row in the tables that the role may write",
+            relay->id, methods);
         ovnha_advise(findings, "connect untrusted chassis directly to port %u",
                      sb->settings->port);
     }

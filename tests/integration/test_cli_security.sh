@@ -348,7 +348,7 @@ ok "a relay without a role" finds doctor "info privileged-port" "warning rbac-re
 relay "ssl:$vip:6642" ovn-controller
 ok "a relay on the restricted port" finds doctor "info privileged-port"
 relay "ssl:$vip:16642" ovn-controller
-ok "a relay on the privileged port" finds doctor "info privileged-port" "warning rbac-relay: .*cannot fully enforce"
+ok "a relay on the privileged port" finds doctor "info privileged-port" "warning rbac-relay: .*cannot fully enforce.*any column and delete any row"
 
 sbctl 1 set-connection pssl:6642
 parameters "${tls[@]}"

@@ -124,7 +124,7 @@ void ovnha_check_vip_held(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
 
     check_shutdown_lock(cluster, findings);
-    ovnha_find_address_conflict(findings, cluster);
+    ovnha_find_address_conflict(findings, OVNHA_CRITICAL, cluster);
     /* The checks "maintenance" and "vip-colocation" report these. */
     if (address && (!address->managed || !address->with_promoted)) {
         return;

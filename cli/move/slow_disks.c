@@ -36,6 +36,6 @@ void ovnha_cli_check_disks(const char *resource, struct ovnha_cli_preflight *pre
 
     check_node(overview, preflight->from, &preflight->findings);
     check_node(overview, preflight->to, &preflight->findings);
-    ovnha_find_address_conflict(&preflight->findings, &overview->cluster);
+    ovnha_find_address_conflict(&preflight->findings, OVNHA_WARNING, &overview->cluster);
     ovnha_overview_free(overview);
 }

@@ -686,7 +686,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         judge_roles(o, f);
         judge_vip(o, f);
         ovnha_find_holds(f, &o->cluster);
-        ovnha_find_address_conflict(f, &o->cluster);
+        ovnha_find_address_conflict(f, OVNHA_CRITICAL, &o->cluster);
         ovnha_find_unguarded_bundle(f, &o->cluster);
         ovnha_find_stopped_proxies(f, &o->cluster);
     }

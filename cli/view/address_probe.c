@@ -128,8 +128,8 @@ static bool receive(const struct probe *probe, int fd, unsigned char mac[ETH_ALE
            memcmp(&in.nd.head.nd_ns_target, probe->address, sizeof probe->address) == 0;
 }
 
-/* Returns the number of other machines that have answered. */
-static size_t collect(const struct probe *probe, int fd,
+/* Returns the number of other machines that have answered, apart from the `ignored`. */
+static size_t collect(const struct probe *probe, int fd, const char *ignored,
                       char claimants[OVNHA_CLI_CLAIMANTS_SIZE])
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), WAIT_MS);
@@ -147,7 +147,7 @@ static size_t collect(const struct probe *probe, int fd,
         }
         snprintf(text, sizeof text, "%02x:%02x:%02x:%02x:%02x:%02x", m[0], m[1], m[2],
                  m[3], m[4], m[5]);
-        if (!strstr(claimants, text)) {
+        if (!strstr(claimants, text) && !strstr(ignored, text)) {
             snprintf(claimants + used, OVNHA_CLI_CLAIMANTS_SIZE - used, "%s%s",
                      n++ ? ", " : "", text);
         }
@@ -155,10 +155,43 @@ static size_t collect(const struct probe *probe, int fd,
     return n;
 }
 
+static size_t ask(const struct probe *probe, const char *ignored,
+                  char claimants[OVNHA_CLI_CLAIMANTS_SIZE])
+{
+    const struct sockaddr_ll *link = find_link(probe, probe->index, NULL);
+    const int fd = !link                      ? -1
+                   : probe->family == AF_INET ? send_arp(probe, link->sll_addr)
+                                              : send_solicitation(probe, link->sll_addr);
+
+    if (fd < 0) {
+        return 0;
+    }
+    const size_t n = collect(probe, fd, ignored, claimants);
+
+    close(fd);
+    return n;
+}
+
+/* A machine that also answers for this node's own address is a router or a cloud's proxy.
+ */
+static void find_proxies(struct probe probe, char proxies[OVNHA_CLI_CLAIMANTS_SIZE])
+{
+    const size_t size = probe.family == AF_INET ? 4 : 16;
+
+    for (const struct ifaddrs *one = probe.interfaces; one; one = one->ifa_next) {
+        if (is_in_subnet(&probe, one) &&
+            memcmp(bytes_of(one->ifa_addr), probe.address, size) != 0) {
+            memcpy(probe.address, bytes_of(one->ifa_addr), size);
+            (void)ask(&probe, "", proxies);
+            return;
+        }
+    }
+}
+
 void ovnha_cli_find_claimants(const char *address, bool is_remote,
                               char claimants[OVNHA_CLI_CLAIMANTS_SIZE])
 {
-    char canonical[OVNHA_ADDR_SIZE];
+    char canonical[OVNHA_ADDR_SIZE], proxies[OVNHA_CLI_CLAIMANTS_SIZE] = "";
     enum ovnha_family family;
     struct probe probe = {0};
 
@@ -173,16 +206,9 @@ void ovnha_cli_find_claimants(const char *address, bool is_remote,
          one = one->ifa_next) {
         probe.index = is_in_subnet(&probe, one) ? (int)if_nametoindex(one->ifa_name) : 0;
     }
-    const struct sockaddr_ll *link = find_link(&probe, probe.index, NULL);
-    const int fd = !link                     ? -1
-                   : probe.family == AF_INET ? send_arp(&probe, link->sll_addr)
-                                             : send_solicitation(&probe, link->sll_addr);
-
-    if (fd >= 0) {
-        if (collect(&probe, fd, claimants) <= (size_t)is_remote) {
-            claimants[0] = '\0';
-        }
-        close(fd);
+    find_proxies(probe, proxies);
+    if (ask(&probe, proxies, claimants) <= (size_t)is_remote) {
+        claimants[0] = '\0';
     }
     freeifaddrs(probe.interfaces);
 }

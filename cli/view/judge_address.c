@@ -113,7 +113,7 @@ void ovnha_by_lifting_hold(struct ovnha_findings *f, const struct ovnha_cli_node
     }
 }
 
-void ovnha_find_address_conflict(struct ovnha_findings *f,
+void ovnha_find_address_conflict(struct ovnha_findings *f, enum ovnha_severity severity,
                                  const struct ovnha_cli_cluster *cluster)
 {
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
@@ -122,7 +122,7 @@ void ovnha_find_address_conflict(struct ovnha_findings *f,
         return;
     }
     ovnha_findings_add(
-        f, OVNHA_WARNING, OVNHA_FINDING_VIP_CONFLICT, "",
+        f, severity, OVNHA_FINDING_VIP_CONFLICT, "",
         "another machine answers for the virtual IP %s: replies come from %s",
         ovnha_cli_vip_address(cluster), cluster->claimants);
     ovnha_advise(

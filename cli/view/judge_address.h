@@ -21,6 +21,7 @@ void ovnha_by_lifting_hold(struct ovnha_findings *findings,
                            const struct ovnha_cli_node *node);
 
 void ovnha_find_address_conflict(struct ovnha_findings *findings,
+                                 enum ovnha_severity severity,
                                  const struct ovnha_cli_cluster *cluster);
 
 #endif

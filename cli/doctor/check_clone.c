@@ -4,14 +4,11 @@
 
 #include <string.h>
 
-/* For an option that applies to all instances, Pacemaker uses the clone's value, not the
- * primitive's. */
+/* Pacemaker takes a clone's options from the clone and from rsc_defaults, never from the
+ * primitive or group in it. */
 static const char *get_option(const struct ovnha_doctor_facts *facts, const char *name)
 {
-    const struct ovnha_cli_resource *db = facts->cluster->db;
-    const char *of_clone = ovnha_cli_pairs_get(&db->top_meta, name);
-
-    return of_clone ? of_clone : ovnha_cli_meta(db, name);
+    return ovnha_cli_pairs_get(&facts->cluster->db->top_all_meta, name);
 }
 
 void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
@@ -20,7 +17,8 @@ void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_resource *db = facts->cluster->db;
 
     if (ovnha_is(db->top_kind, "master") || ovnha_is(db->top_kind, "bundle") ||
-        ovnha_cli_is_true(get_option(facts, "promotable"))) {
+        (ovnha_is(db->top_kind, "clone") &&
+         ovnha_cli_is_true(get_option(facts, "promotable")))) {
         return;
     }
     ovnha_say(findings, OVNHA_CRITICAL,
@@ -43,13 +41,20 @@ void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
 void ovnha_check_notify(const struct ovnha_doctor_facts *facts,
                         struct ovnha_findings *findings)
 {
-    if (ovnha_cli_is_true(get_option(facts, "notify"))) {
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+    const bool on_primitive = ovnha_cli_is_true(ovnha_cli_meta(db, "notify"));
+
+    /* Only a bundle takes this option from its primitive too. */
+    if (ovnha_cli_is_true(get_option(facts, "notify")) ||
+        (on_primitive && ovnha_is(db->top_kind, "bundle"))) {
         return;
     }
-    ovnha_say(findings, OVNHA_WARNING,
-              "notify is not enabled on the clone: after a promotion, replicas find the "
-              "new active node later, and unguarded ones only at their next monitor "
-              "operation");
+    ovnha_say(
+        findings, OVNHA_WARNING,
+        "notify is not enabled on the clone%s: after a promotion, replicas find the "
+        "new active node later, and unguarded ones only at their next monitor "
+        "operation",
+        on_primitive ? ", and has no effect on the primitive" : "");
     ovnha_by_meta(findings, facts, "notify", "true");
 }
 
@@ -69,19 +74,29 @@ static void expect_number(const struct ovnha_doctor_facts *facts, const char *na
 void ovnha_check_instances(const struct ovnha_doctor_facts *facts,
                            struct ovnha_findings *findings)
 {
-    expect_number(facts, "promoted-max", "master-max",
-                  "the number of promoted instances "
-                  "must be 1, because only one node "
-                  "may accept writes",
-                  findings);
-    expect_number(facts, "clone-node-max", NULL,
-                  "the number of instances per node must be 1, because instances on one "
-                  "node would share sockets and files",
-                  findings);
-    if (ovnha_cli_is_true(get_option(facts, "globally-unique"))) {
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+    const char *unique = "globally-unique";
+    /* A bundle derives these options from its container's settings. */
+    const bool is_clone = !ovnha_is(db->top_kind, "bundle");
+    const bool is_unique = is_clone && ovnha_cli_is_true(get_option(facts, unique));
+
+    if (is_clone) {
+        expect_number(facts, "promoted-max", "master-max",
+                      "the number of promoted instances must be 1, because only one node "
+                      "may accept writes",
+                      findings);
+        expect_number(
+            facts, "clone-node-max", NULL,
+            "the number of instances per node must be 1, because instances on one "
+            "node would share sockets and files",
+            findings);
+    }
+    /* Pacemaker reads this option for the clone, and again for each instance. */
+    if (is_unique || ovnha_cli_is_true(ovnha_cli_pairs_get(&db->meta, unique))) {
         ovnha_say(findings, OVNHA_CRITICAL,
                   "globally-unique is true: Pacemaker treats the instances as distinct, "
                   "and can start two of them on one node");
-        ovnha_by_meta(findings, facts, "globally-unique", "false");
+        (is_unique ? ovnha_by_meta : ovnha_by_instance_meta)(findings, facts, unique,
+                                                             "false");
     }
 }

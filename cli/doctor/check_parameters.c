@@ -40,6 +40,20 @@ void ovnha_by_meta(struct ovnha_findings *findings,
     ovnha_by_crm(findings, "crm resource meta %s set %s %s", clone, name, value);
 }
 
+void ovnha_by_instance_meta(struct ovnha_findings *findings,
+                            const struct ovnha_doctor_facts *facts, const char *name,
+                            const char *value)
+{
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+
+    if (ovnha_cli_pairs_get(&db->meta, name)) {
+        ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", db->id, name, value);
+        ovnha_by_crm(findings, "crm resource meta %s set %s %s", db->id, name, value);
+    } else {
+        ovnha_by_meta(findings, facts, name, value);
+    }
+}
+
 bool ovnha_is(const char *text, const char *word)
 {
     return text && strcasecmp(text, word) == 0;

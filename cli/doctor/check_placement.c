@@ -99,7 +99,7 @@ void ovnha_check_migration_threshold(const struct ovnha_doctor_facts *facts,
               "reaches the threshold cannot run the databases until an administrator "
               "cleans up the failures",
               threshold);
-    ovnha_by_meta(findings, facts, "failure-timeout", "10min");
+    ovnha_by_instance_meta(findings, facts, "failure-timeout", "10min");
 }
 
 void ovnha_check_stickiness(const struct ovnha_doctor_facts *facts,
@@ -117,7 +117,7 @@ void ovnha_check_stickiness(const struct ovnha_doctor_facts *facts,
               "resource-stickiness is INFINITY: it overrides location preferences, and "
               "instances do not move back to a preferred node");
     if (set) {
-        ovnha_by_meta(findings, facts, "resource-stickiness", "1");
+        ovnha_by_instance_meta(findings, facts, "resource-stickiness", "1");
     } else {
         ovnha_by_pcs(findings, "pcs resource defaults update resource-stickiness=1");
         ovnha_by_crm(findings, "crm configure rsc_defaults resource-stickiness=1");

@@ -127,6 +127,11 @@ void ovnha_by_meta(struct ovnha_findings *findings,
                    const struct ovnha_doctor_facts *facts, const char *name,
                    const char *value);
 
+/* The same for an option of the instances, where the primitive overrides the clone. */
+void ovnha_by_instance_meta(struct ovnha_findings *findings,
+                            const struct ovnha_doctor_facts *facts, const char *name,
+                            const char *value);
+
 /* A parameter as it is set, for ovnha_params_parse(); `resource`: struct
  * ovnha_cli_resource. */
 const char *ovnha_doctor_get_parameter(const char *name, void *resource);

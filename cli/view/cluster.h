@@ -56,6 +56,7 @@ struct ovnha_cli_resource {
     struct ovnha_cli_pairs all_meta; /* also the inherited ones, and rsc_defaults */
     struct ovnha_cli_pairs top_meta; /* of the clone, group or bundle; a bundle's number
                                       * of replicas is clone-max */
+    struct ovnha_cli_pairs top_all_meta; /* with rsc_defaults */
     size_t n_ops;
     struct ovnha_cli_op *op;
     size_t n_on;

@@ -162,6 +162,7 @@ static void read_primitive(struct ovnha_cli_cluster *cluster, const xmlNode *pri
     read_ops(cluster, resource, primitive, ovnha_resource_template(primitive));
     if (top) {
         read_top_meta(cluster, &resource->top_meta, top);
+        resource->top_all_meta = read_meta(cluster, OVNHA_SCOPE_META, top);
     }
 }
 

@@ -224,6 +224,7 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
         free(cluster->resource[i].meta.pair);
         free(cluster->resource[i].all_meta.pair);
         free(cluster->resource[i].top_meta.pair);
+        free(cluster->resource[i].top_all_meta.pair);
         free(cluster->resource[i].op);
         free(cluster->resource[i].on);
     }

@@ -198,6 +198,10 @@ static const struct mistake {
      "critical bundle-replicas; ", "container replicas-per-host=1"},
     {" promoted-max=\"1\"", "", "critical bundle-replicas; ", "container promoted-max=1"},
     {"promoted-max=", "masters=", "", ""},
+    {"</bundle>",
+     "<meta_attributes id='b'><nvpair id='n' name='notify' value='false'/>"
+     "<nvpair id='p' name='promoted-max' value='2'/></meta_attributes></bundle>",
+     "", ""},
     {"name=\"notify\"", "name=\"x\"", "warning notify; ",
      "pcs resource bundle update ovndb-bundle meta notify=true"},
 };

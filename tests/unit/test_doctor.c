@@ -52,6 +52,9 @@
 #define ON(NODE)                                                                         \
     "<rule id='r'><expression id='e' attribute='#uname' operation='eq' value='" NODE     \
     "'/></rule>"
+#define OWN_META(NAME, VALUE)                                                            \
+    SETS("<meta_attributes id='m'><nvpair id='p' name='" NAME "' value='" VALUE          \
+         "'/></meta_attributes>")
 #define EXPIRED "<date_expression id='d' operation='lt' end='2020-01-01'/>"
 #define DEFAULTS(SECTION, RULE, NAME, VALUE)                                             \
     "</constraints><" SECTION "><meta_attributes id='m'>" RULE "<nvpair id='n' name='"   \
@@ -146,6 +149,13 @@ static const struct configuration {
      "promoted-max=1", "promoted-max 1"},
     {"two promoted, as it was called", META_END, META("master-max", "2"),
      "critical instances; ", "master-max=1", "master-max 1"},
+    {"a primitive's promoted-max", PARAM_END, OWN_META("promoted-max", "2"), "", NULL, NULL},
+    {"a default promoted-max", "</constraints>",
+     DEFAULTS("rsc_defaults", "", "promoted-max", "2"), "critical instances; ", NULL, NULL},
+    {"a unique primitive", PARAM_END, OWN_META("globally-unique", "true"),
+     "critical instances; ", "meta ovndb globally-unique=false", NULL},
+    {"a sticky primitive", PARAM_END, OWN_META("resource-stickiness", "INFINITY"),
+     "warning stickiness; ", "meta ovndb resource-stickiness=1", NULL},
     {"two on a node", META_END, META("clone-node-max", "2"), "critical instances; ", NULL,
      NULL},
     {"unique instances", META_END, META("globally-unique", "true"),
@@ -406,6 +416,18 @@ static void test_the_clone_decides_on_notify(void **state)
             "</meta_attributes><instance_attributes id=\"ovndb-instance_attributes\">");
     examine(changed, NULL);
     expect("notify is on at the primitive only", "warning notify; ");
+    ovnha_cli_cluster_free(&cluster);
+
+    replace(text, good, "name=\"notify\" value", "name=\"x\" value");
+    replace(changed, text, PARAM_END, OWN_META("notify", "true"));
+    examine(changed, NULL);
+    expect("the clone does not set notify", "warning notify; ");
+    ovnha_cli_cluster_free(&cluster);
+
+    replace(text, good, META_END, "");
+    replace(changed, text, PARAM_END, OWN_META("promotable", "true"));
+    examine(changed, NULL);
+    expect("the clone does not set promotable", "critical promotable; ");
     ovnha_cli_cluster_free(&cluster);
 }
 

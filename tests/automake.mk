@@ -23,6 +23,7 @@ unit_tests = \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_cli_bundle \
+	tests/unit/test_cli_fencing \
 	tests/unit/test_cli_relays \
 	tests/unit/test_cli_synchronous \
 	tests/unit/test_cluster \
@@ -209,6 +210,7 @@ tests_integration_test_verify_real_SOURCES = \
 	tests/integration/test_verify_real.c
 tests_unit_test_xml_LDADD = agent/libxml.a $(RULES_LIBS) $(LIBXML_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)

@@ -10,6 +10,7 @@ cli_libcli_a_SOURCES += \
 	cli/view/cluster.h \
 	cli/view/cluster_bundle.c \
 	cli/view/cluster_cib.c \
+	cli/view/cluster_fencing.c \
 	cli/view/cluster_mon.c \
 	cli/view/cluster_parameters.c \
 	cli/view/cluster_parts.h \

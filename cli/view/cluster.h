@@ -112,6 +112,7 @@ struct ovnha_cli_node {
     const char *container; /* the name of that one, by which rules know it; "" */
     bool online, standby, maintenance, pending, unclean, shutdown;
     bool standby_onfail;
+    unsigned failed_fencings; /* since it became unclean */
     enum ovnha_cli_role role;
     const char *pending_op; /* as "Promoting", while the instance changes */
     bool managed, failed, blocked; /* blocked: by a failed stop */

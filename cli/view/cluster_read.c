@@ -121,6 +121,7 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
         ovnha_cli_read_locations(cluster);
         ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
         ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
+        ovnha_cli_read_fencing(cluster);
         ovnha_cli_read_parameters(cluster);
         mark_followers(cluster);
         mark_unmanaged(cluster);

@@ -142,6 +142,19 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_advise(f, "wait a few seconds, then check again: ovnha status");
         return;
     }
+    if (cluster->quorate && fenced && !cluster->maintenance_mode &&
+        node->failed_fencings > 0) {
+        ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name,
+                           "%s is %s, and fencing has failed %u time%s", name,
+                           node->online ? "unclean" : "unreachable",
+                           node->failed_fencings, node->failed_fencings == 1 ? "" : "s");
+        ovnha_advise(f,
+                     "repair the fencing device (pcs stonith history), then: pcs stonith "
+                     "fence %s; or power the node off, verify that it is off, then: pcs "
+                     "stonith confirm %s",
+                     name, name);
+        return;
+    }
     ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name, "%s is %s and %s", name,
                        node->online ? "unclean" : "unreachable",
                        !cluster->quorate ? "cannot be fenced without quorum"

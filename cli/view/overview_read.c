@@ -636,6 +636,12 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
     if (active && active->heard == OVNHA_HEARD_ABSENT) {
         active->serving = flag(judged, "holder-serves");
     }
+    /* Pacemaker can forget the role of a node that serves. */
+    if (active && active->serving && active->in_cluster && overview->cluster.quorate &&
+        ovnha_cli_cluster_count_promoted(&overview->cluster) == 0) {
+        overview->cluster.node[active->seen - overview->cluster.node].role =
+            OVNHA_CLI_PROMOTED;
+    }
     json_decref(report);
     return result;
 }
@@ -675,14 +681,6 @@ void ovnha_overview_complete(struct ovnha_overview *overview)
 
         node->in_sync = ovnha_members_find(&record->in_sync, node->name) != NULL;
         node->leaving = ovnha_members_find(&record->leaving, node->name) != NULL;
-    }
-    /* Pacemaker can forget the role of a node that serves. */
-    const struct ovnha_overview_node *active = ovnha_overview_node(overview, record->active);
-
-    if (active && active->serving && active->in_cluster &&
-        ovnha_cli_cluster_count_promoted(&overview->cluster) == 0) {
-        overview->cluster.node[active->seen - overview->cluster.node].role =
-            OVNHA_CLI_PROMOTED;
     }
 }
 

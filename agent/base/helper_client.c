@@ -17,6 +17,7 @@
 #include <ovnha/unixctl.h>
 
 #include "helper_lock.h"
+#include "helper_supervisor.h"
 #include "helper_writes.h"
 #include "log.h"
 #include "memory.h"
@@ -203,21 +204,16 @@ static enum ovnha_result ask_version(const struct ovnha_context *context, char *
  * version number, and there is a new one to start. */
 static bool is_executable_replaced(const struct ovnha_context *context)
 {
-    static const char deleted[] = " (deleted)";
-    const ssize_t suffix = sizeof deleted - 1;
-    char link[64], target[PATH_MAX];
     pid_t pid;
     const int pidfd = ovnha_helper_lock_pin(context, &pid);
 
     if (pidfd < 0) {
         return false;
     }
-    snprintf(link, sizeof link, "/proc/%d/exe", (int)pid);
-    const ssize_t length = readlink(link, target, sizeof target);
+    const bool is_replaced = ovnha_executable_is_replaced(pid);
 
     close(pidfd);
-    return length > suffix && memcmp(target + length - suffix, deleted, suffix) == 0 &&
-           access(context->invocation->helper, X_OK) == 0;
+    return is_replaced && access(context->invocation->helper, X_OK) == 0;
 }
 
 /* Whether a gate runs for a database that the parameters do not list any more.  A daemon

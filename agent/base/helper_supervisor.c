@@ -3,7 +3,9 @@
 #include "helper_supervisor.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -122,4 +124,16 @@ void ovnha_helper_supervise(const struct ovnha_context *context,
             return;
         }
     }
+}
+
+bool ovnha_executable_is_replaced(pid_t pid)
+{
+    static const char deleted[] = " (deleted)";
+    const ssize_t suffix = sizeof deleted - 1;
+    char link[64], target[PATH_MAX];
+
+    snprintf(link, sizeof link, "/proc/%d/exe", (int)pid);
+    const ssize_t length = readlink(link, target, sizeof target);
+
+    return length > suffix && memcmp(target + length - suffix, deleted, suffix) == 0;
 }

@@ -22,4 +22,8 @@ typedef int ovnha_supervised_function(unsigned attempt);
 void ovnha_helper_supervise(const struct ovnha_context *context,
                             ovnha_supervised_function *daemon, void (*started)(void));
 
+/* Whether the executable of a process was deleted or replaced, as by a package upgrade.
+ */
+bool ovnha_executable_is_replaced(pid_t pid);
+
 #endif

@@ -13,6 +13,7 @@
 #include "agent/host/operation/operation.h"
 #include "agent/host/operation/change_check.h"
 #include "agent/host/checks/option_check.h"
+#include "agent/host/checks/program_check.h"
 #include "agent/host/service/log_levels.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/tls_monitor.h"
@@ -182,6 +183,9 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
         perform(&context, &operation);
     }
     ovnha_log_levels_apply(invocation, context.deadline);
+    if (operation.action == OVNHA_MONITOR || operation.action == OVNHA_STOP) {
+        ovnha_replaced_report_databases(invocation, context.deadline);
+    }
     if (reason[0]) {
         ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, reason);
     }

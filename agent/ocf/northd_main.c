@@ -12,7 +12,9 @@
 #include "agent/base/log.h"
 #include "agent/base/northd_params.h"
 #include "agent/host/service/northd_connection.h"
+#include "agent/host/checks/condition.h"
 #include "agent/host/checks/option_check.h"
+#include "agent/host/checks/program_check.h"
 #include "agent/host/service/ovn_services.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/tls_check.h"
@@ -112,6 +114,8 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
     if (db < 0 && patience_ms > 0) {
         db = ovnha_northd_find_rejected(context, deadline);
     }
+    ovnha_condition_report_database(context->invocation, context->paths.northd_pidfile,
+                                    db < 0, context->deadline);
     if (db < 0) {
         return OVNHA_OCF_SUCCESS;
     }
@@ -132,6 +136,15 @@ static enum ovnha_ocf report_silence(const struct ovnha_invocation *invocation,
             : "ovn-northd is hung: it uses CPU, but makes no progress");
 }
 
+static void report_program(const struct ovnha_context *context)
+{
+    const char *pidfile = context->paths.northd_pidfile;
+    struct ovnha_replaced replaced = {""};
+
+    ovnha_replaced_check(&replaced, "ovn-northd", pidfile);
+    ovnha_replaced_report(&replaced, context->invocation, pidfile, context->deadline);
+}
+
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
@@ -145,6 +158,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         ovnha_tls_monitor(invocation, context.paths.northd_pidfile,
                           context.northd_tls.privkey ? &context.northd_tls : NULL, false,
                           true, context.deadline);
+        report_program(&context);
         return check_connections(&context, pid, 0, OVNHA_OCF_DEGRADED);
     case OVNHA_NORTHD_ABSENT:
         return OVNHA_OCF_NOT_RUNNING;
@@ -213,6 +227,9 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
     if (ovnha_run_northd_stop(&context, context.deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop ovn-northd: %s", err.text);
     }
+    report_program(&context);
+    ovnha_condition_report_database(invocation, context.paths.northd_pidfile, true,
+                                    context.deadline);
     return OVNHA_OCF_SUCCESS;
 }
 

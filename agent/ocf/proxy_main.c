@@ -3,10 +3,12 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
+#include "agent/host/checks/program_check.h"
 #include "agent/proxy/control.h"
 #include "metadata.h"
 
@@ -74,16 +76,41 @@ static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
                                     invocation, ovnha_ocf_from_result(result), err.text);
 }
 
+/* A new listener disturbs no session.  The sessions end with the container. */
+static enum ovnha_result renew(const struct ovnha_invocation *invocation,
+                               const struct ovnha_context *context, struct ovnha_err *err)
+{
+    struct ovnha_replaced before = {""}, after = {""};
+    char pidfile[OVNHA_WIRE_PATH_SIZE];
+    enum ovnha_result result = OVNHA_OK;
+
+    ovnha_proxy_pidfile(context, pidfile);
+    ovnha_replaced_check(&before, "ovnha-proxy", pidfile);
+    if (before.names[0] && access(invocation->helper, X_OK) == 0 &&
+        ovnha_proxy_stop(context, err) == OVNHA_OK) {
+        ovnha_log(LOG_NOTICE,
+                  "restarting the cluster proxy: its executable was replaced");
+        result = ovnha_proxy_start(context, err);
+    }
+    ovnha_replaced_check(&after, "ovnha-proxy", pidfile);
+    ovnha_replaced_search(&after, "ovnha-session");
+    ovnha_replaced_report(&after, invocation, pidfile, context->deadline);
+    return result;
+}
+
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct target target;
     struct ovnha_err err;
-    const enum ovnha_result result = read_target(invocation, &target, &err)
-                                         ? ovnha_proxy_check(&target.context, &err)
-                                         : OVNHA_ERR_UNAVAILABLE;
+    enum ovnha_result result = read_target(invocation, &target, &err)
+                                   ? ovnha_proxy_check(&target.context, &err)
+                                   : OVNHA_ERR_UNAVAILABLE;
 
     if (result == OVNHA_ERR_UNAVAILABLE) {
         return OVNHA_OCF_NOT_RUNNING;
+    }
+    if (result == OVNHA_OK && !invocation->is_probe) {
+        result = renew(invocation, &target.context, &err);
     }
     return result == OVNHA_OK
                ? OVNHA_OCF_SUCCESS

@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "agent/base/log.h"
+#include "agent/host/checks/condition.h"
 #include "agent/host/checks/option_check.h"
+#include "agent/host/checks/program_check.h"
 #include "agent/host/listeners/relay_feeder.h"
 #include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/relay_watcher.h"
@@ -144,6 +146,23 @@ static void renew_tls(const struct ovnha_relay *relay)
                       strstr(params->source, "ssl:") != NULL, relay->deadline);
 }
 
+static void report_programs(const struct ovnha_relay *relay)
+{
+    struct ovnha_replaced replaced = {""};
+
+    ovnha_replaced_check(&replaced, "ovsdb-server", relay->pidfile);
+    ovnha_replaced_check(&replaced, "ovnha-feeder", relay->feeder.pidfile);
+    ovnha_replaced_check(&replaced, "the watcher", relay->watcher);
+    ovnha_replaced_report(&replaced, relay->invocation, relay->pidfile, relay->deadline);
+}
+
+static void report_state(const struct ovnha_relay *relay, enum ovnha_relay_state state)
+{
+    ovnha_condition_report_database(
+        relay->invocation, relay->pidfile,
+        state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_ABSENT, relay->deadline);
+}
+
 /* A monitor does this too, for a watcher that has died or a relay of an older version. */
 static enum ovnha_result attend(const struct ovnha_relay *relay, struct ovnha_err *err)
 {
@@ -176,6 +195,10 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     ovnha_run_relay_raise_backlog(&relay, pid);
     if (state != OVNHA_RELAY_ABSENT) {
         renew_tls(&relay);
+        report_programs(&relay);
+    }
+    if (state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) {
+        report_state(&relay, state);
     }
     switch (state) {
     case OVNHA_RELAY_SERVES:
@@ -219,6 +242,7 @@ static void await_database(const struct ovnha_relay *relay)
     if (state == OVNHA_RELAY_CUT_OFF) {
         (void)report_database(relay, pid, OVNHA_OCF_SUCCESS);
     }
+    report_state(relay, state);
 }
 
 /* An earlier watcher may have other parameters. */
@@ -269,6 +293,8 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
         ovnha_log(LOG_ERR, "cannot stop the relay's feeder: %s", err.text);
     }
     ovnha_relay_forget_progress(&relay);
+    report_programs(&relay);
+    report_state(&relay, OVNHA_RELAY_ABSENT);
     return OVNHA_OCF_SUCCESS;
 }
 

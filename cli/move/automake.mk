@@ -36,6 +36,10 @@ cli_ovnha_SOURCES += \
 	cli/move/request.c \
 	cli/move/request.h \
 	cli/move/restart.c \
+	cli/move/restart_services.c \
+	cli/move/restart_services.h \
+	cli/move/restart_turn.c \
+	cli/move/restart_turn.h \
 	cli/move/restart_values.c \
 	cli/move/restart_values.h \
 	cli/move/slow_disks.c \

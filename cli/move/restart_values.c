@@ -7,29 +7,54 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/northd_params.h"
+#include "agent/base/relay_params.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/tls_check.h"
 #include "cli/view/bundle.h"
+#include "cli/view/relay.h"
 
-static const struct ovnha_param *find_param(const char *name, size_t length)
+static const struct ovnha_param *find_in(const struct ovnha_param *table, size_t n,
+                                         const char *name, size_t length)
 {
-    for (size_t i = 0; i < ovnha_n_params; i++) {
-        const struct ovnha_param *param = &ovnha_params_table[i];
-
-        if (strlen(param->name) == length && strncmp(param->name, name, length) == 0) {
-            return param;
+    for (size_t i = 0; i < n; i++) {
+        if (strlen(table[i].name) == length &&
+            strncmp(table[i].name, name, length) == 0) {
+            return &table[i];
         }
     }
     return NULL;
 }
 
+static const struct ovnha_param *find_param(const struct ovnha_cli_resource *resource,
+                                            const char *name, size_t length)
+{
+    const struct ovnha_param *param =
+        find_in(ovnha_params_table, ovnha_n_params, name, length);
+
+    if (!ovnha_cli_is_service(resource)) {
+        return param;
+    }
+    if (ovnha_cli_is_relay(resource)) {
+        return find_in(ovnha_relay_params_table, ovnha_n_relay_params, name, length);
+    }
+    for (const char *const *shared = ovnha_northd_shared_params; param && *shared;
+         shared++) {
+        if (strcmp(*shared, param->name) == 0) {
+            return param;
+        }
+    }
+    return find_in(ovnha_northd_params_table, OVNHA_N_NORTHD_PARAMS, name, length);
+}
+
 /* Takes the --set option `i`. */
-static enum ovnha_result take(const struct ovnha_cli *cli, size_t i, const char *resource,
+static enum ovnha_result take(const struct ovnha_cli *cli, size_t i,
+                              const struct ovnha_cli_resource *resource,
                               struct ovnha_cli_rollout *rollout, struct ovnha_err *err)
 {
     const char *text = cli->set[i];
     const size_t length = strcspn(text, "=");
-    const struct ovnha_param *param = find_param(text, length);
+    const struct ovnha_param *param = find_param(resource, text, length);
 
     if (!text[length] || length == 0) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
@@ -39,15 +64,15 @@ static enum ovnha_result take(const struct ovnha_cli *cli, size_t i, const char 
     }
     if (!param) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "unknown parameter '%.*s': 'man ovnha_ovndb-servers' lists the "
-                          "parameters",
-                          (int)length, text);
+                          "unknown parameter '%.*s': 'man ovnha_%s' lists the "
+                          "parameters, and --resource selects another resource",
+                          (int)length, text, resource->type);
     }
     if (ovnha_cli_param_must_agree(param->name)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s cannot differ between nodes: run 'pcs resource update %s "
                           "%s=VALUE', which %s",
-                          param->name, resource, param->name,
+                          param->name, resource->id, param->name,
                           param->reloadable ? "needs no restart"
                                             : "restarts all instances at once");
     }
@@ -83,11 +108,26 @@ static const char *get_value(const char *name, void *aux)
                         : ovnha_cli_pairs_get(&values->cluster->db->params, name);
 }
 
+static enum ovnha_result parse(struct values *values, struct ovnha_err *err)
+{
+    struct ovnha_relay_params relay;
+    struct ovnha_northd_params northd;
+    struct ovnha_params params;
+
+    if (ovnha_cli_is_relay(values->cluster->db)) {
+        return ovnha_relay_params_parse(get_value, values, &relay, err);
+    }
+    return ovnha_cli_is_service(values->cluster->db)
+               ? ovnha_northd_params_parse(get_value, values, &northd, err)
+               : ovnha_params_parse(get_value, values, &params, err);
+}
+
 static bool can_check_host(const struct ovnha_cli_cluster *cluster)
 {
     char path[OVNHA_PATH_SIZE];
 
-    return geteuid() == 0 && !ovnha_cli_in_bundle(cluster) &&
+    return geteuid() == 0 && !ovnha_cli_is_service(cluster->db) &&
+           !ovnha_cli_in_bundle(cluster) &&
            access(ovnha_cli_state_path(cluster->db->id, OVNHA_STATE_MEMORY, path),
                   F_OK) == 0;
 }
@@ -119,7 +159,6 @@ static enum ovnha_result check(const struct ovnha_cli_cluster *cluster,
                                ovnha_msec deadline, struct ovnha_err *err)
 {
     struct values values = {cluster, rollout, NULL};
-    struct ovnha_params params;
 
     for (size_t i = 0; i < rollout->n; i++) {
         const char *name = rollout->target[i].name;
@@ -135,11 +174,14 @@ static enum ovnha_result check(const struct ovnha_cli_cluster *cluster,
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         values.node = cluster->node[i].name;
         if (ovnha_cli_role_runs(cluster->node[i].role) &&
-            ovnha_params_parse(get_value, &values, &params, err) != OVNHA_OK) {
+            parse(&values, err) != OVNHA_OK) {
             return OVNHA_ERR_INVALID;
         }
     }
     values.node = NULL;
+    if (cluster->db->n_on == 0) {
+        return parse(&values, err);
+    }
     return can_check_host(cluster) ? check_host(&values, deadline, err) : OVNHA_OK;
 }
 
@@ -149,7 +191,7 @@ enum ovnha_result ovnha_restart_take_values(const struct ovnha_cli_work *work,
                                             struct ovnha_err *err)
 {
     for (size_t i = 0; i < work->cli->n_sets; i++) {
-        if (take(work->cli, i, cluster->db->id, rollout, err) != OVNHA_OK) {
+        if (take(work->cli, i, cluster->db, rollout, err) != OVNHA_OK) {
             return OVNHA_ERR_INVALID;
         }
     }

@@ -19,6 +19,7 @@
 #include "cli/base/progress.h"
 #include "move.h"
 #include "cli/view/hold_search.h"
+#include "cli/view/relay.h"
 #include "cli/view/takeover.h"
 #include "not_ready.h"
 
@@ -27,6 +28,9 @@
 #define LAST_MS (10 * 1000)
 #define LOOK_MS 300
 #define IDLE_MS (10 * 1000) /* what is under way by chance is over by then */
+
+#define READ(work)                                                                       \
+    ((work)->takes_services ? ovnha_cli_cluster_read_any : ovnha_cli_cluster_read)
 
 #define COROSYNC_PIDFILE "/run/corosync.pid"
 
@@ -125,6 +129,7 @@ static int work_on(const struct ovnha_cli *cli, const char *command,
     struct ovnha_cli_cluster cluster = {0};
     int code = EXIT_UNKNOWN;
 
+    work.takes_services = strcmp(command, "restart") == 0;
     ovnha_cli_renew_deadline(&work);
     if (cli->json) {
         work.json = ovnha_cli_json_begin(OVNHA_SCHEMA_WORK);
@@ -306,8 +311,8 @@ int ovnha_cli_tell_pacemaker(struct ovnha_cli_work *work, const char *const *arg
 bool ovnha_cli_glance(const struct ovnha_cli_work *work,
                       struct ovnha_cli_cluster *cluster)
 {
-    return ovnha_cli_cluster_read(work->cli->resource, ovnha_cli_work_limit(work),
-                                  cluster, NULL) == OVNHA_OK;
+    return READ(work)(work->cli->resource, ovnha_cli_work_limit(work), cluster, NULL) ==
+           OVNHA_OK;
 }
 
 bool ovnha_cli_glance_at_last(const struct ovnha_cli_work *work,
@@ -315,15 +320,15 @@ bool ovnha_cli_glance_at_last(const struct ovnha_cli_work *work,
 {
     const struct ovnha_cli_limit limit = {ovnha_deadline_after(ovnha_now(), LAST_MS), 0};
 
-    return ovnha_cli_cluster_read(work->cli->resource, limit, cluster, NULL) == OVNHA_OK;
+    return READ(work)(work->cli->resource, limit, cluster, NULL) == OVNHA_OK;
 }
 
 static bool look(struct ovnha_cli_work *work, struct ovnha_cli_cluster *cluster)
 {
     struct ovnha_err err = {""};
 
-    if (ovnha_cli_cluster_read(work->cli->resource, ovnha_cli_work_limit(work), cluster,
-                               &err) == OVNHA_OK) {
+    if (READ(work)(work->cli->resource, ovnha_cli_work_limit(work), cluster, &err) ==
+        OVNHA_OK) {
         return true;
     }
     if (interrupted) {

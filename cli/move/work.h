@@ -18,6 +18,7 @@ struct ovnha_cli_work {
     const struct ovnha_cli *cli;
     ovnha_msec began, deadline;
     bool changed; /* Pacemaker was told to change something */
+    bool takes_services; /* the resource can be a relay or ovn-northd */
     json_t *json; /* what --json prints at the end; NULL without it */
     struct ovnha_cli_dc_clock dc_clock;
 };

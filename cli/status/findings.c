@@ -644,6 +644,10 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RECORDED_FAILURE, one->node,
                            "Pacemaker recorded a failed %s of %s on %s (%s): %s",
                            one->task, id, one->node, one->when, one->reason);
+        if (ovnha_cli_is_degraded(&o->cluster, one)) {
+            ovnha_advise(f, "fix the cause; this warning then ends");
+            continue;
+        }
         ovnha_by_cleanup(f,
                          ovnha_cli_is_connection_failure(one)
                              ? "clearing this entry can restart the container, so do it "
@@ -710,6 +714,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
     ovnha_find_unfinished_rollout(f, &o->cluster);
+    ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
     put_worst_first(f);
 }

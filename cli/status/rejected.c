@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/base/params.h"
+#include "cli/view/relay.h"
 #include "cli/view/rollout.h"
 
 static bool is_same(const char *a, const char *b)
@@ -80,6 +81,16 @@ static void advise(struct ovnha_findings *findings,
             "the node's log has the reason; correct the value: ovnha restart --set %s=VALUE",
             name);
         return;
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        if (is_same(resource, cluster->resource[i].id) &&
+            ovnha_cli_is_relay(&cluster->resource[i])) {
+            ovnha_advise(
+                findings,
+                "the node's log has the reason; correct the value: ovnha restart --resource %s --set NAME=VALUE",
+                resource);
+            return;
+        }
     }
     ovnha_advise(findings, "the node's log has the reason; correct the value");
     ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", resource);

@@ -13,6 +13,7 @@
 #include "agent/cib/guard_config.h"
 #include "agent/cib/managed.h"
 #include "cluster_parts.h"
+#include "relay.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
 
@@ -96,13 +97,28 @@ static void mark_unmanaged(struct ovnha_cli_cluster *cluster)
     }
 }
 
+static void read_chosen(struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_documents *documents = cluster->documents;
+    char name[OVNHA_NODE_SIZE + 32];
+
+    ovnha_cli_read_locations(cluster);
+    ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
+    ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
+    ovnha_cli_read_fencing(cluster);
+    ovnha_cli_read_parameters(cluster);
+    mark_followers(cluster);
+    mark_unmanaged(cluster);
+    snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);
+    (void)ovnha_cli_take_record(cluster, ovnha_cli_cluster_property(cluster, name, ""));
+}
+
 enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
                                           const char *resource,
                                           struct ovnha_cli_cluster *cluster,
                                           struct ovnha_err *err)
 {
     struct ovnha_cli_documents *documents = ovnha_cli_grow(NULL, 0, sizeof *documents);
-    char name[OVNHA_NODE_SIZE + 32];
 
     *cluster = (struct ovnha_cli_cluster){.documents = documents,
                                           .now = (int64_t)time(NULL) * 1000};
@@ -118,16 +134,7 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
     const enum ovnha_result result = choose(cluster, resource, err);
 
     if (result == OVNHA_OK) {
-        ovnha_cli_read_locations(cluster);
-        ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
-        ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
-        ovnha_cli_read_fencing(cluster);
-        ovnha_cli_read_parameters(cluster);
-        mark_followers(cluster);
-        mark_unmanaged(cluster);
-        snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);
-        (void)ovnha_cli_take_record(cluster,
-                                    ovnha_cli_cluster_property(cluster, name, ""));
+        read_chosen(cluster);
     }
     return result;
 }
@@ -249,4 +256,33 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
         free(cluster->documents);
     }
     *cluster = (struct ovnha_cli_cluster){0};
+}
+
+enum ovnha_result ovnha_cli_cluster_read_any(const char *resource,
+                                             struct ovnha_cli_limit limit,
+                                             struct ovnha_cli_cluster *cluster,
+                                             struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_cli_cluster_read(resource, limit, cluster, err);
+
+    if (result != OVNHA_ERR_MISSING || !resource) {
+        return result;
+    }
+    for (size_t i = 0; i < cluster->n_resources && !cluster->db; i++) {
+        if (ovnha_cli_is_service(&cluster->resource[i]) &&
+            ovnha_cli_is_named(&cluster->resource[i], resource)) {
+            cluster->db = &cluster->resource[i];
+        }
+    }
+    if (!cluster->db) {
+        return result;
+    }
+    read_chosen(cluster);
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (ovnha_cli_runs_on(cluster->db, cluster->node[i].name)) {
+            cluster->node[i].role = OVNHA_CLI_UNPROMOTED;
+        }
+    }
+    return OVNHA_OK;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the state of relays from the CIB. */
+/* Reads the state of relays and other instances from the CIB. */
 #include "relay.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,12 @@ bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource)
 {
     return strcmp(resource->provider, "ovnha") == 0 &&
            strcmp(resource->type, "ovn-relay") == 0;
+}
+
+bool ovnha_cli_is_service(const struct ovnha_cli_resource *resource)
+{
+    return ovnha_cli_is_relay(resource) || (strcmp(resource->provider, "ovnha") == 0 &&
+                                            strcmp(resource->type, "ovn-northd") == 0);
 }
 
 /* A relay that rejects a value keeps its last valid one, which may be "yes". */
@@ -50,6 +57,12 @@ static bool is_later(const xmlNode *a, const xmlNode *b)
                : number_of(a, "last-rc-change") > number_of(b, "last-rc-change");
 }
 
+static bool is_degraded(const xmlNode *operation)
+{
+    return operation && (number_of(operation, "rc-code") == OVNHA_OCF_DEGRADED ||
+                         number_of(operation, "rc-code") == OVNHA_OCF_DEGRADED_PROMOTED);
+}
+
 static bool ends_degraded(const xmlNode *history)
 {
     const xmlNode *last = NULL;
@@ -58,25 +71,92 @@ static bool ends_degraded(const xmlNode *history)
          one = ovnha_xml_next(one)) {
         last = !last || is_later(one, last) ? one : last;
     }
-    return last && number_of(last, "rc-code") == OVNHA_OCF_DEGRADED;
+    return is_degraded(last);
+}
+
+static const xmlNode *state_of(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const xmlNode *cib =
+        cluster->documents ? xmlDocGetRootElement(cluster->documents->cib) : NULL;
+    const xmlNode *state = ovnha_xml_child(ovnha_xml_child(cib, "status"), "node_state");
+
+    while (state && !ovnha_xml_attribute_is(state, "uname", node)) {
+        state = ovnha_xml_next(state);
+    }
+    return state;
+}
+
+static const xmlNode *history_of(const struct ovnha_cli_cluster *cluster, const char *id,
+                                 const char *node)
+{
+    const xmlNode *lrm = ovnha_xml_child(state_of(cluster, node), "lrm");
+
+    return ovnha_xml_child_by_id(ovnha_xml_child(lrm, "lrm_resources"), "lrm_resource",
+                                 id);
 }
 
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
                           const char *node)
 {
-    const xmlNode *status =
-        ovnha_xml_child(xmlDocGetRootElement(cluster->documents->cib), "status");
+    const xmlNode *history = history_of(cluster, id, node);
 
-    for (const xmlNode *state = ovnha_xml_child(status, "node_state"); state;
-         state = ovnha_xml_next(state)) {
-        if (ovnha_xml_attribute_is(state, "uname", node)) {
-            const xmlNode *history = ovnha_xml_child_by_id(
-                ovnha_xml_child(ovnha_xml_child(state, "lrm"), "lrm_resources"),
-                "lrm_resource", id);
+    return history && ovnha_xml_attribute_is(history, "type", "ovn-relay") &&
+           ends_degraded(history);
+}
 
-            return history && ovnha_xml_attribute_is(history, "type", "ovn-relay") &&
-                   ends_degraded(history);
+static const xmlNode *history_with(const struct ovnha_cli_cluster *cluster,
+                                   const struct ovnha_cli_failure *failure)
+{
+    return history_of(cluster, failure->resource,
+                      failure->guest ? failure->guest : failure->node);
+}
+
+bool ovnha_cli_is_degraded(const struct ovnha_cli_cluster *cluster,
+                           const struct ovnha_cli_failure *failure)
+{
+    char id[300];
+
+    snprintf(id, sizeof id, "%s_last_failure_0", failure->resource);
+    return is_degraded(
+        ovnha_xml_child_by_id(history_with(cluster, failure), "lrm_rsc_op", id));
+}
+
+bool ovnha_cli_has_recovered(const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_cli_failure *failure)
+{
+    return ovnha_cli_is_degraded(cluster, failure) &&
+           !ends_degraded(history_with(cluster, failure));
+}
+
+static const char *attribute_of(const struct ovnha_cli_cluster *cluster, const char *node,
+                                const char *name)
+{
+    const xmlNode *set =
+        ovnha_xml_child(ovnha_xml_child(state_of(cluster, node), "transient_attributes"),
+                        "instance_attributes");
+
+    for (const xmlNode *one = ovnha_xml_child(set, "nvpair"); one;
+         one = ovnha_xml_next(one)) {
+        if (ovnha_xml_attribute_is(one, "name", name)) {
+            return ovnha_xml_get(one, "value");
         }
     }
-    return false;
+    return NULL;
+}
+
+const char *ovnha_cli_condition(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_resource *resource,
+                                const char *node, const char *name)
+{
+    char attribute[300];
+
+    snprintf(attribute, sizeof attribute, "ovnha-%s-%s", resource->id, name);
+    const char *value = attribute_of(cluster, node, attribute);
+
+    if (!value) {
+        value = attribute_of(cluster, ovnha_cli_name_in_rules(cluster, node), attribute);
+    }
+    return value && strcmp(value, "none") != 0 && ovnha_cli_runs_on(resource, node)
+               ? value
+               : NULL;
 }

@@ -6,6 +6,16 @@
 
 bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource);
 
+/* A service is a relay or a separate ovn-northd. */
+bool ovnha_cli_is_service(const struct ovnha_cli_resource *resource);
+
+/* Like ovnha_cli_cluster_read(), but `resource` can also name a service.  That is then
+ * `cluster->db`, and its instances count as replicas. */
+enum ovnha_result ovnha_cli_cluster_read_any(const char *resource,
+                                             struct ovnha_cli_limit limit,
+                                             struct ovnha_cli_cluster *cluster,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Whether it is a relay that serves chassis at the virtual IP. */
 bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource);
 
@@ -15,5 +25,17 @@ bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *no
  * failures would keep that result after a recovery. */
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
                           const char *node);
+
+/* Whether the failure is a degraded result, and whether a later result supersedes that.
+ */
+bool ovnha_cli_is_degraded(const struct ovnha_cli_cluster *cluster,
+                           const struct ovnha_cli_failure *failure);
+bool ovnha_cli_has_recovered(const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_cli_failure *failure);
+
+/* What a running instance reports in the attribute ovnha-RESOURCE-NAME, or NULL. */
+const char *ovnha_cli_condition(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_resource *resource,
+                                const char *node, const char *name);
 
 #endif

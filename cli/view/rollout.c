@@ -9,8 +9,11 @@
 
 #include <libxml/xpath.h>
 
+#include "bundle.h"
 #include "cluster_parts.h"
 #include "libovnha/base/shell_word.h"
+#include "relay.h"
+#include "vip.h"
 
 #define SET     "instance_attributes"
 #define ID_SIZE (OVNHA_NODE_SIZE + 128)
@@ -131,6 +134,8 @@ bool ovnha_cli_rollout_read(const struct ovnha_cli_cluster *cluster,
     bool exists = false;
 
     rollout->n = 0;
+    rollout->service =
+        primitive && ovnha_cli_is_service(cluster->db) ? cluster->db->id : NULL;
     FOR_EACH(set, primitive, SET)
     {
         if (!is_temporary(set)) {
@@ -152,7 +157,9 @@ const char *ovnha_cli_rollout_value(const struct ovnha_cli_cluster *cluster,
 {
     const struct ovnha_query query = {.scope = OVNHA_SCOPE_PARAMETERS,
                                       .resource = primitive_of(cluster),
-                                      .node = ovnha_cli_name_in_rules(cluster, node)};
+                                      .node = strcmp(cluster->db->top_kind, "bundle") == 0
+                                                  ? ovnha_cli_name_in_rules(cluster, node)
+                                                  : node};
 
     return ovnha_config_value(&cluster->documents->config, &query, name).text;
 }
@@ -457,10 +464,18 @@ char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster)
 /* Leaves room for the sentence around the command. */
 #define COMMAND_MAX 560
 
+static size_t format_bare_command(const struct ovnha_cli_rollout *rollout,
+                                  char command[OVNHA_FINDING_TEXT])
+{
+    return (size_t)snprintf(command, COMMAND_MAX, "ovnha restart%s%s",
+                            rollout->service ? " --resource " : "",
+                            rollout->service ? rollout->service : "");
+}
+
 static bool format_command(const struct ovnha_cli_rollout *rollout,
                            char command[OVNHA_FINDING_TEXT])
 {
-    size_t length = (size_t)snprintf(command, COMMAND_MAX, "ovnha restart");
+    size_t length = format_bare_command(rollout, command);
 
     for (size_t i = 0; i < rollout->n && length < COMMAND_MAX; i++) {
         const char *value = rollout->target[i].value;
@@ -477,7 +492,7 @@ void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
                                char command[OVNHA_FINDING_TEXT])
 {
     if (!format_command(rollout, command)) {
-        snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
+        (void)format_bare_command(rollout, command);
     }
 }
 
@@ -537,8 +552,8 @@ bool ovnha_cli_rejection_names(const struct ovnha_cli_rejection *rejection,
     return false;
 }
 
-void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
-                                   const struct ovnha_cli_cluster *cluster)
+static void find_unfinished(struct ovnha_findings *findings,
+                            const struct ovnha_cli_cluster *cluster)
 {
     struct ovnha_cli_rollout rollout;
     char command[OVNHA_FINDING_TEXT], reversal[OVNHA_FINDING_TEXT];
@@ -553,7 +568,7 @@ void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
     const bool can_reverse = ovnha_cli_rollout_reversal(cluster, &rollout, reversal);
 
     if (can_reverse && strlen(command) + strlen(reversal) > COMMAND_MAX) {
-        snprintf(command, sizeof command, "ovnha restart");
+        (void)format_bare_command(&rollout, command);
     }
     char *advice = findings->finding[findings->n - 1].advice;
 
@@ -563,4 +578,87 @@ void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
         snprintf(advice + strlen(advice), OVNHA_FINDING_TEXT - strlen(advice),
                  "; to go back: %.560s", reversal);
     }
+}
+
+void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
+                                   const struct ovnha_cli_cluster *cluster)
+{
+    struct ovnha_cli_cluster view = *cluster;
+
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        view.db = &cluster->resource[i];
+        if (view.db == cluster->db || ovnha_cli_is_service(view.db)) {
+            find_unfinished(findings, &view);
+        }
+    }
+}
+
+/* Reports the nodes that have the same programs as node `first`, unless an earlier one
+ * has them.  An upgrade of ovnha alone requires no restart, so that is only a note. */
+static void find_replaced(struct ovnha_findings *findings,
+                          const struct ovnha_cli_cluster *cluster,
+                          const struct ovnha_cli_resource *resource, size_t first)
+{
+    const char *programs =
+        ovnha_cli_condition(cluster, resource, cluster->node[first].name, "replaced");
+    char nodes[300] = "";
+
+    if (!programs) {
+        return;
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const char *node = cluster->node[i].name;
+        const char *other = ovnha_cli_condition(cluster, resource, node, "replaced");
+        const size_t length = strlen(nodes);
+
+        if (other && strcmp(other, programs) == 0) {
+            if (i < first) {
+                return;
+            }
+            snprintf(nodes + length, sizeof nodes - length, "%s%s", length ? ", " : "",
+                     node);
+        }
+    }
+    const bool is_ovn =
+        strstr(programs, "ovsdb-server") || strstr(programs, "ovn-northd");
+
+    ovnha_findings_add(
+        findings, is_ovn ? OVNHA_WARNING : OVNHA_FINE, OVNHA_FINDING_PROGRAM_REPLACED, "",
+        "%s on %s still runs replaced programs: %s", resource->id, nodes, programs);
+    ovnha_advise(findings, "when all nodes have the new packages: ovnha restart");
+}
+
+void ovnha_find_replaced_programs(struct ovnha_findings *findings,
+                                  const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *resource = &cluster->resource[i];
+
+        if (resource == cluster->db || resource == ovnha_cli_proxy(cluster) ||
+            ovnha_cli_databases_of(cluster, resource) == cluster->db) {
+            for (size_t k = 0; k < cluster->n_nodes; k++) {
+                find_replaced(findings, cluster, resource, k);
+            }
+        }
+    }
+}
+
+const struct ovnha_cli_resource *
+ovnha_cli_databases_of(const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_resource *service)
+{
+    const char *relayed = ovnha_cli_pairs_get(&service->params, "database");
+    const struct ovnha_database *database = ovnha_database_find(
+        relayed && strcmp(relayed, "OVN_Northbound") == 0 ? "nb" : "sb");
+
+    for (size_t i = 0; i < cluster->n_resources && ovnha_cli_is_service(service); i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        if (strcmp(one->provider, "ovnha") == 0 &&
+            strcmp(one->type, "ovndb-servers") == 0 &&
+            ovnha_cli_databases(one) & 1U << (database - ovnha_databases)) {
+            return one;
+        }
+    }
+    return NULL;
 }

@@ -18,6 +18,7 @@
 struct ovnha_cli_rollout {
     size_t n;
     struct ovnha_cli_pair target[OVNHA_CLI_ROLLOUT_MAX]; /* a NULL value: not set */
+    const char *service; /* the ID of a relay or ovn-northd; NULL for the databases */
 };
 
 /* Reads an unfinished change, and returns whether there is one.  Its texts belong to
@@ -72,5 +73,15 @@ bool ovnha_cli_rejection_names(const struct ovnha_cli_rejection *rejection,
 
 void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
                                    const struct ovnha_cli_cluster *cluster);
+
+/* Names the processes that run a program that was replaced. */
+void ovnha_find_replaced_programs(struct ovnha_findings *findings,
+                                  const struct ovnha_cli_cluster *cluster);
+
+/* The resource whose restart includes `service`: the first one with its database, or
+ * NULL. */
+const struct ovnha_cli_resource *
+ovnha_cli_databases_of(const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_resource *service);
 
 #endif

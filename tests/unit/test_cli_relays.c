@@ -52,13 +52,15 @@ static char *make_mon(bool a, bool b)
     char *text;
 
     assert_true(
-        asprintf(&text,
-                 "<pacemaker-result><summary><current_dc name='a'/></summary>"
-                 "<nodes><node name='a' online='true'/><node name='b' "
-                 "online='true'/></nodes><resources><resource id='ovndb' active='true' "
-                 "role='Promoted' managed='true'><node name='a'/></resource>" INSTANCE(
-                     "a") INSTANCE("b") "</resources></pacemaker-result>",
-                 a ? "true" : "false", b ? "true" : "false") > 0);
+        asprintf(
+            &text,
+            "<pacemaker-result><summary><current_dc name='a'/></summary>"
+            "<nodes><node name='a' online='true'/><node name='b' "
+            "online='true'/></nodes><resources><resource id='ovndb' active='true' "
+            "role='Promoted' managed='true'><node name='a'/></resource>" INSTANCE("a")
+                INSTANCE(
+                    "b") "</resources><failures><failure op_key='relay_monitor_10000' node='a' task='monitor'/></failures></pacemaker-result>",
+            a ? "true" : "false", b ? "true" : "false") > 0);
     return text;
 }
 
@@ -102,6 +104,33 @@ static void the_loss_of_all_enabled_relays_is_critical(void **state)
     expect("Started", NULL, CUT_OFF, 1, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
     expect("Started", NULL, NULL, 0, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
     expect("Stopped", NULL, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+}
+
+static size_t count_failures(const char *history)
+{
+    struct ovnha_overview *overview = calloc(1, sizeof *overview);
+    char *cib = make_cib("Started", "no", history, SERVES), *mon = make_mon(true, true);
+    struct ovnha_cli_cluster cluster;
+
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
+                     OVNHA_OK);
+    ovnha_overview_take_cluster(overview, &cluster);
+    const size_t n = overview->n_service_failures;
+
+    ovnha_overview_free(overview);
+    free(cib);
+    free(mon);
+    return n;
+}
+
+static void only_a_degraded_result_ends_with_its_cause(void **state)
+{
+    (void)state;
+    assert_int_equal(count_failures(CUT_OFF), 1);
+    assert_int_equal(count_failures(RECOVERED), 0);
+    assert_int_equal(count_failures(RESTARTED), 0);
+    assert_int_equal(count_failures(SERVES ENTRY("last_failure_0", "3", "191", "90")), 0);
+    assert_int_equal(count_failures(SERVES ENTRY("last_failure_0", "3", "7", "90")), 1);
 }
 
 /* Only node a runs the databases. */
@@ -189,6 +218,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_last_result_counts),
+        cmocka_unit_test(only_a_degraded_result_ends_with_its_cause),
         cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
         cmocka_unit_test(a_node_with_the_databases_needs_the_relay_of_the_virtual_ip),
         cmocka_unit_test(the_status_names_the_nodes_of_each_relay),

@@ -13,6 +13,8 @@
 . "${BASH_SOURCE[0]%/*}/../cluster/lib.sh"
 # shellcheck source=tests/cluster/synchronous.sh
 . "$HERE/synchronous.sh"
+# shellcheck source=tests/cluster/resuming_chassis.sh
+. "$HERE/resuming_chassis.sh"
 
 : "${FROM:?}"
 readonly RELEASED=$SOURCE/_build/released/$FROM
@@ -323,6 +325,40 @@ downgrade() {
 	in_maintenance "back: $first, the active" "$first" released
 }
 
+names_nothing_replaced() {
+	local text
+	text=$(ovnha node1 status --all) && [[ $text != *replaced* ]] && return
+	echo "$text"
+	return 1
+}
+
+# As doc/upgrade.md has it: new packages on all nodes, and then one command.
+upgrade_with_relays() {
+	local host all="on node1, node2, node3 still runs replaced programs:" CHASSIS=(chassis1)
+	ok "the relays are created" configure "pcs resource create ovn-relay ocf:ovnha:ovn-relay \
+		sb_db=tcp:$VIP:6642 resync=incremental client_resume=yes op monitor interval=3s timeout=20s clone"
+	ok "a cluster proxy is created" configure "pcs resource create proxy ocf:ovnha:cluster-proxy resource=bundled"
+	add_chassis chassis1 0 "$VIP"
+	add_port "at first"
+	note_replies
+	for host in $(replicas) $(the_promoted); do
+		ok "ovnha is replaced on $host" install_version "$host" present
+		ok_within "$LIMIT" "all hosts agree" all_tell_the_same
+	done
+	ok_within "$LIMIT" "the status notes ovnha's old processes" status_exits node1 0 \
+		"ovn-relay $all ovnha-feeder, the watcher" "programs: ovnha-gate"
+	for host in $(hosts); do ok "OVN is replaced on $host" replace_ovn_programs "$host"; done
+	ok_within "$LIMIT" "the status warns of OVN's" status_exits node1 1 "ovn-relay $all ovsdb-server" \
+		"ovsdb-server, ovnha-gate, ovn-northd" "ovnha restart"
+	ok "all nodes restart" ovnha node1 restart
+	ok "no process runs a replaced program" runs_no_replaced_program
+	ok_within "$LIMIT" "the status is OK, and names none" names_nothing_replaced
+	add_port "after the restart"
+	ok "the chassis has resumed" has_resumed chassis1
+	is_well "after the restart"
+	stop_writer
+}
+
 need_cluster_software
 "$SOURCE/tests/upgrade/build-released" "$FROM" "$PREFIX" "$RELEASED" >&2 ||
 	bail_out "there is no released version to come from: see above"
@@ -341,12 +377,17 @@ if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 fi
 # A stalled replica stays in sync for as long as a slow machine needs to check the gate.
 if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes max_lag=2min); fi
+if [[ ${RELAYS-} ]]; then parameters+=(synchronous=nb); fi # for a gate
 if [[ ${RESUMING-} ]]; then parameters+=(resync=incremental); fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
 begin "at first"
 is_well "at first"
+if [[ ${RELAYS-} ]]; then
+	upgrade_with_relays
+	finish
+fi
 upgrade
 for command in status verify history kept doctor; do
 	ok "after the upgrade, $command prints valid JSON" prints_valid_json node1 "$command" "$command"

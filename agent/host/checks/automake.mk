@@ -2,12 +2,16 @@
 # Checks that a start and `ovnha doctor` share.
 
 agent_libagent_a_SOURCES += \
+	agent/host/checks/condition.c \
+	agent/host/checks/condition.h \
 	agent/host/checks/database_check.c \
 	agent/host/checks/database_check.h \
 	agent/host/checks/option_check.c \
 	agent/host/checks/option_check.h \
 	agent/host/checks/ordering_probe.c \
 	agent/host/checks/ordering_probe.h \
+	agent/host/checks/program_check.c \
+	agent/host/checks/program_check.h \
 	agent/host/checks/schema_check.c \
 	agent/host/checks/schema_check.h \
 	agent/host/checks/server_check.c \

@@ -7,7 +7,8 @@
 /* Pacemaker reports a lost node in its last role until that node is fenced. */
 static bool is_reachable(const struct ovnha_overview_node *node)
 {
-    return !node->in_cluster || node->seen->online || node->serving;
+    return !node->in_cluster || node->seen->online ||
+           (node->serving && !node->seen->unclean);
 }
 
 static bool has_unavailable_db(const struct ovnha_overview_node *node)

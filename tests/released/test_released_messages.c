@@ -165,7 +165,9 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
     assert_flag(read->outdated, json_object_get(beat, "outdated"), SELF);
     assert_number(read->failure, beat, "failure");
     assert_flag(read->storing_until, beat, "storing");
-    assert_flag(read->has_forgotten_role, beat, "forgotten-role");
+    assert_int_equal(read->holds_role,
+                     json_is_true(json_object_get(beat, "serves")) ||
+                         json_is_true(json_object_get(beat, "forgotten-role")));
     assert_flag(read->changes_ports, beat, "changes-ports");
 }
 

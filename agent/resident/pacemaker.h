@@ -47,9 +47,9 @@ bool ovnha_pacemaker_holds_role(const struct resident *r);
 uint64_t ovnha_pacemaker_claim(const struct resident *r);
 /* Whether another node is the recorded active node, and is known to serve. */
 bool ovnha_pacemaker_holder_serves(const struct resident *r);
-/* Whether it is unmanaged, and may acknowledge writes without a daemon that tracks
- * replicas. */
-bool ovnha_pacemaker_holder_is_untracked(const struct resident *r);
+/* When it last showed that it may acknowledge writes without a daemon that tracks the
+ * replicas; or 0. */
+ovnha_msec ovnha_pacemaker_holder_untracked_at(const struct resident *r);
 /* Whether this node is giving a replication port to another database, or is a replica
  * that is held for that. */
 bool ovnha_pacemaker_changes_ports(const struct resident *r);

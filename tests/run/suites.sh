@@ -5,6 +5,8 @@
 #
 # The caller sets SOURCE and BUILD, and builds what the plan needs.  test_suites.sh checks that no test is lost.
 
+# shellcheck disable=SC2034 # the caller reads the lists of suites
+
 # The suites of check-release.  The first two are CI.
 readonly SUITES=(check check-ci check-deep check-debian12 check-upgrade check-debian13 check-packages soak)
 # It runs these too, but their failures do not prevent a release.

@@ -19,8 +19,8 @@ static const struct {
     int connect_ms, hold_ms, answer_ms;
 } limits[] = {
     [OVNHA_PATIENCE_NONE] = {1200, 0, 600},
-    [OVNHA_PATIENCE_SOME] = {1200, 500, 3000},
-    [OVNHA_PATIENCE_FULL] = {5000, 500, 15000},
+    [OVNHA_PATIENCE_SOME] = {1200, 200, 3000},
+    [OVNHA_PATIENCE_FULL] = {3200, 200, 3000},
 };
 
 enum sign { UNREACHABLE, NO_SERVER, ALIVE, SERVES };
@@ -85,9 +85,9 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
                             settings->db[probe.db].port);
         return ask(&probe, OVNHA_PATIENCE_NONE) == SERVES ? OVNHA_YES : OVNHA_NO;
     }
-    return n[SERVES] == settings->n_dbs ? OVNHA_YES
-           : n[SERVES] || n[ALIVE]      ? OVNHA_UNKNOWN
-                                        : OVNHA_NO;
+    return n[SERVES] == settings->n_dbs                 ? OVNHA_YES
+           : n[SERVES] || (n[ALIVE] && !n[UNREACHABLE]) ? OVNHA_UNKNOWN
+                                                        : OVNHA_NO;
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

@@ -82,7 +82,7 @@ static void withdraw_if_unrecorded(struct resident *r)
 
     if ((is_being_struck_out(r) && active->beat.serves) ||
         (ovnha_instance_condition(r) == OVNHA_COPY_STOPPED &&
-         ovnha_pacemaker_holder_is_untracked(r))) {
+         ovnha_pacemaker_holder_untracked_at(r))) {
         ovnha_resident_withdraw(
             r, "this replica was stopped, but the active node still lists it as "
                "in sync");

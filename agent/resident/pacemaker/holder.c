@@ -40,10 +40,10 @@ static enum ovnha_result probe(const struct ovnha_task_call *call)
     /* A lost host must be recognized before Corosync reports it, but an unmanaged one
      * that has outlived its daemon may only be busy. */
     const enum ovnha_patience patience =
-        !facts->is_unmanaged             ? OVNHA_PATIENCE_NONE
-        : r->pacemaker->holder.was_alive ? OVNHA_PATIENCE_FULL
-        : is_overdue(active_peer(r))     ? OVNHA_PATIENCE_NONE
-                                         : OVNHA_PATIENCE_SOME;
+        !facts->is_unmanaged            ? OVNHA_PATIENCE_NONE
+        : r->pacemaker->holder.alive_at ? OVNHA_PATIENCE_FULL
+        : is_overdue(active_peer(r))    ? OVNHA_PATIENCE_NONE
+                                        : OVNHA_PATIENCE_SOME;
 
     *(enum ovnha_tristate *)call->data = ovnha_active_node_answers(
         r->context, ovnha_instance_facts(r), ovnha_sync_record(r), patience);
@@ -59,7 +59,7 @@ static void take_probe(void *aux)
 
     if (ovnha_task_take(&self->probe, &outcome, &answers) && outcome.result == OVNHA_OK) {
         self->facts.answers = answers;
-        self->was_alive = answers != OVNHA_NO;
+        self->alive_at = answers != OVNHA_NO ? self->probe_due - PROBE_EVERY_MS : 0;
         ovnha_resident_wake(r);
     }
 }
@@ -73,7 +73,7 @@ static void keep_probing(struct resident *r)
     if (!ovnha_holder_needs_probe(&self->facts)) {
         ovnha_task_abandon(&self->probe);
         self->facts.answers = OVNHA_UNKNOWN;
-        self->was_alive = false;
+        self->alive_at = 0;
         self->probe_due = 0;
     } else if (!ovnha_task_is_pending(&self->probe) &&
                ovnha_deadline_passed(self->probe_due, ovnha_now()) &&

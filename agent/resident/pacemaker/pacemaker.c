@@ -154,9 +154,9 @@ bool ovnha_pacemaker_holder_serves(const struct resident *r)
     return ovnha_holder_serves(&r->pacemaker->holder.facts);
 }
 
-bool ovnha_pacemaker_holder_is_untracked(const struct resident *r)
+ovnha_msec ovnha_pacemaker_holder_untracked_at(const struct resident *r)
 {
-    return r->pacemaker->holder.facts.is_unmanaged && r->pacemaker->holder.was_alive;
+    return r->pacemaker->holder.facts.is_unmanaged ? r->pacemaker->holder.alive_at : 0;
 }
 
 bool ovnha_pacemaker_changes_ports(const struct resident *r)

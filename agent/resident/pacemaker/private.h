@@ -73,7 +73,7 @@ struct resident_holder {
     ovnha_msec cib_due; /* 0: only after a change of the version */
     struct ovnha_task probe;
     ovnha_msec probe_due;
-    bool was_alive; /* at the last probe */
+    ovnha_msec alive_at; /* the start of the last probe, or 0 if that found no server */
 };
 
 struct resident_score {

@@ -33,6 +33,9 @@
 
 #define BEAT_MS 1000
 
+/* A probe of the active node shows nothing about the time after that. */
+#define PROBED_MS 2800
+
 /* A replica that keeps up can appear to be one beat behind. */
 #define SLOW_MS (2 * BEAT_MS)
 
@@ -225,18 +228,20 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const ovnha_msec untracked_at = ovnha_pacemaker_holder_untracked_at(r);
     const bool active_is_serving =
         !(active && active->beat.gated) &&
         ((active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
           (active->beat.serves || active->beat.measures)) ||
-         ovnha_pacemaker_holder_is_untracked(r));
+         (untracked_at && !ovnha_deadline_passed(untracked_at + PROBED_MS, ovnha_now())));
 
     ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
                            ovnha_instance_node(r), ovnha_instance_attachment(r),
                            active_is_serving);
-    if (active && active->beat.lag_ms >=
-                      ovnha_resident_stall_limit(r) -
-                          (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
+    if ((active || untracked_at) &&
+        (active ? active->beat.lag_ms : 0) >=
+            ovnha_resident_stall_limit(r) -
+                (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
         withdraw(r, r->peers->beat.withdrawal.attachment,
                  "replication has stopped, but the active node still lists this replica "
                  "as in sync");

@@ -40,14 +40,15 @@ static enum ovnha_response respond_to_promote(const struct ovnha_order_facts *fa
     if (holder == OVNHA_HOLDER_GONE) {
         return OVNHA_RESPONSE_RUN;
     }
-    if (holder == OVNHA_HOLDER_STAYS || facts->is_overdue) {
+    if (facts->is_overdue) {
         return OVNHA_RESPONSE_SKIP;
     }
     if (!ovnha_holder_serves(&facts->holder)) {
         return OVNHA_RESPONSE_WAIT;
     }
     /* An instance with a fault must not make the holder give up the role. */
-    return facts->is_candidate ? OVNHA_RESPONSE_CLAIM : OVNHA_RESPONSE_SKIP;
+    return holder == OVNHA_HOLDER_YIELDS && facts->is_candidate ? OVNHA_RESPONSE_CLAIM
+                                                                : OVNHA_RESPONSE_SKIP;
 }
 
 /* Pacemaker monitors the role that it wants a managed instance to have. */

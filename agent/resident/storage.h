@@ -82,8 +82,7 @@ void ovnha_resident_accept_served_files(struct resident *r);
 /* Preserved databases, which `ovnha-helper set-aside` processes. */
 
 /* Tells the other nodes what this one had when it wrote the marker of `generation`. */
-void ovnha_storage_publish_inheritance(struct resident *r, const char *parent,
-                                       const char *generation);
+void ovnha_storage_publish_inheritance(struct resident *r, const char *generation);
 void ovnha_resident_settle_aside(struct resident *r);
 void ovnha_resident_leave_aside(struct resident *r);
 

@@ -26,7 +26,7 @@ static const struct {
     const char *reason, *text;
     bool may_be_damaged;
 } reasons[] = {
-    {"lost", "has changes that a resync overwrote", false},
+    {"lost", "has changes that are lost or in doubt", false},
     {"uncompared", "not compared with the active database", false},
     {"reviewed", "marked as reviewed", false},
     {"resync", "contents before a resync", false},

@@ -148,10 +148,12 @@ static void print_doubts(const struct ovnha_salvage_summary *summary, const char
                prefix);
     }
     if (summary->in_doubt && summary->to_apply + summary->skipped > 0) {
+        printf("%sIn doubt: the active node may have had these changes.\n", prefix);
+    }
+    if (summary->to_apply > 0) {
         printf(
-            "%sIn doubt: the active node may have had these changes.\n"
             "%sCheck that none of these changes was undone on purpose after the failover.\n",
-            prefix, prefix);
+            prefix);
     }
     if (summary->undecided > 0) {
         printf("%sRows or values that exist only on the active node: %zu. They are left\n"

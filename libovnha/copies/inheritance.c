@@ -12,11 +12,11 @@
 #include <ovnha/text.h>
 
 #define HASH_DIGITS 16
-#define OWN         "+own"
 
-/* Later entries keep only the beginning of their ID, and one hash. */
+/* Later entries keep only the beginning of their ID, and two hashes. */
 #define FULL_ENTRIES 5
 #define SHORT_ID     8
+#define SHORT_STATES 2
 
 static const char *const ends[] = {[OVNHA_END_HASHED] = "",
                                    [OVNHA_END_OPEN] = "open",
@@ -33,7 +33,7 @@ static bool skip(const char **at, const char *word)
 
 static void parse_id(const char **at, char id[OVNHA_UUID_SIZE])
 {
-    const size_t length = strcspn(*at, ":+@ ");
+    const size_t length = strcspn(*at, ":@ ");
 
     snprintf(id, OVNHA_UUID_SIZE, "%.*s", (int)length, *at);
     *at += length;
@@ -61,7 +61,6 @@ static bool parse_entry(const char *at, struct ovnha_inherited *entry)
         at += HASH_DIGITS;
         skip(&at, ",");
     }
-    entry->is_own = skip(&at, OWN);
     entry->position = skip(&at, "@") ? strtoull(at, NULL, 10) : 0;
     return true;
 }
@@ -86,10 +85,9 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, FILE 
     if (entry->end == OVNHA_END_PENDING) {
         fprintf(out, "=%s", entry->heir);
     }
-    for (size_t i = 0; i < entry->states.n && (is_full || i == 0); i++) {
+    for (size_t i = 0; i < entry->states.n && (is_full || i < SHORT_STATES); i++) {
         fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, entry->states.hash[i]);
     }
-    fputs(entry->is_own ? OWN : "", out);
     if (entry->position > 0) {
         fprintf(out, "@%" PRIu64, entry->position);
     }
@@ -155,7 +153,6 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
     if (facts->parent[0]) {
         struct ovnha_inherited *parent = find_or_open(list, facts->parent);
 
-        parent->is_own |= facts->is_parent_own;
         if (parent->end == OVNHA_END_PENDING && !parent->heir[0]) {
             parent->end = OVNHA_END_OPEN; /* left by a version up to 1.0.0 */
         }

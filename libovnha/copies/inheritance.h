@@ -16,7 +16,7 @@
  * The active server's rows cannot show whether a row never arrived, or was deleted later.
  * The active node therefore keeps a list in the root row, latest generation first:
  *
- *   ovnha-RESOURCE-inherited = GENERATION:END[+own][@POSITION] ...
+ *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION] ...
  *
  * END is "open", "all", "pending=HEIR", or any number of hashes with commas between them.
  * Versions up to 1.0.0 read and write only "pending" and hashes, and skip the rest. */
@@ -44,7 +44,6 @@ struct ovnha_inherited {
     enum ovnha_generation_end end;
     char heir[OVNHA_UUID_SIZE];
     struct ovnha_states states;
-    bool is_own; /* its active node began the next generation, and had kept its power */
     /* Increases while the generation is served, and replicates in order with the data: a
      * file with a lower position has nothing that this database lacks.  0 if unknown. */
     uint64_t position;
@@ -67,8 +66,7 @@ struct ovnha_inherited *ovnha_inheritance_find(struct ovnha_inheritance *list,
 
 struct ovnha_inheritance_facts {
     const char *generation, *parent, *complete; /* the markers of the database */
-    bool is_parent_own;
-    uint64_t position; /* 0 leaves it unchanged */
+    uint64_t position;                          /* 0 leaves it unchanged */
 };
 
 /* Opens the entry of the generation and ends all others.  Idempotent. */
@@ -85,7 +83,6 @@ struct ovnha_inheritance_request {
     const char *resource;
     const char *file, *socket; /* of the active server */
     const char *generation;    /* that it serves */
-    bool is_parent_own;
     uint64_t position;
     ovnha_msec deadline;
 };

@@ -116,7 +116,6 @@ static bool advance(struct ovnha_inheritance *list, json_t *root, const void *au
     const struct ovnha_inheritance_facts facts = {.generation = marks.generation,
                                                   .parent = marks.parent,
                                                   .complete = complete,
-                                                  .is_parent_own = request->is_parent_own,
                                                   .position = request->position};
 
     ovnha_inheritance_advance(list, &facts);

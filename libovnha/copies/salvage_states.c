@@ -111,39 +111,56 @@ bool salvage_read_inherited(const struct salvage *s, const char *key, json_t *va
     return entry != NULL;
 }
 
-/* The last time up to `time` at which the log had one of `n` states, or 0. */
-static uint32_t find_state(const struct salvage *s, uint32_t time, const uint64_t *hash,
-                           size_t n)
+/* The last time up to `time` at which the log had the state, or 0. */
+static uint32_t find_state(const struct salvage *s, uint32_t time, uint64_t hash)
 {
-    for (; time > 0; time--) {
-        for (size_t i = 0; i < n; i++) {
-            if (s->records[time].state == hash[i]) {
-                return time;
-            }
-        }
+    while (time > 0 && s->records[time].state != hash) {
+        time--;
     }
-    return 0;
+    return time;
 }
 
 /* `match` is the last time at which the log had the inherited content.  A former active
- * node can be behind after a power loss.  A node that succeeds itself has all that it
- * sent, unless its file was truncated: the log then continues after one of its states. */
-static bool was_behind(const struct salvage *s, const struct ovnha_inherited *inherited,
+ * node can be behind after a power loss, but a compaction can hide a match. */
+static bool was_behind(const struct salvage *s, const struct ovnha_states *inherited,
                        uint32_t match)
 {
     const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
     const struct ovnha_states own = salvage_states(s, s->n_records);
-    const struct ovnha_states *states = &inherited->states;
 
-    if (kind != OVNHA_ASIDE_REPLICA) {
-        return kind == OVNHA_ASIDE_ACTIVE && !match &&
-               (!s->compacted || own.n == OVNHA_STATES_MAX) &&
-               ovnha_inheritance_is_behind(&own, states);
+    return (kind == OVNHA_ASIDE_REPLICA ||
+            (kind == OVNHA_ASIDE_ACTIVE && !match && !s->compacted)) &&
+           ovnha_inheritance_is_behind(&own, inherited);
+}
+
+static bool had_earlier(const struct ovnha_states *states, uint64_t hash)
+{
+    for (size_t i = 1; i < states->n; i++) {
+        if (states->hash[i] == hash) {
+            return true;
+        }
     }
-    const uint32_t shared = find_state(s, s->n_records, states->hash, states->n);
+    return false;
+}
 
-    return ovnha_inheritance_is_behind(&own, states) ||
-           (inherited->is_own && !match && (shared == 0 || shared == s->n_records));
+/* Whether the promoted node may have had the whole log, and then have returned to the
+ * content at `match`.  Replication merges transactions, so that node's previous content
+ * can be anywhere before the match.  It is empty after a resync. */
+static bool may_have_returned(const struct salvage *s,
+                              const struct ovnha_states *inherited, uint32_t match)
+{
+    if (inherited->n < 2 || inherited->hash[1] == 0) {
+        return false;
+    }
+    const bool had_end = had_earlier(inherited, s->records[s->n_records].state);
+
+    if (find_state(s, match, inherited->hash[1])) {
+        return had_end && had_earlier(inherited, inherited->hash[0]);
+    }
+    const bool shows_previous = !s->compacted || salvage_states(s, match).n > 1;
+
+    return had_end || shows_previous ||
+           s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA;
 }
 
 uint32_t salvage_find_inherited(struct salvage *s)
@@ -169,14 +186,12 @@ uint32_t salvage_find_inherited(struct salvage *s)
     if (states->n > 0) {
         salvage_hash_states(s);
     }
-    const uint32_t match = find_state(s, s->n_records, states->hash, states->n > 0);
+    const uint32_t match =
+        states->n > 0 ? find_state(s, s->n_records, states->hash[0]) : 0;
 
-    if (match == s->n_records || (states->n > 0 && was_behind(s, &inherited, match))) {
+    if (match == s->n_records || (states->n > 0 && was_behind(s, states, match))) {
         return s->n_records;
     }
-    /* The promoted node may have been far ahead, and have returned to an old content. */
-    s->summary.in_doubt =
-        !match || (kind == OVNHA_ASIDE_REPLICA && states->n == OVNHA_STATES_MAX &&
-                   !find_state(s, match, &states->hash[1], 1));
+    s->summary.in_doubt = !match || may_have_returned(s, states, match);
     return match;
 }

@@ -63,7 +63,7 @@ static bool take_bounds(struct salvage *s, json_t *head)
     }
     s->bounds = (struct salvage_bounds){
         .base = (uint32_t)base, .visible = (uint32_t)visible, .lost = (uint32_t)lost};
-    s->summary.in_doubt = !json_is_false(json_object_get(head, "in_doubt"));
+    s->summary.in_doubt = json_is_true(json_object_get(head, "in_doubt"));
     return true;
 }
 

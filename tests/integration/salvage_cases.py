@@ -183,18 +183,101 @@ def a_difference_without_evidence_is_called_doubt(lab):
 
 
 @case
-def a_node_that_succeeds_itself_has_what_it_sent(lab):
-    fall_behind(lab)
-    lab.promote(flags="own")
-    same(verdict(lab), "nothing")
+def a_compacted_replica_that_was_ahead_is_in_doubt(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add", "lost")
+    lab.former.ctl("ovsdb-server/compact")
+    lab.promote()
+    same(verdict(lab), "doubt")
 
 
 @case
-def a_node_that_succeeds_itself_with_a_truncated_file_hides_no_loss(lab):
+def a_repeated_step_does_not_prove_that_a_compacted_file_was_behind(lab):
+    for value in "router", "localnet", "localport":
+        lab.former.nbctl(*set_type("p1", value))
     lab.fork()
-    lab.former.nbctl(*set_type("p1", "router"))
-    lab.promote(flags="own")
-    same(verdict(lab), "loss")
+    lab.former.nbctl(*set_type("p1", "vtep"))
+    lab.former.ctl("ovsdb-server/compact")
+    for value in ("router", "localnet") * 8:
+        lab.former.nbctl(*set_type("p1", value))
+    lab.promote()
+    same(verdict(lab, "active"), "doubt")
+
+
+def miss_a_deletion(lab):
+    lab.former.nbctl("ls-add", "brief")
+    lab.fork()
+    lab.active.nbctl("ls-del", "brief")
+    lab.promote()
+
+
+@case
+def a_return_to_an_earlier_content_is_no_certain_loss(lab):
+    miss_a_deletion(lab)
+    same(verdict(lab, "active"), "doubt")
+
+
+@case
+def a_return_to_a_compacted_content_is_no_certain_loss(lab):
+    lab.former.ctl("ovsdb-server/compact")
+    miss_a_deletion(lab)
+    same(verdict(lab, "active"), "doubt")
+
+
+@case
+def a_return_many_generations_ago_is_no_certain_loss(lab):
+    miss_a_deletion(lab)
+    pass_generations(lab)
+    same(verdict(lab), "doubt")
+
+
+@case
+def a_repeated_return_is_no_certain_loss(lab):
+    for value in "router", '""', "router":
+        lab.former.nbctl(*set_type("p1", value))
+    lab.fork()
+    lab.active.nbctl(*set_type("p1", '""'))
+    lab.promote()
+    same(verdict(lab, "active"), "doubt")
+
+
+@case
+def a_loss_after_merged_transactions_is_certain(lab):
+    lab.fork()
+    lab.active.nbctl(*set_type("p1", "localnet"))
+    for value in "router", "localnet", '""':
+        lab.former.nbctl(*set_type("p1", value))
+    lab.promote()
+    same(verdict(lab, "active"), "loss")
+
+
+@case
+def a_loss_after_a_compaction_is_certain(lab):
+    lab.former.nbctl("ls-add", "replicated")
+    lab.fork()
+    lab.former.ctl("ovsdb-server/compact")
+    lab.former.nbctl("ls-add", "lost")
+    lab.promote()
+    same(verdict(lab, "active"), "loss")
+
+
+@case
+def the_list_and_the_report_agree_on_a_stored_result(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add", "lost")
+    lab.promote()
+    lab.preserve(kind="active")
+    lab.salvage()
+    with open("%s/%s.json" % (lab.aside, lab.name)) as note:
+        lab.write(note.name, dict(json.load(note), rows=1))
+    with open("%s/%s.lost.json" % (lab.aside, lab.name)) as file:
+        stored = json.load(file)
+    del stored["in_doubt"]
+    for head, expected in ({"in_doubt": True}, True), ({}, False):
+        lab.write(file.name, {**head, **stored})
+        listed = json.loads(run(OVNHA, "salvage", "--json", env=dict(os.environ, OVNHA_DURABLE_DIR=lab.directory)))
+        same([listed["copies"][0]["in_doubt"], lab.report()["in_doubt"]], [expected] * 2)
+        assert "undone on purpose" in lab.salvage("--apply")
 
 
 @case

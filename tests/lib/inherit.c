@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* inherit FILE SOCKET GENERATION FLAGS: does for a Northbound server what the active
- * node's daemon does.  FLAGS may contain "own", and "killed" to skip the hashing. */
+ * node's daemon does.  FLAGS may contain "killed" to skip the hashing. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +19,6 @@ int main(int argc, char **argv)
             .file = argv[1],
             .socket = argv[2],
             .generation = argv[3],
-            .is_parent_own = strstr(argv[4], "own") != NULL,
             .position = (uint64_t)ovnha_now(),
             .deadline = ovnha_deadline_after(ovnha_now(), 120000)};
 

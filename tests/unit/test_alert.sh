@@ -114,7 +114,7 @@ words attribute awaits node3
 says "a host that is awaited" err "ovndb: no node is active: node2 is waiting for node3, which \
 may have newer data; start node3 or, if that is impossible, see 'ovnha accept-loss'" "${event[@]}"
 words attribute set-aside 2
-says "rows that are set aside" warning "ovndb: preserved databases with lost changes \
+says "rows that are set aside" warning "ovndb: preserved databases with possibly lost changes \
 on node2: 2; run 'ovnha salvage' on that node to review them" "${event[@]}"
 words attribute rejected "max_lag='5x' (in use: '5s')"
 says "a rejected value" warning "ovndb: node2 has rejected max_lag='5x' (in use: '5s'); correct the parameter" \

@@ -29,11 +29,10 @@ MOCK(enum ovnha_result, ovnha_resident_write_complete, struct resident *resident
     return OVNHA_OK;
 }
 
-MOCK(void, ovnha_storage_publish_inheritance, struct resident *resident, const char *parent,
+MOCK(void, ovnha_storage_publish_inheritance, struct resident *resident,
      const char *generation)
 {
     (void)resident;
-    (void)parent;
     (void)generation;
 }
 

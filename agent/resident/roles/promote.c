@@ -188,7 +188,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
         qb_log(LOG_WARNING,
                "cannot mark the switchover as complete in the databases: %s", err.text);
     }
-    ovnha_storage_publish_inheritance(r, parent, r->roles->promotion.attempt.uuid);
+    ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid);
     ovnha_resident_note_change(r);
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */

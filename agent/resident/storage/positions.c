@@ -79,9 +79,7 @@ static void publish(struct resident *r, const char *generation, ovnha_msec posit
         .name = "ovnha-inherit", .run = hash, .limit_s = LIMIT_S};
     struct resident_inheritance *state = &r->storage->inheritance;
     struct update update = {r->context,
-                            {.generation = generation,
-                             .is_parent_own = state->is_parent_own,
-                             .position = (uint64_t)position}};
+                            {.generation = generation, .position = (uint64_t)position}};
     bool needs_task = false;
     struct ovnha_err err;
 
@@ -97,16 +95,12 @@ static void publish(struct resident *r, const char *generation, ovnha_msec posit
     }
 }
 
-void ovnha_storage_publish_inheritance(struct resident *r, const char *parent,
-                                       const char *generation)
+void ovnha_storage_publish_inheritance(struct resident *r, const char *generation)
 {
     struct resident_inheritance *state = &r->storage->inheritance;
 
     state->has_served = true;
     state->company = state->n_due = 0;
-    state->is_parent_own =
-        parent[0] && strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
-        ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r);
     ovnha_task_kill(&state->hashing);
     publish(r, generation, ovnha_now());
 }

@@ -53,7 +53,6 @@ struct resident_aside {
 struct resident_inheritance {
     struct ovnha_task hashing;
     bool has_served;
-    bool is_parent_own;
     size_t company; /* at the last check; see count_company() */
     unsigned n_due; /* updates of the list */
     ovnha_msec due_at;

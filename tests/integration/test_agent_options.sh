@@ -108,6 +108,7 @@ for db in nb sb; do
 	is "$db has its log levels" \
 		"$(file_level "$(control 1 $db)" reconnect) $(file_level "$(control 1 $db)" jsonrpc)" "DBG OFF"
 	is "$db still logs damaged records" "$(file_level "$(control 1 $db)" ovsdb_server)" ERR
+	is "$db still logs consistency violations" "$(file_level "$(control 1 $db)" ovsdb_error)" ERR
 	ok "$db has its arguments" has_argument "$(pid_of 1 $db)" --disable-file-column-diff
 done
 restricts_tls sb 6642

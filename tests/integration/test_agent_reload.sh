@@ -59,6 +59,7 @@ reload server_log_levels="file:off jsonrpc:file:dbg"
 is "both servers have the new level" "$(levels nb jsonrpc), $(levels sb jsonrpc)" "OFF INFO DBG, OFF ERR DBG"
 is "the level of the start is gone" "$(levels nb reconnect)" "OFF INFO OFF"
 is "damaged records are still logged" "$(levels nb ovsdb_server)" "OFF INFO ERR"
+is "consistency violations are still logged" "$(levels nb ovsdb_error)" "OFF INFO ERR"
 ctl 1 nb vlog/set stream:file:dbg
 expect 1 monitor 8 "${as_promoted[@]}"
 is "a monitor leaves a temporary level" "$(levels nb stream)" "OFF INFO DBG"

@@ -94,6 +94,10 @@ void ovnha_words_add_server_options(struct ovnha_words *words,
     if (ovnha_option_levels_hide_errors(options->server.log_levels, "ovsdb_server")) {
         ovnha_words_add(words, "-vovsdb_server:file:err");
     }
+    /* server_log.c finds consistency violations by these. */
+    if (ovnha_option_levels_hide_errors(options->server.log_levels, "ovsdb_error")) {
+        ovnha_words_add(words, "-vovsdb_error:file:err");
+    }
     ovnha_words_add_tls_settings(words, options);
     ovnha_words_add_list(words, options->server.args);
 }

@@ -65,6 +65,8 @@ void ovnha_storage_damage_suspected(struct resident *r, size_t i);
 
 /* Has the file rewritten from the server's memory soon, whatever its size. */
 void ovnha_storage_request_compaction(struct resident *r, size_t i);
+/* Whether that request is pending, or any compaction is running. */
+bool ovnha_storage_awaits_compaction(const struct resident *r, size_t i);
 
 /* Starts the child that flushes the files. */
 enum ovnha_result ovnha_resident_keep_files(struct resident *r,

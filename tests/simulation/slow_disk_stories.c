@@ -7,6 +7,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/instance/divergence.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 
@@ -173,6 +174,34 @@ static void slow_disks_get_a_withdrawal_before_the_daemon_exits(void **state)
     assert_int_equal(access(path, F_OK), 0);
 }
 
+static void slow_disks_may_store_an_admission_after_a_divergence(void **state)
+{
+    struct host *others[2], *active = start(others), *replica = others[0];
+    json_t *tables = json_pack("{s:[s]}", "nb", "ACL");
+
+    (void)state;
+    power_off(replica);
+    pass(SETTLE_MS);
+    power_on(replica);
+    for (int ms = 0; ms < SETTLE_MS && !is_in_sync(active, replica); ms++) {
+        if (replica->helper && !is_in_sync(replica, replica)) {
+            replica->write_ms = 3000;
+        }
+        pass(1);
+    }
+    pass(200);
+    assert_true(is_in_sync(active, replica));
+    assert_false(is_in_sync(replica, replica));
+    power_off(active);
+    here = replica;
+    ovnha_divergence_note(here->helper, tables);
+    ovnha_resident_withdraw(here->helper, "a test");
+    here = NULL;
+    json_decref(tables);
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), others[1]);
+}
+
 static void slow_disks_may_lose_the_rename_of_the_state(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -208,6 +237,7 @@ static const struct CMUnitTest stories[] = {
     STORY(slow_disks_do_not_fail_the_next_promotion),
     STORY(slow_disks_of_voters_must_make_progress),
     STORY(slow_disks_get_a_withdrawal_before_the_daemon_exits),
+    STORY(slow_disks_may_store_an_admission_after_a_divergence),
     STORY(slow_disks_may_lose_the_rename_of_the_state),
 };
 

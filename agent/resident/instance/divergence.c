@@ -19,12 +19,17 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
+/* A server that keeps skipping changes must not return to the in-sync set every minute,
+ * and each reload delays clients and displaces a previous file. */
+#define RELOAD_AGAIN_MS 3600000
+
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
      * at the time.  Every new replication session reloads the whole database.
      * "logged" means that the server itself has reported the difference. */
     json_t *databases;
     bool reloaded[OVNHA_DB_MAX];
+    bool compaction_requested[OVNHA_DB_MAX];
 };
 
 static const char *name_of(const struct resident *r, size_t i)
@@ -131,6 +136,7 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
     save(r);
     if (r->instance->divergence) {
         r->instance->divergence->reloaded[i] = false;
+        r->instance->divergence->compaction_requested[i] = false;
         (void)ovnha_divergence_explain(r, why);
         qb_log(LOG_ERR, "this replica %s", why);
     }
@@ -170,13 +176,15 @@ static bool is_logged(const struct resident *r, size_t i)
 bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
 {
     return is_logged(r, i) && !r->instance->divergence->reloaded[i] &&
-           !ovnha_instance_attachment(r)[0];
+           !ovnha_instance_attachment(r)[0] &&
+           ovnha_deadline_passed(r->instance->reload_again_at[i], ovnha_now());
 }
 
 void ovnha_divergence_session_ended(struct resident *r, size_t i)
 {
     if (ovnha_divergence_needs_reload(r, i)) {
         r->instance->divergence->reloaded[i] = true;
+        r->instance->reload_again_at[i] = ovnha_now() + RELOAD_AGAIN_MS;
     }
 }
 
@@ -214,7 +222,27 @@ static bool has_new_session(const struct resident *r, size_t i)
     return stream.name[0] && strcmp(stream.name, then) != 0;
 }
 
-void ovnha_divergence_update(struct resident *r)
+/* A reload appends the differences from the server's memory.  If that memory was wrong,
+ * they do not fit the file's rows, and the file could not be loaded again.  Returns true
+ * once the files are compacted. */
+static bool rewrite_files(struct resident *r)
+{
+    struct ovnha_divergence *d = r->instance->divergence;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        if (ovnha_storage_awaits_compaction(r, i)) {
+            return false;
+        }
+        if (finding_of(r, i) && d->reloaded[i] && !d->compaction_requested[i]) {
+            d->compaction_requested[i] = true;
+            ovnha_storage_request_compaction(r, i);
+            return false;
+        }
+    }
+    return true;
+}
+
+void ovnha_divergence_update(struct resident *r, bool is_loaded)
 {
     char path[OVNHA_PATH_SIZE];
 
@@ -225,16 +253,10 @@ void ovnha_divergence_update(struct resident *r)
         r->instance->divergence->reloaded[i] =
             r->instance->divergence->reloaded[i] || has_new_session(r, i);
     }
-    if (!ovnha_resident_is_serving(r) &&
-        (ovnha_divergence_excludes(r) || !ovnha_instance_is_confirmed(r))) {
+    const bool has_reloaded = is_loaded && !ovnha_divergence_excludes(r);
+
+    if (!(has_reloaded || ovnha_resident_is_serving(r)) || !rewrite_files(r)) {
         return;
-    }
-    /* A reload appends the differences from the server's memory.  If that memory was
-     * wrong, they do not fit the file's rows, and the file could not be loaded again. */
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        if (finding_of(r, i) && r->instance->divergence->reloaded[i]) {
-            ovnha_storage_request_compaction(r, i);
-        }
     }
     ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
     if (unlink(path) != 0 && errno != ENOENT) {

@@ -20,8 +20,9 @@ void ovnha_divergence_note(struct resident *r, const json_t *tables);
 void ovnha_divergence_note_preserved(struct resident *r, const json_t *preserved);
 
 /* After each check of the servers: notices a reload, and drops the finding once the
- * reloaded replica is confirmed or an administrator has made it the active. */
-void ovnha_divergence_update(struct resident *r);
+ * reloaded files are compacted or an administrator has made this node active.
+ * `is_loaded` means that the token of the current attachment was read back. */
+void ovnha_divergence_update(struct resident *r, bool is_loaded);
 
 /* Whether the replica must not count as attached. */
 bool ovnha_divergence_excludes(const struct resident *r);

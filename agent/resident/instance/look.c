@@ -204,7 +204,8 @@ static void follow_attachment(struct resident *r)
 
 static void confirm_attachment(struct resident *r)
 {
-    if (!ovnha_instance_is_confirmed(r) && token_is_read_back(r)) {
+    if (!ovnha_instance_is_confirmed(r) && token_is_read_back(r) &&
+        !ovnha_instance_has_diverged(r)) {
         ovnha_instance_attachment_confirmed(r);
         ovnha_resident_tell(r);
     }
@@ -313,8 +314,8 @@ static void look(struct resident *r, bool may_keep_marks)
     ovnha_instance_update_content(r);
     ovnha_divergence_read_logs(r);
     follow_attachment(r);
+    ovnha_divergence_update(r, token_is_read_back(r));
     confirm_attachment(r);
-    ovnha_divergence_update(r);
     see_barrier(r);
 }
 

@@ -126,6 +126,7 @@ struct resident_instance {
     struct resident_attachment *attachment; /* private to attachment.c */
     struct ovnha_divergence *divergence;    /* private to divergence.c; may be NULL */
     struct ovnha_server_log log[OVNHA_DB_MAX];
+    ovnha_msec reload_again_at[OVNHA_DB_MAX]; /* after a violation; or 0 */
 
     /* follow.c */
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
@@ -198,7 +199,7 @@ bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
 
 /* divergence.c.  Part of each check, before the attachment is judged. */
 void ovnha_divergence_read_logs(struct resident *r);
-/* Whether server `i` has logged a violation, and still has the same session. */
+/* Whether server `i` has logged a violation in this session, and may reload now. */
 bool ovnha_divergence_needs_reload(const struct resident *r, size_t i);
 void ovnha_divergence_session_ended(struct resident *r, size_t i);
 

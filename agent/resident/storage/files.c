@@ -177,8 +177,9 @@ static bool is_due(struct resident *r, size_t i)
     };
 
     if (r->storage->files.must_compact[i]) {
-        return (facts.loaded || ovnha_resident_is_serving(r)) && !facts.moving &&
-               !facts.running && ovnha_deadline_passed(facts.retry_at, ovnha_now());
+        return (ovnha_instance_attachment(r)[0] || ovnha_resident_is_serving(r)) &&
+               !facts.moving && !facts.running &&
+               ovnha_deadline_passed(facts.retry_at, ovnha_now());
     }
     if (!r->storage->files.wanted_at[i] && ovnha_compaction_is_wanted(&facts)) {
         r->storage->files.wanted_at[i] = ovnha_now();

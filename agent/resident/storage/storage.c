@@ -126,3 +126,9 @@ void ovnha_storage_request_compaction(struct resident *r, size_t i)
 {
     r->storage->files.must_compact[i] = true;
 }
+
+bool ovnha_storage_awaits_compaction(const struct resident *r, size_t i)
+{
+    return r->storage->files.must_compact[i] ||
+           ovnha_compactor_runs(&r->storage->files.compactor);
+}

@@ -62,6 +62,17 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
     facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
     memcpy(facts->marks, ovnha_instance_marks(r), sizeof facts->marks);
+
+    /* The revision that admitted a diverged replica may be known only to other nodes. */
+    struct ovnha_repl_state newest;
+
+    if (ovnha_instance_has_diverged(r) && ovnha_promotion_newest(facts, &newest)) {
+        const struct ovnha_member *own = ovnha_members_find(&newest.in_sync, facts->self);
+
+        if (own) {
+            ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, own->attachment);
+        }
+    }
 }
 
 /*

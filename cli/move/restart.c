@@ -34,7 +34,8 @@ static int await_start(struct ovnha_restart_turn *turn)
     return restart->rollout.n > 0 ? ovnha_restart_check_values(turn) : EXIT_OK;
 }
 
-/* If the role will return, the services must restart while it is held away. */
+/* If the role will return, the services must restart while it is held away.  They
+ * get no new deadline, because the constraint that holds it expires after this one. */
 static int follow_move(struct ovnha_cli_work *work, int moved, void *aux)
 {
     struct ovnha_restart_turn *turn = aux;
@@ -65,6 +66,7 @@ static int take_turn(struct ovnha_restart *restart,
         code = await_start(&turn);
     }
     ovnha_cli_cluster_free(&turn.stopped);
+    ovnha_cli_renew_deadline(restart->work);
     return code == EXIT_OK ? ovnha_restart_services_on(restart, node->name) : code;
 }
 
@@ -124,7 +126,7 @@ static void describe(const struct ovnha_restart *restart,
                      struct ovnha_findings *findings)
 {
     struct ovnha_restart_queue queue = restart->queue;
-    char order[OVNHA_FINDING_TEXT / 2] = "", command[OVNHA_FINDING_TEXT];
+    char order[OVNHA_FINDING_TEXT / 2] = "";
     const struct ovnha_cli_node *node;
 
     while ((node = ovnha_restart_next(&queue, cluster))) {
@@ -139,11 +141,6 @@ static void describe(const struct ovnha_restart *restart,
               order[0] ? "order of the restarts: "
                        : "every instance already has the values",
               order);
-    if (restart->rollout.n > restart->work->cli->n_sets) {
-        ovnha_cli_rollout_command(&restart->rollout, command);
-        ovnha_say(findings, OVNHA_FINE, "this completes an unfinished change: %.600s",
-                  command);
-    }
 }
 
 static const char *find_new_package(const struct ovnha_overview *overview)
@@ -190,7 +187,8 @@ static int check(const struct ovnha_restart *restart,
         ovnha_restart_service_check(restart, cluster, &findings);
     } else {
         ovnha_restart_check(&restart->queue, cluster, &findings);
-        ovnha_restart_services_check(restart, &findings);
+        ovnha_restart_services_check(restart, first ? first->name : NULL, &findings,
+                                     &notes);
     }
     if (first && !restart->rollout.service) {
         ovnha_cli_preflight_redundancy(cluster, first->name, &notes);
@@ -199,6 +197,7 @@ static int check(const struct ovnha_restart *restart,
     if (!first || !restart->rollout.service) {
         describe(restart, cluster, &notes);
     }
+    ovnha_restart_note_unfinished(restart, &notes);
     const bool fine = ovnha_cli_tell_findings(work, &findings);
 
     (void)ovnha_cli_tell_findings(work, &notes);
@@ -236,8 +235,8 @@ static void report(const struct ovnha_restart *restart,
             ovnha_cli_tell(restart->work, "the instance of %s has not restarted",
                            restart->queue.instance[i]);
         }
-        ovnha_restart_services_report(restart);
     }
+    ovnha_restart_services_report(restart);
 }
 
 static int restart_all(struct ovnha_cli_work *work,

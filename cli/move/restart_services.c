@@ -15,6 +15,9 @@
 
 #define LOOK_MS 400
 
+/* The time that a wait leaves for the checks that follow it. */
+#define CHECKS_MS 10000
+
 /* An idle relay gets its first transaction ID a second after it has loaded the rows
  * (feeder/README.md).  No chassis can resume there before that. */
 #define FIRST_ID_MS 1500
@@ -24,6 +27,7 @@ struct ovnha_restart_service {
     struct ovnha_restart restart;
     struct ovnha_cli_cluster first; /* at the beginning */
     bool is_early;                  /* it restarts with the databases of each node */
+    bool is_skipped;                /* Pacemaker does not manage all its instances */
 };
 
 /* Makes `work` apply to another resource, until the caller restores the result. */
@@ -57,6 +61,29 @@ static int look_at(struct ovnha_cli_work *work, const char *id,
 static bool lacks_database(const struct ovnha_cli_cluster *cluster, const char *node)
 {
     return ovnha_cli_condition(cluster, cluster->db, node, "no-database") != NULL;
+}
+
+static bool has_failed(const struct ovnha_cli_node *node)
+{
+    return !ovnha_cli_role_runs(node->role) && node->failcount >= OVNHA_CLI_INFINITE;
+}
+
+/* Whether the instance on `node` works, and there are others, of which none does. */
+static bool is_last_working(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    bool has_broken = false;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *one = &cluster->node[i];
+
+        if (has_failed(one) || lacks_database(cluster, one->name)) {
+            has_broken = true;
+        } else if (ovnha_cli_role_runs(one->role) && strcmp(one->name, node) != 0) {
+            return false;
+        }
+    }
+    return has_broken && ovnha_cli_runs_on(cluster->db, node) &&
+           !lacks_database(cluster, node);
 }
 
 static bool is_active(const struct ovnha_cli_cluster *databases, const char *node)
@@ -114,9 +141,10 @@ static const char *choose_next(const struct ovnha_restart *restart,
     return next;
 }
 
-/* A repeated command must not give a harmful value to one node after another. */
+/* A repeated command must not give a harmful value or program to one node after another.
+ * `next` is the node whose instance stops next, or NULL. */
 static void check_instances(const struct ovnha_restart *restart,
-                            const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_cluster *cluster, const char *next,
                             struct ovnha_findings *f)
 {
     const struct ovnha_cli_location *other =
@@ -138,7 +166,17 @@ static void check_instances(const struct ovnha_restart *restart,
             ovnha_say(f, OVNHA_CRITICAL, "%s does not work with the new values on %s",
                       cluster->db->id, node->name);
             ovnha_advise(f, "for the cause and the way back: ovnha status");
+        } else if (restart->work->cli->n_sets == 0 && has_failed(node)) {
+            ovnha_say(f, OVNHA_CRITICAL,
+                      "%s has failed on %s, and may not start again on the other nodes",
+                      cluster->db->id, node->name);
+            ovnha_advise(f, "repair that instance first; for the cause: ovnha status");
         }
+    }
+    if (next && is_last_working(cluster, next)) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s works only on %s, where it would stop",
+                  cluster->db->id, next);
+        ovnha_advise(f, "wait for the other instances, or repair them: ovnha status");
     }
 }
 
@@ -303,7 +341,7 @@ static int prepare(struct ovnha_restart *restart, const struct ovnha_cli_cluster
 {
     struct ovnha_findings findings = {0};
 
-    check_instances(restart, cluster, &findings);
+    check_instances(restart, cluster, node, &findings);
     if (needs_switchover(databases, cluster->db->id, node)) {
         ovnha_cli_preflight_leave(databases, node, &findings);
     }
@@ -315,7 +353,22 @@ static int prepare(struct ovnha_restart *restart, const struct ovnha_cli_cluster
     return restart->rollout.n > 0 ? ovnha_restart_write_values(restart, "") : EXIT_OK;
 }
 
-/* Restarts the instance on `only`, or all remaining ones if that is NULL. */
+/* The other instances may still be reconnecting after a switchover. */
+static void await_others(struct ovnha_cli_work *work, const char *node)
+{
+    bool waits;
+
+    do {
+        struct ovnha_cli_cluster now = {0};
+
+        waits = ovnha_cli_glance(work, &now) && is_last_working(&now, node) &&
+                ovnha_deadline_left(work->deadline, ovnha_now()) > CHECKS_MS;
+        ovnha_cli_cluster_free(&now);
+    } while (waits && ovnha_cli_pause(work, LOOK_MS));
+}
+
+/* Restarts the instance on `only` within the current deadline.  If that is NULL, restarts
+ * all remaining ones, each with its own deadline. */
 static int take_turns(struct ovnha_restart *restart, const char *only)
 {
     struct ovnha_cli_work *work = restart->work;
@@ -327,7 +380,11 @@ static int take_turns(struct ovnha_restart *restart, const char *only)
     for (bool is_last = false; code == EXIT_OK && !is_last;) {
         struct ovnha_cli_cluster cluster = {0}, databases = {0};
 
-        ovnha_cli_renew_deadline(work);
+        if (!only) {
+            ovnha_cli_renew_deadline(work);
+        } else if (!cli.force) {
+            await_others(work, only);
+        }
         code = ovnha_cli_look_when_idle(work, &cluster)
                    ? look_at_databases(work, &cluster, &databases)
                    : EXIT_UNKNOWN;
@@ -360,10 +417,10 @@ void ovnha_restart_service_check(const struct ovnha_restart *restart,
     struct ovnha_restart left = *restart;
     const char *id = cluster->db->id;
 
-    check_instances(restart, cluster, f);
     if (look_at_databases(restart->work, cluster, &databases) != EXIT_OK) {
         ovnha_say(f, OVNHA_CRITICAL, "the active node is unknown");
     }
+    check_instances(restart, cluster, choose_next(restart, cluster, &databases), f);
     for (const char *node; (node = choose_next(&left, cluster, &databases));) {
         const bool moves = needs_switchover(&databases, id, node);
 
@@ -408,6 +465,7 @@ int ovnha_restart_services_find(struct ovnha_restart *databases,
             return EXIT_UNKNOWN;
         }
         s->is_early = ovnha_cli_is_relay(resource) || resource->with_promoted;
+        s->is_skipped = !resource->managed;
         s->restart.work = databases->work;
         s->restart.is_included = true;
         s->restart.sets = ovnha_cli_rollout_sets(&s->first);
@@ -418,12 +476,22 @@ int ovnha_restart_services_find(struct ovnha_restart *databases,
 }
 
 void ovnha_restart_services_check(const struct ovnha_restart *databases,
-                                  struct ovnha_findings *f)
+                                  const char *first, struct ovnha_findings *f,
+                                  struct ovnha_findings *notes)
 {
     for (const struct ovnha_restart_service *s = databases->services; s; s = s->next) {
+        if (s->is_skipped) {
+            ovnha_say(notes, OVNHA_WARNING, "%s is not managed, and will not restart",
+                      s->first.db->id);
+            ovnha_advise(notes,
+                         "when it is managed on all nodes: ovnha restart --resource %s",
+                         s->first.db->id);
+            continue;
+        }
         ovnha_say(f, OVNHA_FINE, "%s will restart too, one node at a time",
                   s->first.db->id);
-        check_instances(&s->restart, &s->first, f);
+        check_instances(&s->restart, &s->first, s->is_early ? first : NULL, f);
+        ovnha_restart_note_unfinished(&s->restart, notes);
     }
 }
 
@@ -433,7 +501,8 @@ int ovnha_restart_services_on(struct ovnha_restart *databases, const char *node)
 
     for (struct ovnha_restart_service *s = databases->services; s && code == EXIT_OK;
          s = s->next) {
-        if (s->is_early && ovnha_restart_has(&s->restart.queue, &s->first, node)) {
+        if (s->is_early && !s->is_skipped &&
+            ovnha_restart_has(&s->restart.queue, &s->first, node)) {
             code = take_turns(&s->restart, node);
         }
     }
@@ -446,7 +515,7 @@ int ovnha_restart_services_finish(struct ovnha_restart *databases)
 
     for (struct ovnha_restart_service *s = databases->services; s && code == EXIT_OK;
          s = s->next) {
-        code = take_turns(&s->restart, NULL);
+        code = s->is_skipped ? EXIT_OK : take_turns(&s->restart, NULL);
     }
     return code;
 }

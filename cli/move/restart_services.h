@@ -16,8 +16,11 @@ int ovnha_restart_service_run(struct ovnha_restart *restart);
 /* Lists the services in the restart of `databases`.  With --set, it has none. */
 int ovnha_restart_services_find(struct ovnha_restart *databases,
                                 const struct ovnha_cli_cluster *cluster);
+
+/* `first` is the node that restarts first, or NULL.  `notes` need no confirmation. */
 void ovnha_restart_services_check(const struct ovnha_restart *databases,
-                                  struct ovnha_findings *findings);
+                                  const char *first, struct ovnha_findings *findings,
+                                  struct ovnha_findings *notes);
 
 /* Restarts the relays of a node that is not active, and what follows the active role. */
 int ovnha_restart_services_on(struct ovnha_restart *databases, const char *node);

@@ -284,6 +284,18 @@ void ovnha_restart_fill_queue(struct ovnha_restart *restart,
     }
 }
 
+void ovnha_restart_note_unfinished(const struct ovnha_restart *restart,
+                                   struct ovnha_findings *findings)
+{
+    char command[OVNHA_FINDING_TEXT];
+
+    if (restart->rollout.n > restart->work->cli->n_sets) {
+        ovnha_cli_rollout_command(&restart->rollout, command);
+        ovnha_say(findings, OVNHA_FINE, "this completes an unfinished change: %.600s",
+                  command);
+    }
+}
+
 int ovnha_restart_check_values(const struct ovnha_restart_turn *turn)
 {
     struct ovnha_cli_work *work = turn->restart->work;

@@ -32,6 +32,10 @@ void ovnha_restart_fill_queue(struct ovnha_restart *restart,
                               const struct ovnha_cli_cluster *cluster);
 int ovnha_restart_give_up(struct ovnha_cli_work *work, const char *why);
 
+/* Announces the values that an interrupted command has left to apply. */
+void ovnha_restart_note_unfinished(const struct ovnha_restart *restart,
+                                   struct ovnha_findings *findings);
+
 /* Fails if another command has changed the parameters. */
 int ovnha_restart_check_sets(const struct ovnha_restart *restart,
                              const struct ovnha_cli_cluster *cluster);

@@ -22,8 +22,9 @@ cat >"$work/bin/crm_mon" <<END
 #!/bin/sh
 node=\$(sed -n '/"ovnha-restart-ovndb-clone-node"/s/.*value="\([^"]*\)".*/\1/p' "$work/cib")
 [ "\$node" != node2 ] || [ ! -e "$work/meanwhile" ] || sh "$work/meanwhile"
-sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$data/plain.crm_mon.xml"
+sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$work/mon"
 END
+cp "$data/plain.crm_mon.xml" "$work/mon"
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
 # The scripts "before-patch" and "before-create" run once, immediately before that command.
 cat >"$work/bin/cibadmin" <<END
@@ -153,4 +154,45 @@ is "... and is not overwritten" "$(values max_lag)" "[6s] [6s] [6s]"
 echo "cibadmin --create --scope constraints --xml-text '<rsc_ticket id=\"t\" rsc=\"vip\" ticket=\"t\"/>'" >"$work/before-patch"
 ok "an unrelated change does not end it" says 0 "all instances run with the new values" restart --set max_lag=6s
 ok "... and the patch is repeated" not grep ovnha-set- "$work/cib"
+
+use_relays() { # STATE1 STATE2 STATE3 [SETS]: each is serves, loads, failed or unmanaged
+	local n state managed instances="" history=""
+	sed "s|</resources>|<clone id='relay-clone'><primitive id='relay' class='ocf' provider='ovnha' type='ovn-relay'>\
+		<instance_attributes id='r'><nvpair id='r-db' name='sb_db' value='tcp:10.77.0.100:6642'/></instance_attributes>\
+		$(tr -d '\n' <<<"${4:-}")</primitive></clone>&|" "$data/plain.cib.xml" >"$work/cib"
+	cibadmin --replace --scope status --xml-text "<status>$(for n in 1 2 3; do
+		[[ ${!n} != loads ]] || echo "<node_state id='$n' uname='node$n'><transient_attributes id='$n'>
+			<instance_attributes id='s$n'><nvpair id='l$n' name='ovnha-relay-no-database' value='yes'/>
+			</instance_attributes></transient_attributes></node_state>"
+	done)</status>"
+	for n in 1 2 3; do
+		state=${!n} managed=true
+		[[ $state != unmanaged ]] || managed=false
+		if [[ $state == failed ]]; then
+			history+="<node name='node$n'><resource_history id='relay' fail-count='1000000'/></node>"
+		else
+			instances+="<resource id='relay' role='Started' active='true' managed='$managed'><node name='node$n'/></resource>"
+		fi
+	done
+	sed "s|</resources>|<clone id='relay-clone'>$instances</clone>&|; s|<node_history>|&$history|" \
+		"$data/plain.crm_mon.xml" >"$work/mon"
+}
+
+use_relays failed serves serves
+ok "a failed relay prevents a restart" says 2 "relay has failed on node1" restart --dry-run
+ok "... also of the relays alone" says 2 "relay has failed on node1" restart --dry-run -r relay
+use_relays serves loads loads
+ok "the last working relay does not stop" says 2 "relay works only on node1" restart --dry-run
+ok "... but another one can restart first" says 0 "relay will restart on node2" restart --dry-run -r relay
+use_relays serves loads serves
+ok "one of two working relays can stop" says 0 "relay will restart too" restart --dry-run
+use_relays loads serves loads
+ok "... and so can one without its database" says 0 "relay will restart too" restart --dry-run
+use_relays serves unmanaged serves
+ok "an unmanaged relay is skipped" says 0 "relay is not managed, and will not restart" restart --dry-run
+ok "... unless it is selected" says 2 "relay is not managed on node2" restart --dry-run -r relay
+use_relays serves serves serves "$(set_for ovnha-set-relay-new ne 16643 | sed s/max_lag/port/)"
+unfinished="unfinished change: ovnha restart --resource relay --set port=16643"
+ok "a relay's unfinished change is announced" says 0 "$unfinished" restart --dry-run
+ok "... also if the relay is selected" says 0 "$unfinished" restart --dry-run -r relay
 finish

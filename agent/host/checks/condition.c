@@ -7,9 +7,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <ovnha/spawn.h>
-
-#include "agent/base/ocf.h"
 #include "agent/cluster/publish.h"
 
 /* The share of the remaining time for one of Pacemaker's tools. */
@@ -28,7 +25,7 @@ static bool publish(const struct ovnha_invocation *invocation, const char *name,
 }
 
 /* Every monitor repeats a report, because a restart of Pacemaker deletes it. */
-bool ovnha_condition_report(const struct ovnha_invocation *invocation, const char *prefix,
+void ovnha_condition_report(const struct ovnha_invocation *invocation, const char *prefix,
                             const char *name, const char *text, ovnha_msec deadline)
 {
     char flag[PATH_MAX];
@@ -37,35 +34,15 @@ bool ovnha_condition_report(const struct ovnha_invocation *invocation, const cha
     if (text[0]) {
         (void)mknod(flag, S_IFREG | 0600, 0);
         (void)publish(invocation, name, text, deadline);
-        return false;
+    } else if (access(flag, F_OK) == 0 && publish(invocation, name, "none", deadline)) {
+        (void)unlink(flag);
     }
-    return access(flag, F_OK) == 0 && publish(invocation, name, "none", deadline) &&
-           unlink(flag) == 0;
-}
-
-/* A cleanup would also forget real failures, and cancel the monitor that runs it. */
-static void delete_degraded_result(const struct ovnha_invocation *invocation,
-                                   ovnha_msec deadline)
-{
-    char xpath[2 * OVNHA_NODE_SIZE + 200];
-    const char *const argv[] = {"cibadmin", "--delete", "--xpath", xpath, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
-    struct ovnha_spawn_result output;
-
-    snprintf(
-        xpath, sizeof xpath,
-        "//node_state[@uname='%s']//lrm_rsc_op[@id='%s_last_failure_0'][@rc-code='%d']",
-        invocation->node, invocation->resource, OVNHA_OCF_DEGRADED);
-    (void)!ovnha_spawn_run(
-        &spawn, &output, ovnha_deadline_part(deadline, ovnha_now(), TOOL_PERCENT), NULL);
 }
 
 void ovnha_condition_report_database(const struct ovnha_invocation *invocation,
                                      const char *pidfile, bool is_fine,
                                      ovnha_msec deadline)
 {
-    if (ovnha_condition_report(invocation, pidfile, "no-database", is_fine ? "" : "yes",
-                               deadline)) {
-        delete_degraded_result(invocation, deadline);
-    }
+    ovnha_condition_report(invocation, pidfile, "no-database", is_fine ? "" : "yes",
+                           deadline);
 }

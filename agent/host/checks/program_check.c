@@ -59,8 +59,7 @@ void ovnha_replaced_report(const struct ovnha_replaced *replaced,
                            const struct ovnha_invocation *invocation, const char *prefix,
                            ovnha_msec deadline)
 {
-    (void)ovnha_condition_report(invocation, prefix, "replaced", replaced->names,
-                                 deadline);
+    ovnha_condition_report(invocation, prefix, "replaced", replaced->names, deadline);
 }
 
 /* The supervisor and the daemon's children have the daemon's executable. */

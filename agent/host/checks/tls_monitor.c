@@ -34,8 +34,8 @@ void ovnha_tls_monitor(const struct ovnha_invocation *invocation, const char *pi
             &process, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
     }
     log_trouble(&report);
-    (void)ovnha_condition_report(invocation, pidfile, "tls-trouble", report.trouble.text,
-                                 deadline);
+    ovnha_condition_report(invocation, pidfile, "tls-trouble", report.trouble.text,
+                           deadline);
 }
 
 void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation,

@@ -195,6 +195,9 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
                      "; if the node is lost "
                      "permanently: pcs cluster node remove %s --skip-offline",
                      name, name);
+        if (node->maintenance && node->role == OVNHA_CLI_PROMOTED) {
+            ovnha_advise(f, "before you end its maintenance: pcs cluster start %s", name);
+        }
     } else if (node->standby_onfail) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name,
                            "%s is in standby because of a failed action", name);

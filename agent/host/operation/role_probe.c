@@ -14,6 +14,10 @@
 
 #define REPROBE_MS 30000
 
+/* A TCP proxy accepts connections for a lost host, but closes them when ARP has failed.
+ */
+#define PROXY_MS 4000
+
 /* One lost SYN is repeated after a second. */
 static const struct {
     int connect_ms, hold_ms, answer_ms;
@@ -43,11 +47,14 @@ static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience
     if (result.attempt == OVNHA_ATTEMPT_SERVED) {
         return SERVES;
     }
-    return patience == OVNHA_PATIENCE_FULL ||
-                   (patience == OVNHA_PATIENCE_SOME &&
-                    !ovnha_deadline_passed(prompt, ovnha_now()))
-               ? ALIVE
-               : NO_SERVER;
+    const bool is_alive =
+        patience == OVNHA_PATIENCE_FULL
+            ? ovnha_listener_probe(probe->method, limits[patience].connect_ms,
+                                   PROXY_MS) == OVNHA_LISTENER_OPEN
+            : patience == OVNHA_PATIENCE_SOME &&
+                  !ovnha_deadline_passed(prompt, ovnha_now());
+
+    return is_alive ? ALIVE : NO_SERVER;
 }
 
 enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,

@@ -43,6 +43,7 @@ note_step() { # STEP
 	move | switchover | clear | unstandby | enable | *able_address) interrupted=yes ;;
 	stop | start | restart_cluster)
 		is_pending end_maintenance || interrupted=yes
+		((nodes > needed)) || interrupted=yes # strict mode holds writes while its only replica has left the cluster
 		if [[ $1 != *:* ]] || in_maintenance; then affected=ABC; else affected+=${1#*:}; fi
 		;;
 	end_maintenance) ! is_pending start || interrupted=yes ;;

@@ -76,7 +76,8 @@ ok "an existing file is refused" fails_with "cannot create mine: File exists; na
 is "and kept" "$(<mine)" mine
 ok "a missing directory is refused" fails_with "cannot create none/a.tgz: No such file" none/a.tgz
 
-printf '#!/bin/sh\ntouch "%s"\nexec sleep 600\n' "$work/waits" >bin/crm_mon
+# It hangs until this test ends, because a report that reaches its time limit can leave it behind.
+printf '#!/bin/sh\ntouch "%s"\nexec tail --pid=%d -f /dev/null >/dev/null\n' "$work/waits" $$ >bin/crm_mon
 chmod +x bin/crm_mon
 
 # Pacemaker hangs, and so does the disk of a file.

@@ -574,7 +574,7 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
         strcmp(name, "ovnha-holder") == 0 || strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
-    if (is_attribute && is_moving(here) && !ovnha_pacemaker_claim(here->helper)) {
+    if (is_attribute && is_moving(here)) {
         fail_msg("%s writes an attribute in the midst of a move", here->name);
     }
     *child = OVNHA_CHILD_NONE;

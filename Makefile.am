@@ -5,7 +5,8 @@
 ACLOCAL_AMFLAGS = -I m4
 AM_CFLAGS = $(OVNHA_CFLAGS)
 AM_LDFLAGS = $(OVNHA_LDFLAGS)
-AM_CPPFLAGS = -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
+# The feature macros in config.h must precede every system header.
+AM_CPPFLAGS = -include config.h -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
 	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS) $(GROUP_CFLAGS) \
 	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \

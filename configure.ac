@@ -2,6 +2,7 @@
 AC_PREREQ([2.69])
 AC_INIT([ovnha], [1.1.0], [], [ovnha])
 AC_CONFIG_SRCDIR([libovnha/ovnha/err.h])
+AC_CONFIG_HEADERS([config.h])
 AC_CONFIG_AUX_DIR([build-aux])
 AC_CONFIG_MACRO_DIRS([m4])
 AM_INIT_AUTOMAKE([1.15 foreign subdir-objects tar-ustar no-dist-gzip dist-xz -Wall])
@@ -107,8 +108,9 @@ PKG_CHECK_MODULES([OPENSSL], [libssl >= 1.1.1 libcrypto >= 1.1.1])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
-dnl The replacements of what cmocka 2 deprecates do not exist in cmocka 1.
-PKG_CHECK_EXISTS([cmocka >= 2], [AC_DEFINE([CMOCKA_DISABLE_DEPRECATION_WARNINGS])])
+PKG_CHECK_EXISTS([cmocka >= 2],
+  [AC_DEFINE([CMOCKA_DISABLE_DEPRECATION_WARNINGS], [1],
+    [The replacements of what cmocka 2 deprecates do not exist in cmocka 1.])])
 dnl For tests/mocks.mk: Automake accepts such a flag in LDADD only as a substitution.
 AC_SUBST([NO_LTO_FLAGS], [-fno-lto])
 dnl Such a link needs objects that also contain machine code.

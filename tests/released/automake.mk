@@ -23,7 +23,7 @@ tests_released_plans_0_2_0_LDADD = $(tests_released_plans_LDADD)
 tests_released_program_CPPFLAGS = $(released_headers)
 tests_released_program_LDFLAGS = $(AM_LDFLAGS)
 tests_released_program_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
-released_headers = -I$(srcdir)/tests/released/include $(JANSSON_CFLAGS)
+released_headers = -D_GNU_SOURCE -I$(srcdir)/tests/released/include $(JANSSON_CFLAGS)
 
 # What the command says where there is a cluster.
 script_tools += tests/released/overview

@@ -379,6 +379,17 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
                            "no node is promoted: target-role=%s is set for %s",
                            target_role, o->top);
         ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
+    } else if (n == 0 && o->holder_untracked) {
+        const char *holder = o->cluster.record.active;
+
+        ovnha_findings_add(
+            f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
+            "no node is promoted: %s may still accept writes outside the cluster",
+            holder);
+        ovnha_advise(f,
+                     "start the cluster on %s, after adding that node again if it was "
+                     "removed; or stop its clients and power it off",
+                     holder);
     } else if (n == 0 && (!all_in_sync_are_banned(o) || o->n_awaited > 0)) {
         say_nobody(o, f);
     }

@@ -268,6 +268,7 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
               "[, writes await {synchronous.awaited}]\n",
         "promotion    in progress on {record.attempt}\n",
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
+        : o->holder_untracked ? "vip          {vip.address} is on no online node ({vip.resource})\n"
                        : "vip          {vip.address} is stopped ({vip.resource})\n",
         NULL, /* the relays */
         "last change  {last_change.at@}: {last_change.node} was promoted[: "

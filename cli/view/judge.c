@@ -195,7 +195,8 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
                      "; if the node is lost "
                      "permanently: pcs cluster node remove %s --skip-offline",
                      name, name);
-        if (node->maintenance && node->role == OVNHA_CLI_PROMOTED) {
+        if ((node->maintenance || cluster->maintenance_mode || !cluster->db->managed) &&
+            node->role == OVNHA_CLI_PROMOTED) {
             ovnha_advise(f, "before you end its maintenance: pcs cluster start %s", name);
         }
     } else if (node->standby_onfail) {

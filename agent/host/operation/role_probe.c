@@ -18,43 +18,29 @@
  */
 #define PROXY_MS 4000
 
-/* One lost SYN is repeated after a second. */
-static const struct {
-    int connect_ms, hold_ms, answer_ms;
-} limits[] = {
-    [OVNHA_PATIENCE_NONE] = {1200, 0, 600},
-    [OVNHA_PATIENCE_SOME] = {1200, 200, 3000},
-    [OVNHA_PATIENCE_FULL] = {3200, 200, 3000},
-};
-
 enum sign { UNREACHABLE, NO_SERVER, ALIVE, SERVES };
 
-/* A refusal can be the fault of this node's TLS settings.  A hung server without a daemon
- * would accept writes again when it continues. */
+/* An open port without an answer can be a busy server, or the fault of this node's TLS
+ * settings.  A lost SYN is repeated after one second, and after three. */
 static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience patience)
 {
-    const enum ovnha_listener port = ovnha_listener_probe(
-        probe->method, limits[patience].connect_ms, limits[patience].hold_ms);
-    const ovnha_msec deadline =
-        ovnha_deadline_after(ovnha_now(), limits[patience].answer_ms);
-    const ovnha_msec prompt = ovnha_deadline_part(deadline, ovnha_now(), 50);
+    const bool is_full = patience == OVNHA_PATIENCE_FULL;
+    const int connect_ms = is_full ? 3200 : 1200, answer_ms = is_full ? 3000 : 600;
+    const enum ovnha_listener port = ovnha_listener_probe(probe->method, connect_ms, 0);
     struct ovnha_probe_result result;
 
     if (port != OVNHA_LISTENER_OPEN) {
         return port == OVNHA_LISTENER_CLOSED ? NO_SERVER : UNREACHABLE;
     }
-    ovnha_client_probe(probe, deadline, &result);
+    ovnha_client_probe(probe, ovnha_deadline_after(ovnha_now(), answer_ms), &result);
     if (result.attempt == OVNHA_ATTEMPT_SERVED) {
         return SERVES;
     }
-    const bool is_alive =
-        patience == OVNHA_PATIENCE_FULL
-            ? ovnha_listener_probe(probe->method, limits[patience].connect_ms,
-                                   PROXY_MS) == OVNHA_LISTENER_OPEN
-            : patience == OVNHA_PATIENCE_SOME &&
-                  !ovnha_deadline_passed(prompt, ovnha_now());
-
-    return is_alive ? ALIVE : NO_SERVER;
+    return patience == OVNHA_PATIENCE_NONE ||
+                   (is_full && ovnha_listener_probe(probe->method, connect_ms,
+                                                    PROXY_MS) == OVNHA_LISTENER_CLOSED)
+               ? NO_SERVER
+               : ALIVE;
 }
 
 enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
@@ -63,6 +49,7 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
                                               enum ovnha_patience patience)
 {
     const struct ovnha_settings *settings = &local->settings;
+    const bool is_full = patience == OVNHA_PATIENCE_FULL;
     size_t n[SERVES + 1] = {0};
     struct ovnha_cluster_node node;
     char method[OVNHA_METHOD_SIZE];
@@ -71,30 +58,35 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
                                        .generation = record->generation.uuid};
 
     ovnha_links_find(context, record->active, &node);
-    for (; probe.db < settings->n_dbs && !n[UNREACHABLE]; probe.db++) {
+    /* A full listen queue makes a single port unreachable. */
+    for (; probe.db < settings->n_dbs && (is_full || !n[UNREACHABLE]); probe.db++) {
         const struct ovnha_db_settings *db = &settings->db[probe.db];
         const char *source = local->memory.remote[probe.db];
 
         if (strcmp(local->memory.promoted, record->active) == 0 && source[0] &&
             strcmp(source, settings->hold) != 0) {
             ovnha_text_copy(method, sizeof method, source);
-        } else {
+        } else if (node.link[0].addr[0]) {
             ovnha_method_active(method, db->protocol, node.link[0].addr,
                                 db->replication_port);
+        } else {
+            n[NO_SERVER]++;
+            continue;
         }
         n[ask(&probe, patience)]++;
     }
-    /* An unmanaged node misses a change of the replication ports. */
+    /* An unmanaged node misses a change of the replication ports, and the address of a
+     * removed node is unknown. */
     if (n[NO_SERVER] == settings->n_dbs && patience != OVNHA_PATIENCE_NONE &&
         settings->master_ip[0]) {
         probe.db = settings->n_dbs - 1;
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);
-        return ask(&probe, OVNHA_PATIENCE_NONE) == SERVES ? OVNHA_YES : OVNHA_NO;
+        n[ask(&probe, is_full ? patience : OVNHA_PATIENCE_NONE)] = settings->n_dbs;
     }
-    return n[SERVES] == settings->n_dbs                 ? OVNHA_YES
-           : n[SERVES] || (n[ALIVE] && !n[UNREACHABLE]) ? OVNHA_UNKNOWN
-                                                        : OVNHA_NO;
+    return n[SERVES] == settings->n_dbs ? OVNHA_YES
+           : n[SERVES] || n[ALIVE]      ? OVNHA_UNKNOWN
+                                        : OVNHA_NO;
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

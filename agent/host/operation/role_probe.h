@@ -5,7 +5,11 @@
 #include "agent/base/context.h"
 #include "libovnha/protocol/repl_state.h"
 
-enum ovnha_patience { OVNHA_PATIENCE_NONE, OVNHA_PATIENCE_SOME, OVNHA_PATIENCE_FULL };
+enum ovnha_patience {
+    OVNHA_PATIENCE_NONE, /* a server that does not answer promptly is gone */
+    OVNHA_PATIENCE_SOME, /* it may accept writes while its port is open */
+    OVNHA_PATIENCE_FULL, /* the same, with longer time limits */
+};
 
 /* OVNHA_YES if all servers of the recorded active node answer, and OVNHA_UNKNOWN if one
  * may still accept writes.  Blocks. */

@@ -62,6 +62,7 @@ void ovnha_resident_read_policy(struct resident *r)
          i++) {
         if (r->cluster->ops->is_managed(r->cluster, in_sync->member[i].node, &has_rival,
                                         NULL) != OVNHA_OK) {
+            has_rival = r->membership->policy.has_rival;
             break;
         }
     }

@@ -127,7 +127,7 @@ void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
     }
     const bool was_member = facts->is_member, was_silent = !facts->is_heard;
 
-    facts->has_retired = !node || strcmp(active, ovnha_instance_node(r)) == 0 ||
+    facts->has_retired = !active[0] || strcmp(active, ovnha_instance_node(r)) == 0 ||
                          (peer && peer->stopped) || (was_heard && !peer->beat.holds_role);
     facts->is_heard = was_heard && peer->state.present && !is_overdue(peer);
     /* Corosync reports the membership a moment after the start of the daemon. */

@@ -264,6 +264,8 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
                         json_string(ovnha_reason_name(r->sync->reason)));
     json_object_set_new(status, "holder-serves",
                         json_boolean(ovnha_pacemaker_holder_serves(r)));
+    json_object_set_new(status, "holder-untracked",
+                        json_boolean(ovnha_pacemaker_holder_untracked_at(r)));
     json_object_set_new(status, "withheld", ovnha_reachability_list_withheld(r));
     free(record);
     return status;

@@ -133,6 +133,9 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
 /* The member "relay" of the feeder's status (feeder/README.md) for this node's relay with
  * client_resume=yes.  It is "cut-off" if no such feeder responds. */
 const char *ovnha_feeders_relay_state(const struct resident *r);
+/* Whether each relay of this node that has a feeder replicates, in a session that has
+ * caught up after `since`. */
+bool ovnha_feeders_relays_resumed(const struct resident *r, ovnha_msec since);
 /* Passes on the active node's answer, if a group message has one. */
 void ovnha_feeders_hear(struct resident *r, const json_t *message);
 void ovnha_feeders_supervise(struct resident *r);

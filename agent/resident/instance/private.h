@@ -87,9 +87,10 @@ struct resident_feeder {
     json_t *status; /* the feeder's last one; NULL while the link is closed */
     enum ovnha_feeder_state state;
     ovnha_msec heard_at;
-    ovnha_msec repeat_at;   /* when the open question is sent next */
-    unsigned retries;       /* since the feeder started or last replicated */
-    json_int_t replicating; /* the last session that has replicated */
+    ovnha_msec repeat_at;      /* when the open question is sent next */
+    unsigned retries;          /* since the feeder started or last replicated */
+    json_int_t replicating;    /* the last session that has replicated */
+    ovnha_msec replicating_at; /* when it began to */
 
     /* feeders.c */
     ovnha_msec silent_since, act_at;

@@ -16,6 +16,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
 /* Further clients detect a failover by their own probes. */
@@ -27,9 +28,14 @@
 #define LIST_STIRRED_MS 1000
 
 /* Clients are woken in steps: as many in each as the server can take. */
-#define STEP_MS       100
-#define WOKEN_AT_ONCE 1000
-#define WOKEN_CROWDED 10
+#define STEP_MS        100
+#define WOKEN_AT_ONCE  1000
+#define WOKEN_CROWDED  10
+#define WOKEN_RESUMING 20 /* more overflow the backlog of a relay that shares its CPU */
+
+/* A relay's clients may have other addresses to try, so they do not wait longer for it.
+ */
+#define RELAY_STEPS_MAX 150
 
 /* Each client is woken at these steps.  Switches and hosts may learn late where the
  * address is, a client may be unreachable for a moment, and it answers at most twice a
@@ -52,7 +58,7 @@ static void forget_heard(struct resident_clients *clients)
     free(clients->heard);
     clients->heard = NULL;
     clients->n_heard = 0;
-    clients->step = 0;
+    clients->step = clients->relay_step = 0;
 }
 
 static void forget_told(struct resident_clients *clients)
@@ -67,11 +73,17 @@ static void forget_told(struct resident_clients *clients)
 
 static json_t *list_clients(const struct resident *r)
 {
+    const struct resident_clients *clients = &r->reporting->clients;
     struct ovnha_client *client = malloc(CLIENTS_MAX * sizeof *client);
-    const size_t n =
+    size_t n =
         client ? ovnha_client_sessions(&r->context->params, client, CLIENTS_MAX) : 0;
     json_t *list = json_array();
 
+    /* The role may move again before the relay's clients are woken. */
+    for (size_t k = clients->n_direct;
+         client && !clients->relay_step && k < clients->n_heard && n < CLIENTS_MAX; k++) {
+        client[n++] = clients->heard[k];
+    }
     for (size_t i = 0; i < n; i++) {
         json_array_append_new(list, json_pack("[s,i,i]", client[i].addr, client[i].port,
                                               client[i].server_port));
@@ -172,56 +184,70 @@ static void joined(void *aux)
  * Waking.
  */
 
-/* Wakes batch number `step` of the clients from `begin` to `end`.  Returns false if no
- * such batch exists, or after an error. */
+/* Wakes those batches of the clients from `begin` to `end` that are due at `step`.
+ * Returns whether any later step has one. */
 static bool wake_range(struct resident *r, size_t begin, size_t end, size_t at_once,
                        int step)
 {
-    const size_t first = begin + (size_t)step * at_once;
+    struct resident_clients *clients = &r->reporting->clients;
     struct ovnha_err err;
+    size_t first = begin;
 
-    if (first >= end || !r->reporting->clients.heard) {
-        return false;
+    for (size_t i = 0; i < N_WAKE_AT && clients->heard; i++) {
+        if (step < wake_at[i]) {
+            return begin < end;
+        }
+        first = begin + (size_t)(step - wake_at[i]) * at_once;
+        if (first < end &&
+            ovnha_client_wake(address_of(r), &clients->heard[first],
+                              end - first < at_once ? end - first : at_once,
+                              &err) != OVNHA_OK) {
+            qb_log(LOG_WARNING,
+                   "%s; clients will reconnect when their inactivity probes time out",
+                   err.text);
+            forget_heard(clients);
+        }
     }
-    if (ovnha_client_wake(address_of(r), &r->reporting->clients.heard[first],
-                          end - first < at_once ? end - first : at_once,
-                          &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING,
-               "%s; clients will reconnect when their inactivity probes time out",
-               err.text);
-        forget_heard(&r->reporting->clients);
-        return false;
-    }
-    return true;
+    return first + at_once < end;
 }
 
-static bool wake_some(struct resident *r, int step)
+/* A relay drops new connections while it is behind, and a client then doubles its delay.
+ */
+static bool wake_relay_clients(struct resident *r, int step)
 {
-    const struct resident_clients *clients = &r->reporting->clients;
-    const bool more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
+    struct resident_clients *clients = &r->reporting->clients;
 
-    return wake_range(r, clients->n_prompt, clients->n_heard, WOKEN_CROWDED, step) ||
-           more;
+    if (!clients->relay_step && clients->n_direct < clients->n_heard) {
+        if (step < RELAY_STEPS_MAX &&
+            !ovnha_feeders_relays_resumed(r, clients->inactive_at)) {
+            return true;
+        }
+        clients->relay_batch = strcmp(ovnha_feeders_relay_state(r), "cut-off") == 0
+                                   ? WOKEN_CROWDED
+                                   : WOKEN_RESUMING;
+        qb_log(LOG_INFO, "waking the clients of the relay");
+    }
+    return wake_range(r, clients->n_direct, clients->n_heard, clients->relay_batch,
+                      ++clients->relay_step);
 }
 
 static void wake(void *aux)
 {
     struct resident *r = aux;
-    const int step = r->reporting->clients.step++;
+    struct resident_clients *clients = &r->reporting->clients;
+    const int step = clients->step++;
     bool more = false;
 
-    if (!r->reporting->clients.n_heard || !ovnha_resident_may_acknowledge(r) ||
-        !ovnha_client_address_is_here(address_of(r))) {
-        forget_heard(&r->reporting->clients);
-        return;
+    if (ovnha_resident_may_acknowledge(r) &&
+        ovnha_client_address_is_here(address_of(r))) {
+        more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
+        more |= wake_range(r, clients->n_prompt, clients->n_direct, WOKEN_CROWDED, step);
+        more |= wake_relay_clients(r, step);
     }
-    for (size_t i = 0; i < N_WAKE_AT; i++) {
-        more = step < wake_at[i] || wake_some(r, step - wake_at[i]) || more;
-    }
-    if (more) {
-        ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
+    if (more && clients->heard) {
+        ovnha_loop_timer_set(clients->timer, STEP_MS);
     } else {
-        forget_heard(&r->reporting->clients);
+        forget_heard(clients);
     }
 }
 
@@ -239,21 +265,23 @@ static bool is_crowded(const struct resident *r, uint16_t port)
     return false;
 }
 
-/* A relay has a short queue, in case its clients cannot resume. */
-static void put_prompt_clients_first(struct resident *r)
+static void sort_by_port(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
     const struct ovnha_relay_ports relays =
         ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
 
-    clients->n_prompt = 0;
+    clients->n_prompt = clients->n_direct = 0;
     for (size_t k = 0; k < clients->n_heard; k++) {
         const struct ovnha_client client = clients->heard[k];
 
-        if (!is_crowded(r, client.server_port) &&
-            !ovnha_relay_ports_have(&relays, client.server_port)) {
-            clients->heard[k] = clients->heard[clients->n_prompt];
-            clients->heard[clients->n_prompt++] = client;
+        if (!ovnha_relay_ports_have(&relays, client.server_port)) {
+            const size_t to = is_crowded(r, client.server_port) ? clients->n_direct
+                                                                : clients->n_prompt++;
+
+            clients->heard[k] = clients->heard[clients->n_direct];
+            clients->heard[clients->n_direct++] = clients->heard[to];
+            clients->heard[to] = client;
         }
     }
 }
@@ -264,7 +292,7 @@ static void begin_waking(struct resident *r)
            r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
            address_of(r));
     r->reporting->clients.step = 1;
-    put_prompt_clients_first(r);
+    sort_by_port(r);
     ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
 }
 
@@ -418,6 +446,9 @@ void ovnha_resident_keep_clients(struct resident *r)
         memset(clients->crowded, 0, sizeof clients->crowded);
         memset(clients->is_unstalled, 0, sizeof clients->is_unstalled);
         clients->awaited = 0;
+        if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0) {
+            clients->inactive_at = ovnha_now();
+        }
         return;
     }
     if (is_calm(r)) {

@@ -24,6 +24,10 @@ struct resident_clients {
     struct ovnha_client *heard;   /* the former active node's list */
     int step;                     /* of notifying those clients; 0: not started */
     size_t n_prompt;              /* the first ones, whose ports have a long backlog */
+    size_t n_direct;              /* the rest are a relay's clients */
+    int relay_step;               /* like `step`, for those */
+    size_t relay_batch;           /* how many of them each step notifies */
+    ovnha_msec inactive_at;       /* when another node was last seen as the active one */
     uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose backlog was handled */
     int length[OVNHA_DB_MAX];     /* the backlog that they were given */
     uint32_t privileged_queue[OVNHA_DB_MAX];

@@ -10,7 +10,15 @@
 
 #include "gate/buffer.h"
 #include "gate/log.h"
-#include "scan.h"
+#include "kept.h"
+
+/* Each row that has changed since the kept hashes is fetched, and has its bucket listed.
+ * Beyond this share or number of rows, a scan costs less. */
+#define CHANGED_SHARE 64
+#define CHANGED_MAX   4000
+
+/* The hashes are renewed at a quarter of those limits. */
+#define RENEWAL_FACTOR 4
 
 json_t *feeder_refusal(const struct feeder_question *question, const char *reason,
                        bool retry)
@@ -23,15 +31,20 @@ json_t *feeder_refusal(const struct feeder_question *question, const char *reaso
 }
 
 /* A wrong hash makes the replica fetch the row from the server's memory. */
-static void hash_file(struct feeder_file *file, struct feeder_rows *rows,
+static void hash_file(struct feeder_file *file, struct feeder_kept *result,
                       const struct feeder_buckets *only)
 {
+    struct feeder_rows *rows = &result->rows;
     struct feeder_scan scan;
 
+    feeder_kept_free(result);
+    feeder_file_select(file, file->first, file->log.size);
     feeder_scan_init(&scan, file, rows, only);
+    scan.references = &result->references;
     while (feeder_scan_step(&scan)) {
     }
     feeder_scan_free(&scan);
+    result->prefix = file->read;
     for (size_t i = 0; i < rows->n; i++) {
         rows->row[i].hash += rows->row[i].is_uncertain;
     }
@@ -47,20 +60,118 @@ static size_t count_in_file(const struct feeder_rows *rows)
     return n;
 }
 
+static bool is_same(const struct feeder_prefix *a, const struct feeder_prefix *b)
+{
+    return a->offset == b->offset && memcmp(&a->mac, &b->mac, sizeof a->mac) == 0;
+}
+
+static void find_changes(struct feeder_file *file, struct feeder_rows *changed)
+{
+    for (enum feeder_file_item item;
+         (item = feeder_file_next(file)) != FEEDER_FILE_END;) {
+        if (item == FEEDER_FILE_ROW) {
+            struct feeder_row *row = feeder_rows_get(changed, &file->tables.id);
+
+            row->found.is_wanted = true;
+            row->is_dangled_at |= file->row.length == 0;
+        }
+    }
+}
+
+/* A file that starts with the same records has the same state at their end, even if it is
+ * another file.  A compaction changes the records. */
+static bool skip_prefix(struct feeder_file *file, const struct feeder_prefix *prefix)
+{
+    feeder_file_skip(file, prefix->offset);
+    return is_same(&file->read, prefix);
+}
+
+static const struct feeder_row *find_row(const struct feeder_rows *rows,
+                                         const struct feeder_row *row)
+{
+    struct feeder_row_id id = {.table = feeder_rows_table(rows, row)};
+
+    memcpy(id.uuid, row->uuid, sizeof id.uuid);
+    return feeder_rows_find(rows, &id);
+}
+
+/* This is the only way in which a record changes the hash of a row that it omits. */
+static bool leaves_dangling(const struct feeder_kept *kept,
+                            const struct feeder_rows *changed)
+{
+    for (size_t i = 0; i < kept->references.n; i++) {
+        const struct feeder_reference *reference = &kept->references.item[i];
+        const struct feeder_row *target =
+            find_row(changed, &kept->rows.row[reference->to]);
+
+        if (target && target->is_dangled_at &&
+            !find_row(changed, &kept->rows.row[reference->from])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Each changed row counts `factor` times. */
+static bool is_usable(const struct feeder_kept *kept, struct feeder_file *file,
+                      size_t factor)
+{
+    struct feeder_rows changed = {.schema = &file->schema};
+
+    if (!skip_prefix(file, &kept->prefix)) {
+        return false;
+    }
+    find_changes(file, &changed);
+    const size_t n = changed.n * factor;
+    const bool usable = n <= CHANGED_MAX &&
+                        n * CHANGED_SHARE <= count_in_file(&kept->rows) &&
+                        !leaves_dangling(kept, &changed);
+
+    feeder_rows_free(&changed);
+    return usable;
+}
+
+enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
+                                     const uint8_t key[FEEDER_KEY_SIZE])
+{
+    struct feeder_kept kept = {.rows.schema = &file->schema};
+    const bool is_loaded = feeder_kept_load(&kept, file->kept, key);
+    int error = 0;
+
+    file->trusted = kept.prefix.offset;
+    if (!is_loaded || !is_usable(&kept, file, RENEWAL_FACTOR)) {
+        file->trusted = 0;
+        hash_file(file, &kept, NULL);
+        error = file->result == OVNHA_OK ? feeder_kept_store(&kept, file->kept, key) : 0;
+    }
+    feeder_kept_free(&kept);
+    return error ? ovnha_fail_errno(&file->err, error, "cannot write %s", file->kept)
+                 : file->result;
+}
+
+/* Every checksum is verified even with kept hashes, because a server that has started on
+ * a damaged file lacks the later records. */
 static json_t *answer_sums(const struct feeder_question *question,
                            struct feeder_file *file)
 {
-    struct feeder_rows rows = {.schema = &file->schema};
+    struct feeder_kept kept = {.rows.schema = &file->schema};
+    const bool is_kept =
+        feeder_kept_load(&kept, file->kept, question->key) && is_usable(&kept, file, 1);
 
-    hash_file(file, &rows, NULL);
-    uint64_t *sums = feeder_buckets_sum(&question->buckets, &rows);
+    if (!is_kept) {
+        hash_file(file, &kept, NULL);
+    }
+    uint64_t *sums = feeder_buckets_sum(&question->buckets, &kept.rows);
     json_t *answer = json_pack(
         "{s:I, s:o, s:I, s:o}", "id", question->id, "prefix",
-        feeder_prefix_to_json(file->read), "rows", (json_int_t)count_in_file(&rows),
+        feeder_prefix_to_json(kept.prefix), "rows", (json_int_t)count_in_file(&kept.rows),
         "sums", feeder_bytes_to_json(sums, question->buckets.n * sizeof *sums));
 
+    if (is_kept) {
+        json_object_set_new(answer, "kept", json_true());
+    }
     free(sums);
-    feeder_rows_free(&rows);
+    feeder_kept_free(&kept);
     return answer;
 }
 
@@ -105,8 +216,11 @@ static size_t choose_buckets(const struct feeder_buckets *buckets,
     size_t *sizes = gate_alloc(buckets->n * sizeof *sizes), next = 0;
 
     for (size_t i = 0; i < rows->n; i++) {
-        sizes[feeder_bucket_of(buckets, rows->row[i].spread)] +=
-            rows->row[i].is_present ? FEEDER_HASH_ENTRY_SIZE : 0;
+        struct feeder_row *row = &rows->row[i];
+        const size_t bucket = feeder_bucket_of(buckets, row->spread);
+
+        row->is_present &= feeder_buckets_have(buckets, bucket);
+        sizes[bucket] += row->is_present ? FEEDER_HASH_ENTRY_SIZE : 0;
     }
     while (next < buckets->n && sizes[next] <= room) {
         room -= sizes[next++];
@@ -124,38 +238,21 @@ static size_t choose_buckets(const struct feeder_buckets *buckets,
 static json_t *list_both(const struct feeder_question *question, struct feeder_file *file,
                          const struct feeder_rows *changed)
 {
-    struct feeder_rows rows = {.schema = &file->schema};
+    struct feeder_kept kept = {.rows.schema = &file->schema};
 
-    file->trusted = question->prefix.offset;
-    feeder_file_select(file, file->first, question->prefix.offset);
-    hash_file(file, &rows, &question->buckets);
-    const size_t next = choose_buckets(&question->buckets, &rows,
+    if (!feeder_kept_load(&kept, file->kept, question->key) ||
+        !is_same(&kept.prefix, &question->prefix)) {
+        feeder_file_select(file, file->first, question->prefix.offset);
+        hash_file(file, &kept, &question->buckets);
+    }
+    const size_t next = choose_buckets(&question->buckets, &kept.rows,
                                        FEEDER_LIST_LIMIT - changed->n * DATUM_UUID_SIZE);
     json_t *answer = json_pack("{s:I, s:o, s:o, s:I}", "id", question->id, "changes",
                                list_rows(changed, false), "hashes",
-                               list_rows(&rows, true), "next", (json_int_t)next);
+                               list_rows(&kept.rows, true), "next", (json_int_t)next);
 
-    feeder_rows_free(&rows);
+    feeder_kept_free(&kept);
     return answer;
-}
-
-static void find_changes(struct feeder_file *file, struct feeder_rows *changed)
-{
-    for (enum feeder_file_item item;
-         (item = feeder_file_next(file)) != FEEDER_FILE_END;) {
-        if (item == FEEDER_FILE_ROW) {
-            feeder_rows_get(changed, &file->tables.id)->found.is_wanted = true;
-        }
-    }
-}
-
-/* A file that starts with the same records has the same state at their end, even if it is
- * another file.  A compaction changes the records. */
-static bool skip_prefix(struct feeder_file *file, const struct feeder_prefix *prefix)
-{
-    feeder_file_skip(file, prefix->offset);
-    return file->read.offset == prefix->offset &&
-           memcmp(&file->read.mac, &prefix->mac, sizeof prefix->mac) == 0;
 }
 
 static json_t *answer_hashes(const struct feeder_question *question,
@@ -163,6 +260,7 @@ static json_t *answer_hashes(const struct feeder_question *question,
 {
     struct feeder_rows changed = {.schema = &file->schema};
 
+    file->trusted = question->prefix.offset;
     if (!skip_prefix(file, &question->prefix)) {
         return feeder_refusal(question, "the database was compacted", true);
     }

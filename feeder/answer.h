@@ -10,6 +10,11 @@
  * asked.  If the file has failed or fails now, the answer is a refusal. */
 json_t *feeder_answer(const struct feeder_question *question, struct feeder_file *file);
 
+/* Renews the hashes in `file->kept` if necessary.  `file` was opened with `key`, and gets
+ * the error. */
+enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
+                                     const uint8_t key[FEEDER_KEY_SIZE]);
+
 /* With `retry`, the feeder starts again.  Otherwise it fetches every row. */
 json_t *feeder_refusal(const struct feeder_question *question, const char *reason,
                        bool retry);

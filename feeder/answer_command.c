@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks that a question is about the local server, and prints the answer. */
+/* Answers a question about the local server, or prepares for one. */
 #include "answer_command.h"
 
 #include <dirent.h>
@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 
 #include "answer.h"
@@ -16,6 +17,7 @@
 
 #define SERVER_TIMEOUT_MS 20000
 #define EXIT_DAMAGED      3
+#define IDLE_NICENESS     19
 
 static enum ovnha_result check_id(struct jsonrpc_socket *server, const char *expected,
                                   ovnha_msec deadline, struct ovnha_err *err)
@@ -97,25 +99,49 @@ static void print_answer(json_t *answer)
     free(line);
 }
 
-int feeder_answer_command(const char *text, const char *database, const char *server)
+int feeder_answer_command(const struct feeder_options *options)
 {
     static struct feeder_question question;
     static struct feeder_file file;
     struct ovnha_err err;
 
-    if (!feeder_question_parse(text, &question)) {
+    if (!feeder_question_parse(options->question, &question)) {
         gate_fatal("invalid question '%.40s': expected one of format %d from "
                    "feeder/status",
-                   text, FEEDER_FORMAT);
+                   options->question, FEEDER_FORMAT);
     }
     const enum ovnha_result checked =
-        feeder_file_open(&file, database, NULL, question.key)
-            ? check_server(server, question.server, &file, &err)
+        feeder_file_open(&file, options->database, NULL, question.key)
+            ? check_server(options->server, question.server, &file, &err)
             : OVNHA_OK;
 
+    file.kept = options->hashes;
     print_answer(checked == OVNHA_OK ? feeder_answer(&question, &file)
                                      : feeder_refusal(&question, err.text,
                                                       checked == OVNHA_ERR_CONFLICT));
     feeder_file_close(&file);
     return file.result == OVNHA_ERR_PROTOCOL ? EXIT_DAMAGED : EXIT_SUCCESS;
+}
+
+int feeder_keep_command(const struct feeder_options *options)
+{
+    static struct feeder_file file;
+    json_t *text = json_string(options->keep);
+    size_t size;
+    uint8_t *key = feeder_bytes_from_json(text, &size);
+
+    json_decref(text);
+    if (!key || size != FEEDER_KEY_SIZE) {
+        gate_fatal("invalid key '%.40s': expected one from feeder/status", options->keep);
+    }
+    (void)setpriority(PRIO_PROCESS, 0, IDLE_NICENESS);
+    const bool is_open = feeder_file_open(&file, options->database, NULL, key);
+
+    file.kept = options->hashes;
+    if (!is_open || feeder_keep_hashes(&file, key) != OVNHA_OK) {
+        gate_fatal("%s", file.err.text);
+    }
+    feeder_file_close(&file);
+    free(key);
+    return EXIT_SUCCESS;
 }

@@ -2,8 +2,10 @@
 #ifndef OVNHA_FEEDER_ANSWER_COMMAND_H
 #define OVNHA_FEEDER_ANSWER_COMMAND_H
 
-/* Prints the answer to `question`, and returns the exit code of --answer.  `server` is a
- * Unix socket of the server that writes `database`. */
-int feeder_answer_command(const char *question, const char *database, const char *server);
+#include "options.h"
+
+/* These run --answer and --keep, and return the exit code. */
+int feeder_answer_command(const struct feeder_options *options);
+int feeder_keep_command(const struct feeder_options *options);
 
 #endif

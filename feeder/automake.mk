@@ -26,6 +26,8 @@ feeder_libfeeder_a_SOURCES = \
 	feeder/file.h \
 	feeder/input.c \
 	feeder/input.h \
+	feeder/kept.c \
+	feeder/kept.h \
 	feeder/ledger.c \
 	feeder/ledger.h \
 	feeder/mac.c \

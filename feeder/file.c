@@ -43,12 +43,17 @@ static void check_end(struct feeder_file *file, enum ovnha_db_log_status status)
     }
 }
 
-static bool begin_record(struct feeder_file *file)
+static enum ovnha_db_log_status read_record(struct feeder_file *file)
 {
     const off_t offset = file->read.offset;
-    const enum ovnha_db_log_status status =
-        (offset < file->trusted ? ovnha_db_log_read_header
-                                : ovnha_db_log_read)(&file->log, offset, &file->record);
+
+    return (offset < file->trusted ? ovnha_db_log_read_header : ovnha_db_log_read)(
+        &file->log, offset, &file->record);
+}
+
+static bool begin_record(struct feeder_file *file)
+{
+    const enum ovnha_db_log_status status = read_record(file);
 
     if (status != OVNHA_DB_LOG_OK) {
         check_end(file, status);
@@ -156,8 +161,7 @@ enum feeder_file_item feeder_file_next(struct feeder_file *file)
 
 void feeder_file_skip(struct feeder_file *file, off_t offset)
 {
-    while (ovnha_db_log_read_header(&file->log, file->read.offset, &file->record) ==
-               OVNHA_DB_LOG_OK &&
+    while (file->read.offset < offset && read_record(file) == OVNHA_DB_LOG_OK &&
            file->record.end <= offset) {
         end_record(file);
     }

@@ -24,6 +24,7 @@ struct feeder_file {
     struct feeder_schema schema;
     struct feeder_prefix first; /* the schema alone */
     struct feeder_prefix read;  /* the records that have been read completely */
+    const char *kept;           /* how the paths of its kept hashes begin, or NULL */
     off_t trusted;              /* earlier checksums are not verified again */
 
     /* After FEEDER_FILE_ROW: the row's ID, and its text or an empty one for a deletion.
@@ -54,7 +55,7 @@ void feeder_file_close(struct feeder_file *file);
 
 enum feeder_file_item feeder_file_next(struct feeder_file *file);
 
-/* Skips the records that end at or before `offset`, reading only their headers. */
+/* Skips the records that end at or before `offset`, up to an unreadable one. */
 void feeder_file_skip(struct feeder_file *file, off_t offset);
 
 /* Continues after `from`, and makes `end` the end of the file. */

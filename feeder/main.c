@@ -90,7 +90,10 @@ int main(int argc, char **argv)
     gate_log_open("feeder");
     feeder_options_parse(argc, argv, &options);
     if (options.question) {
-        return feeder_answer_command(options.question, options.database, options.server);
+        return feeder_answer_command(&options);
+    }
+    if (options.keep) {
+        return feeder_keep_command(&options);
     }
     if (options.probe) {
         return feeder_probe(options.probe);

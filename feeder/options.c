@@ -23,6 +23,7 @@ static const char usage[] =
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-feeder --relay DATABASE [--client-resume] --listen SOCKET ...\n"
     "       ovnha-feeder --answer QUESTION --database FILE --server SOCKET\n"
+    "       ovnha-feeder --keep KEY --database FILE\n"
     "       ovnha-feeder --probe PROGRAM\n"
     "\n"
     "Lets a replica or a relay of ovsdb-server resume instead of reloading.\n"
@@ -52,6 +53,7 @@ static const struct option long_options[] = {
     {"ssl-ciphersuites", required_argument, NULL, 'S'},
     {"answer", required_argument, NULL, 'q'},
     {"server", required_argument, NULL, 's'},
+    {"keep", required_argument, NULL, 'k'},
     {"probe", required_argument, NULL, 'b'},
     {"help", no_argument, NULL, 'h'},
     {"version", no_argument, NULL, 'V'},
@@ -88,6 +90,7 @@ static void store_text(struct feeder_options *options, int option, const char *v
         ['S'] = &options->tls_policy.ciphersuites,
         ['q'] = &options->question,
         ['s'] = &options->server,
+        ['k'] = &options->keep,
         ['b'] = &options->probe,
     };
 
@@ -186,6 +189,14 @@ static void check_feeder(struct feeder_options *options)
     }
 }
 
+/* Other users can read the command line, but not the environment. */
+static const char *read_secret(const char *argument)
+{
+    const char *input = getenv("OVNHA_FEEDER_INPUT");
+
+    return argument && input && strcmp(argument, "-") == 0 ? input : argument;
+}
+
 void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
 {
     *options = (struct feeder_options){.answer_timeout = DEFAULT_ANSWER_TIMEOUT_MS,
@@ -195,9 +206,15 @@ void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
 
         apply(options, option, optarg);
     }
+    options->question = read_secret(options->question);
+    options->keep = read_secret(options->keep);
+    options->hashes = getenv("OVNHA_FEEDER_HASHES");
     if (options->question) {
         gate_require(options->database, "--database");
         gate_require(options->server, "--server");
+    } else if (options->keep) {
+        gate_require(options->database, "--database");
+        gate_require(options->hashes && options->hashes[0], "OVNHA_FEEDER_HASHES");
     } else if (!options->probe) {
         check_feeder(options);
     }

@@ -11,6 +11,8 @@
 struct feeder_options {
     const char *database, *listen, *active, *control, *pidfile, *user;
     const char *question, *server; /* for --answer */
+    const char *keep;              /* the key of --keep */
+    const char *hashes;            /* how the paths of the kept hashes begin, or NULL */
     const char *probe;
     const char *relay;   /* the name of its database, in place of `database`; or NULL */
     const char *replica; /* its control socket, or NULL */

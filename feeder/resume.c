@@ -425,6 +425,9 @@ static void begin_with_file(struct feeder_resume *resume)
     struct feeder_file *file = &resume->file;
 
     resume->rows.schema = resume->fetch.hash.schema = &file->schema;
+    if (resume->config.key) {
+        memcpy(resume->compare.question.key, resume->config.key, FEEDER_KEY_SIZE);
+    }
     if (!feeder_file_open(file, resume->config.path, resume->config.active_schema,
                           resume->compare.question.key)) {
         fail_with_file(resume);

@@ -52,6 +52,7 @@ struct feeder_summary {
 struct feeder_resume_config {
     const char *path;
     const struct feeder_ledger *ledger; /* or NULL; with one, `path` is only a name */
+    const uint8_t *key;                 /* for a file, or NULL for a new key */
     bool full;
     const json_t *request; /* the replica's */
     json_t *active_schema;

@@ -17,6 +17,18 @@ struct feeder_version {
     uint32_t older; /* like a row's `history`: an index plus 1, or 0 */
 };
 
+static void add_reference(struct feeder_scan *scan, const struct feeder_row *target)
+{
+    struct feeder_references *list = scan->references;
+
+    if (list) {
+        list->item =
+            gate_reserve(list->item, &list->capacity, list->n + 1, sizeof *list->item);
+        list->item[list->n++] = (struct feeder_reference){
+            (uint32_t)(scan->next - 1), (uint32_t)(target - scan->rows->row)};
+    }
+}
+
 /* A weak reference ends with its target, even if a row with that UUID exists again. */
 static bool dangles(void *aux, const struct feeder_row_id *id)
 {
@@ -24,6 +36,7 @@ static bool dangles(void *aux, const struct feeder_row_id *id)
     const struct feeder_row *target = feeder_rows_find(scan->rows, id);
 
     if (target && target->history && target->inserted_at <= scan->version_at) {
+        add_reference(scan, target);
         return false;
     }
     if (scan->marks_targets) {

@@ -6,13 +6,24 @@
 #include "file.h"
 #include "row_hash.h"
 
+/* A weak reference that a row has or once had, as indexes of rows. */
+struct feeder_reference {
+    uint32_t from, to;
+};
+
+struct feeder_references {
+    struct feeder_reference *item;
+    size_t n, capacity;
+};
+
 /* Hashes the rows of a database file, in small steps.  It first finds the history of each
  * row, and then hashes the rows that still exist. */
 struct feeder_scan {
     struct feeder_file *file;
     struct feeder_rows *rows;
-    const struct feeder_buckets *only; /* or NULL for all rows */
-    size_t n_rows;                     /* that have been hashed */
+    const struct feeder_buckets *only;    /* or NULL for all rows */
+    size_t n_rows;                        /* that have been hashed */
+    struct feeder_references *references; /* to collect, or NULL */
 
     struct feeder_version *versions;
     size_t n_versions, capacity, n_before_record;

@@ -71,6 +71,7 @@ static void start_resume(struct feeder_session *session, json_t *request)
     const struct feeder_resume_config config = {
         .path = session->config.path,
         .ledger = session->config.ledger,
+        .key = session->config.key,
         .full = session->config.full,
         .request = request,
         .active_schema = session->schema,

@@ -20,6 +20,7 @@ enum feeder_state {
 struct feeder_session_config {
     const char *path, *database;
     const struct feeder_ledger *ledger; /* or NULL; as for a resume */
+    const uint8_t *key;                 /* as for a resume */
     bool hold, full;
     struct gate_buffer *to_active, *to_replica;
 };

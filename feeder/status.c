@@ -88,6 +88,13 @@ static json_t *summary_to_json(const struct feeder_summary *summary, ovnha_msec 
     /* clang-format on */
 }
 
+static json_t *key_to_json(const struct feeder_session *session)
+{
+    return session && session->config.ledger && session->config.ledger->has_digest
+               ? feeder_bytes_to_json(session->config.ledger->key, FEEDER_KEY_SIZE)
+               : NULL;
+}
+
 char *feeder_status_text(const char *database, const char *active)
 {
     const uint64_t serial = feeder_status_serial();
@@ -97,7 +104,7 @@ char *feeder_status_text(const char *database, const char *active)
     /* clang-format off */
     return feeder_json_to_line(json_pack(
         "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:I, "
-        "s:s}",
+        "s:o*, s:s}",
         "pid", (json_int_t)getpid(),
         "database", database,
         "active", json_string(active),
@@ -114,6 +121,7 @@ char *feeder_status_text(const char *database, const char *active)
         "failure", failure_name(view.failure),
         "relay", feeder_adapter_link_condition(),
         "canceled", (json_int_t)feeder_adapter_link_canceled(),
+        "key", key_to_json(session),
         "last_error", gate_last_warning()));
     /* clang-format on */
 }

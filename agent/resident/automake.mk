@@ -22,6 +22,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/instance/divergence.h \
 	agent/resident/instance/early.c \
 	agent/resident/instance/feeder_answers.c \
+	agent/resident/instance/feeder_hashes.c \
 	agent/resident/instance/feeder_link.c \
 	agent/resident/instance/feeders.c \
 	agent/resident/instance/follow.c \

@@ -136,6 +136,11 @@ const char *ovnha_feeders_relay_state(const struct resident *r);
 /* Whether each relay of this node that has a feeder replicates, in a session that has
  * caught up after `since`. */
 bool ovnha_feeders_relays_resumed(const struct resident *r, ovnha_msec since);
+/* The member "relay-keys" of a heartbeat, as a new reference, or NULL. */
+json_t *ovnha_feeders_relay_keys(const struct resident *r);
+/* Renews the kept hashes for the keys in a group message, if they are due. */
+void ovnha_feeder_hashes_hear(struct resident *r, const json_t *message, uint32_t nodeid,
+                              bool is_own);
 /* Passes on the active node's answer, if a group message has one. */
 void ovnha_feeders_hear(struct resident *r, const json_t *message);
 void ovnha_feeders_supervise(struct resident *r);

@@ -39,6 +39,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_FEEDER_PID] = {"DB-feeder.pid", RUNTIME, 0644, 0},
     [OVNHA_STATE_FEEDER_PROBE] = {"DB-feeder.probe", RUNTIME, 0644, 0},
     [OVNHA_STATE_FEEDER_FAILURE] = {"DB-feeder.failure", RUNTIME, 0644, 0},
+    [OVNHA_STATE_HASHES] = {"DB-hashes.*", RUNTIME, 0600, 1},
     [OVNHA_STATE_LOG_POSITION] = {"DB-log.position", RUNTIME, 0644, 0},
     [OVNHA_STATE_PROXY_SOCKET] = {"cluster.sock", RUNTIME, S_IFSOCK | 0600, 0},
     [OVNHA_STATE_PROXY_OUTAGE] = {"proxy-outage.json", RUNTIME, 0644, 1},

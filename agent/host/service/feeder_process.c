@@ -10,8 +10,11 @@
 #include <ovnha/text.h>
 
 #include "libovnha/base/glob_prefix.h"
+#include "libovnha/base/patience.h"
 
 #define PROGRAM "ovnha-feeder"
+#define HASHES  "OVNHA_FEEDER_HASHES="
+#define INPUT   "OVNHA_FEEDER_INPUT="
 
 /* A feeder that is not hung exits at once on SIGTERM. */
 #define TERM_MS 100
@@ -53,11 +56,12 @@ static void add_path(const struct ovnha_context *context, size_t i, const char *
                     ovnha_context_db_path(context, file, i, path));
 }
 
-/* The name in the table of state files ends with an asterisk, for the source. */
-static const char *socket_prefix(const struct ovnha_context *context, size_t i,
-                                 char prefix[OVNHA_PATH_SIZE])
+/* The name in the table of state files ends with an asterisk. */
+static const char *prefix_of(const struct ovnha_context *context,
+                             enum ovnha_state_file file, size_t i,
+                             char prefix[OVNHA_PATH_SIZE])
 {
-    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, prefix);
+    ovnha_context_db_path(context, file, i, prefix);
     char *asterisk = strrchr(prefix, '*');
 
     if (asterisk) {
@@ -71,7 +75,8 @@ void ovnha_feeder_method(const struct ovnha_context *context, size_t i,
 {
     char prefix[OVNHA_PATH_SIZE];
 
-    if (snprintf(method, OVNHA_PATH_SIZE, "unix:%s%s", socket_prefix(context, i, prefix),
+    if (snprintf(method, OVNHA_PATH_SIZE, "unix:%s%s",
+                 prefix_of(context, OVNHA_STATE_FEEDER_SOCKET, i, prefix),
                  source) >= OVNHA_PATH_SIZE) {
         ovnha_text_copy(method, OVNHA_PATH_SIZE, "unix:"); /* which the feeder rejects */
     }
@@ -106,18 +111,27 @@ void ovnha_feeder_find_relays(const struct ovnha_context *context, size_t i,
     ovnha_glob_prefix(context->params.ovn_rundir, pattern, 0, found);
 }
 
+static void remove_matches(const struct ovnha_context *context,
+                           enum ovnha_state_file file, size_t i, const char *pattern)
+{
+    char path[OVNHA_PATH_SIZE];
+    glob_t found = {0};
+
+    if (prefix_of(context, file, i, path)[0] &&
+        ovnha_glob_prefix(path, pattern, 0, &found)) {
+        for (size_t k = 0; k < found.gl_pathc; k++) {
+            (void)unlink(found.gl_pathv[k]);
+        }
+    }
+    globfree(&found);
+}
+
 /* An unprivileged feeder cannot remove its own files. */
 static void remove_files(const struct ovnha_context *context, size_t i)
 {
     char path[OVNHA_PATH_SIZE];
-    glob_t sockets = {0};
 
-    if (socket_prefix(context, i, path)[0] && ovnha_glob_prefix(path, "*", 0, &sockets)) {
-        for (size_t k = 0; k < sockets.gl_pathc; k++) {
-            (void)unlink(sockets.gl_pathv[k]);
-        }
-    }
-    globfree(&sockets);
+    remove_matches(context, OVNHA_STATE_FEEDER_SOCKET, i, "*");
     (void)unlink(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_CONTROL, i, path));
     (void)unlink(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, path));
 }
@@ -144,9 +158,9 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     const enum ovnha_result result = ovnha_feeder_stop(context, i, deadline, err);
-    struct ovnha_words args = {0};
+    struct ovnha_words args = {0}, env = {0};
     struct ovnha_spawn_result ran;
-    char method[OVNHA_PATH_SIZE];
+    char method[OVNHA_PATH_SIZE], stem[OVNHA_PATH_SIZE];
 
     if (result != OVNHA_OK) {
         return result;
@@ -167,8 +181,9 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
         ovnha_words_add_tls_files(&args, &context->params.tls[i]);
         ovnha_words_add_tls_settings(&args, &context->params.options);
     }
+    ovnha_words_add(&env, HASHES "%s", prefix_of(context, OVNHA_STATE_HASHES, i, stem));
     ovnha_service_prepare_start(context->invocation->resource, deadline);
-    return ovnha_words_run(&args, NULL, &ran, deadline, err);
+    return ovnha_words_run(&args, &env, &ran, deadline, err);
 }
 
 /* A package upgrade may have replaced the installed executable.  But root must not run
@@ -200,17 +215,55 @@ enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_
                                       ovnha_msec deadline, struct ovnha_err *err)
 {
     struct ovnha_words program = {0};
+    char stem[OVNHA_PATH_SIZE], hashes[sizeof HASHES + OVNHA_PATH_SIZE];
+    char input[sizeof INPUT + OVNHA_FEEDER_QUESTION_SIZE];
+    const char *const env[] = {hashes, input, NULL};
 
+    snprintf(hashes, sizeof hashes, HASHES "%s",
+             prefix_of(context, OVNHA_STATE_HASHES, i, stem));
+    snprintf(input, sizeof input, INPUT "%s", question);
     ovnha_feeder_add_program(context->invocation, &program);
     const char *const argv[] = {program.argv[0],
                                 "--answer",
-                                question,
+                                "-",
                                 "--database",
                                 context->paths.file[i],
                                 "--server",
                                 ovnha_context_socket(context, i) + strlen("unix:"),
                                 NULL};
 
-    return ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, answer,
-                               OVNHA_FEEDER_ANSWER_MAX - 1, deadline, err);
+    return ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv, .env_add = env},
+                               answer, OVNHA_FEEDER_ANSWER_MAX - 1, deadline, err);
+}
+
+enum ovnha_result ovnha_feeder_keep_hashes(const struct ovnha_context *context, size_t i,
+                                           size_t slot, const char *key, int stop_fd,
+                                           struct ovnha_err *err)
+{
+    struct ovnha_words args = {0}, env = {0};
+    const struct ovnha_spawn spawn = {
+        .argv = args.argv, .env_add = env.argv, .stop_fd = stop_fd};
+    struct ovnha_spawn_result ran;
+    char stem[OVNHA_PATH_SIZE];
+
+    ovnha_feeder_add_program(context->invocation, &args);
+    ovnha_words_add(&args, "--keep=-");
+    ovnha_words_add(&args, "--database=%s", context->paths.file[i]);
+    ovnha_words_add(&env, INPUT "%s", key);
+    if (prefix_of(context, OVNHA_STATE_HASHES, i, stem)[0]) {
+        ovnha_words_add(&env, HASHES "%s%zu", stem, slot);
+    }
+    const enum ovnha_result result = ovnha_words_check(&args, err);
+
+    return result ? result
+                  : ovnha_spawn_run(&spawn, &ran, ovnha_wait_deadline(OVNHA_NO_DEADLINE),
+                                    err);
+}
+
+void ovnha_feeder_remove_hashes(const struct ovnha_context *context, size_t i,
+                                size_t slot)
+{
+    const char pattern[] = {(char)('0' + slot), '*', '\0'};
+
+    remove_matches(context, OVNHA_STATE_HASHES, i, pattern);
 }

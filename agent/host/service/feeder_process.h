@@ -54,7 +54,8 @@ enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t 
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
-#define OVNHA_FEEDER_ANSWER_MAX ((size_t)320 * 1024)
+#define OVNHA_FEEDER_QUESTION_SIZE 8192
+#define OVNHA_FEEDER_ANSWER_MAX    ((size_t)320 * 1024)
 
 /* On the active node: answers a question of a replica's feeder.  The caller frees
  * *answer.  Reads the whole database file. */
@@ -62,5 +63,13 @@ enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_
                                       const char *question, char **answer,
                                       ovnha_msec deadline,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Renews the kept hashes in `slot`, which is below 10, if necessary.  `stop_fd` is as in
+ * <ovnha/spawn.h>. */
+enum ovnha_result ovnha_feeder_keep_hashes(const struct ovnha_context *context, size_t i,
+                                           size_t slot, const char *key, int stop_fd,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_feeder_remove_hashes(const struct ovnha_context *context, size_t i,
+                                size_t slot);
 
 #endif

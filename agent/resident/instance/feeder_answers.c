@@ -17,8 +17,6 @@
 #include "agent/resident/storage.h"
 #include "libovnha/base/patience.h"
 
-#define QUESTION_SIZE 8192
-
 /* An answer is kept for a replica that repeats its question.  The question may also have
  * crossed the answer, so it is not sent again at once. */
 #define KEEP_MS   10000
@@ -34,7 +32,7 @@ struct resident_answer {
     struct resident *r;
     size_t i;
     int niceness;
-    char question[QUESTION_SIZE];
+    char question[OVNHA_FEEDER_QUESTION_SIZE];
     struct ovnha_task task;
     json_t *reply;      /* NULL while the task runs */
     ovnha_msec sent_at; /* of that reply */
@@ -80,6 +78,10 @@ static void finish(struct resident_answer *answer, const char *text, const char 
     if (!text) {
         qb_log(LOG_WARNING, "%s: a replica must fetch every row: %s",
                answer->r->instance->facts.settings.db[answer->i].database->name, problem);
+    } else if (strstr(text, "\"kept\":true")) {
+        qb_log(LOG_INFO, "%s: answered %s from kept hashes",
+               answer->r->instance->facts.settings.db[answer->i].database->name,
+               answer->niceness ? "a relay" : "a replica");
     }
     answer->reply = json_pack("{s:s,s:s?}", "question", answer->question, "answer", text);
     send_reply(answer);
@@ -123,17 +125,17 @@ static void begin(struct resident *r, size_t i, const char *question, int nicene
  * The answering program verifies that the feeder is connected to this node's server.
  *
  * If CPUs are short, this node's relay comes first, because it has the chassis that
- * resume.  The replicas follow, and then the other nodes' relays. */
+ * resume.  The other nodes' relays follow, and then the replicas. */
 void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool is_own)
 {
     const json_t *request = json_object_get(message, "feeder-question");
     const char *database = json_string_value(json_object_get(request, "database"));
     const char *question = json_string_value(json_object_get(request, "question"));
     const bool is_relay = json_is_true(json_object_get(request, "client-resume"));
-    const int niceness = !is_relay ? 0 : is_own ? -NICENESS : NICENESS;
+    const int niceness = !is_relay ? 0 : is_own ? -NICENESS : -NICENESS / 2;
     size_t n = 0;
 
-    if (!database || !question || strlen(question) >= QUESTION_SIZE ||
+    if (!database || !question || strlen(question) >= OVNHA_FEEDER_QUESTION_SIZE ||
         !(ovnha_resident_may_write(r) || ovnha_resident_is_promoting(r) ||
           ovnha_resident_is_restarting(r))) {
         return;

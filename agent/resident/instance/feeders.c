@@ -319,6 +319,7 @@ static void excuse_bad_file(struct resident *r, size_t i)
 
 void ovnha_feeders_supervise(struct resident *r)
 {
+    ovnha_feeder_hashes_run(r);
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         ovnha_feeder_links_run(r, i);
         if (r->instance->facts.memory.role != OVNHA_ROLE_ACTIVE &&
@@ -363,6 +364,8 @@ void ovnha_feeders_release(struct resident *r)
 
 void ovnha_feeders_close(struct resident *r)
 {
+    ovnha_task_abandon(&r->instance->hasher);
+    r->instance->hashing = NULL;
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         ovnha_feeder_links_close(r, i);
         ovnha_task_abandon(&r->instance->feeder[i].apply);

@@ -174,6 +174,21 @@ static const json_t *member(const struct resident_feeder *feeder, const char *ke
                  : json_object_get(json_object_get(feeder->status, "resume"), key);
 }
 
+json_t *ovnha_feeders_relay_keys(const struct resident *r)
+{
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+            const char *key = ovnha_feeder_text(&r->instance->relay_feeder[i][k], "key");
+
+            if (key[0]) {
+                return json_pack("{s:s}",
+                                 r->instance->facts.settings.db[i].database->name, key);
+            }
+        }
+    }
+    return NULL;
+}
+
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key)
 {
     const char *text = json_string_value(member(feeder, key));

@@ -102,6 +102,18 @@ struct resident_feeder {
     unsigned refusals;  /* such sessions, since a feeder last replicated or failed */
 };
 
+/* The nodes for whose relays this node keeps hashes, including itself. */
+#define HASHES_MAX 5
+
+struct resident_hashes {
+    const struct ovnha_context *context;
+    size_t i, slot;
+    uint32_t nodeid;
+    char key[32];   /* "": the slot is unused */
+    uint64_t stamp; /* of the database file before the last run */
+    ovnha_msec heard_at, due;
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -145,7 +157,15 @@ struct resident_instance {
     struct resident_feeder feeder[OVNHA_DB_MAX];
     struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX];
     struct resident_answer *answers; /* a list, private to feeder_answers.c */
+
+    /* feeder_hashes.c */
+    struct resident_hashes hashes[OVNHA_DB_MAX][HASHES_MAX];
+    struct resident_hashes *hashing; /* what `hasher` renews, or NULL */
+    struct ovnha_task hasher;
 };
+
+/* Call on every turn. */
+void ovnha_feeder_hashes_run(struct resident *r);
 
 /* Connects to the feeders of database `i` that have started, and repeats their questions.
  */

@@ -417,7 +417,7 @@ static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
         "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b,"
-        "s:I,s:b,s:b}}",
+        "s:I,s:b,s:b,s:o*}}",
         "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -431,7 +431,8 @@ static json_t *beat_to_json(const struct resident *r)
         "changes-ports", ovnha_pacemaker_changes_ports(r),
         "forgotten-role", ovnha_pacemaker_holds_role(r), "claim",
         (json_int_t)ovnha_pacemaker_claim(r), "unmanaged",
-        ovnha_membership_is_unmanaged(r), "rival", ovnha_membership_has_rival(r));
+        ovnha_membership_is_unmanaged(r), "rival", ovnha_membership_has_rival(r),
+        "relay-keys", ovnha_feeders_relay_keys(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge

@@ -34,6 +34,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         ovnha_reachability_release(r);
     }
     ovnha_feeder_answers_hear(r, message, nodeid == r->peers->group->self);
+    ovnha_feeder_hashes_hear(r, message, nodeid, nodeid == r->peers->group->self);
     ovnha_feeders_hear(r, message);
     if (ovnha_resident_hear_inquiry(r, nodeid, message) ||
         ovnha_resident_hear_beat(r, nodeid, message) || nodeid == r->peers->group->self) {

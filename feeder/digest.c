@@ -68,6 +68,21 @@ void feeder_digest_toggle(struct feeder_digest *digest,
     }
 }
 
+static bool is_set(const struct feeder_column *column)
+{
+    return column->type.max > 1 && !column->type.value;
+}
+
+bool feeder_digest_needs_old(const struct feeder_values *difference)
+{
+    for (size_t i = 0; i < difference->table->n_columns; i++) {
+        if (difference->given[i].length > 0 && !is_set(&difference->table->columns[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void modify_value(struct feeder_digest *digest, struct feeder_mac row,
                          const struct feeder_column *column, struct feeder_text old,
                          struct feeder_text change)
@@ -78,7 +93,7 @@ static void modify_value(struct feeder_digest *digest, struct feeder_mac row,
         (void)feeder_elements_toggle(column, old, change, &map);
         change = feeder_text_of(&map);
     }
-    if (column->type.max == 1 || column->type.value) {
+    if (!is_set(column)) {
         toggle_value(digest, row, column, old);
     }
     toggle_value(digest, row, column, change);

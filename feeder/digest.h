@@ -29,4 +29,7 @@ void feeder_digest_modify(struct feeder_digest *digest,
                           const struct feeder_values *old,
                           const struct feeder_values *difference);
 
+/* Whether feeder_digest_modify() reads the values of `old`. */
+bool feeder_digest_needs_old(const struct feeder_values *difference);
+
 #endif

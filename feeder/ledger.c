@@ -14,6 +14,10 @@
 
 #define LARGE_ROW_BYTES 4096
 
+/* A patch costs this much more than its text.  A row is written whole when its patches
+ * cost more than it does, which limits their memory and the time to load it. */
+#define PATCH_BYTES 512
+
 static void require(struct feeder_ledger *ledger, bool is_valid)
 {
     if (ledger->store.reader.failed) {
@@ -23,11 +27,87 @@ static void require(struct feeder_ledger *ledger, bool is_valid)
     }
 }
 
+/*
+ * Versions of rows.
+ */
+
+static const struct feeder_patch *patch_at(const struct feeder_ledger *ledger,
+                                           off_t offset)
+{
+    return offset < 0 ? &ledger->patches[-offset - 1] : NULL;
+}
+
+static void put_stored(struct feeder_ledger *ledger, struct feeder_extent extent,
+                       struct gate_buffer *output)
+{
+    const struct feeder_text text = feeder_store_load(&ledger->store, extent);
+
+    gate_buffer_append(output, text.bytes, text.length);
+    require(ledger, true);
+}
+
+/* The text is valid until the next load, or the next call on the store. */
+static struct feeder_text load(struct feeder_ledger *ledger, const struct feeder_row *row,
+                               struct feeder_extent version)
+{
+    const struct feeder_table *table = feeder_rows_table(&ledger->rows, row);
+    struct gate_buffer texts = {0}; /* the newest first */
+    size_t n = 0;
+
+    for (const struct feeder_patch *patch; (patch = patch_at(ledger, version.offset));
+         n++) {
+        put_stored(ledger, patch->difference, &texts);
+        version.offset = patch->older;
+    }
+    const struct feeder_text whole = feeder_store_load(&ledger->store, version);
+
+    if (n == 0) {
+        return whole;
+    }
+    struct feeder_reader reader = feeder_reader_of_text(feeder_text_of(&texts));
+    struct feeder_values old = feeder_values_of(table, whole);
+    struct feeder_values *differences = gate_alloc(n * sizeof *differences);
+
+    for (size_t i = n; i > 0; i--) {
+        differences[i - 1] = feeder_values_of(table, feeder_reader_value(&reader));
+    }
+    gate_buffer_consume(&ledger->patched, ledger->patched.length);
+    feeder_values_apply(&old, differences, n, &ledger->patched);
+    for (size_t i = 0; i < n; i++) {
+        require(ledger, feeder_values_free(&differences[i]));
+    }
+    require(ledger, feeder_values_free(&old));
+    free(differences);
+    gate_buffer_consume(&texts, texts.length);
+    return feeder_text_of(&ledger->patched);
+}
+
+/* Returns the version that `difference` makes of the row. */
+static struct feeder_extent add_version(struct feeder_ledger *ledger,
+                                        const struct feeder_row *row,
+                                        struct feeder_extent difference)
+{
+    const struct feeder_patch *older = patch_at(ledger, row->text.offset);
+    const size_t cost = (older ? older->cost : 0) + difference.length + PATCH_BYTES;
+
+    ledger->patches = gate_reserve(ledger->patches, &ledger->patches_capacity,
+                                   ledger->n_patches + 1, sizeof *ledger->patches);
+    ledger->patches[ledger->n_patches++] =
+        (struct feeder_patch){row->text.offset, difference, cost};
+    struct feeder_extent version = {-(off_t)ledger->n_patches, row->text.length};
+
+    if (version.length < LARGE_ROW_BYTES || cost > version.length) {
+        version = feeder_store_append(&ledger->store, load(ledger, row, version));
+        ledger->n_patches--;
+    }
+    return version;
+}
+
 static struct feeder_values load_values(struct feeder_ledger *ledger,
                                         const struct feeder_row *row)
 {
     return feeder_values_of(feeder_rows_table(&ledger->rows, row),
-                            feeder_store_load(&ledger->store, row->text));
+                            load(ledger, row, row->text));
 }
 
 bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_digest)
@@ -43,8 +123,8 @@ bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_d
  * Changing rows.
  */
 
-static void set_text(struct feeder_ledger *ledger, struct feeder_row *row,
-                     struct feeder_text text, struct feeder_extent difference)
+static void set_version(struct feeder_ledger *ledger, struct feeder_row *row,
+                        struct feeder_extent version, struct feeder_extent difference)
 {
     if (row->history) {
         ledger->changes[row->history - 1].difference.length = 0;
@@ -55,10 +135,10 @@ static void set_text(struct feeder_ledger *ledger, struct feeder_row *row,
             (uint32_t)(row - ledger->rows.row), row->table, row->text, difference};
         row->history = (uint32_t)ledger->n_changes;
     }
-    ledger->n_present += (size_t)(text.length > 0) - row->is_present;
-    ledger->n_bytes += text.length - row->text.length;
-    row->is_present = text.length > 0;
-    row->text = feeder_store_append(&ledger->store, text);
+    ledger->n_present += (size_t)(version.length > 0) - row->is_present;
+    ledger->n_bytes += version.length - row->text.length;
+    row->is_present = version.length > 0;
+    row->text = version;
 }
 
 static void toggle_in_digest(struct feeder_ledger *ledger, const struct feeder_row *row)
@@ -77,7 +157,8 @@ void feeder_ledger_put(struct feeder_ledger *ledger, const struct feeder_row_id 
     struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
 
     toggle_in_digest(ledger, row);
-    set_text(ledger, row, text, (struct feeder_extent){0});
+    set_version(ledger, row, feeder_store_append(&ledger->store, text),
+                (struct feeder_extent){0});
     toggle_in_digest(ledger, row);
 }
 
@@ -86,19 +167,20 @@ static void modify(struct feeder_ledger *ledger, const struct feeder_row_id *id,
                    struct feeder_text text)
 {
     struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
-    struct feeder_values old = load_values(ledger, row);
+    const struct feeder_extent stored = feeder_store_append(&ledger->store, text);
     struct feeder_values difference = feeder_values_of(id->table, text);
-    struct gate_buffer new = {0};
 
     if (ledger->has_digest) {
+        struct feeder_values old =
+            feeder_digest_needs_old(&difference)
+                ? load_values(ledger, row)
+                : feeder_values_of(id->table, (struct feeder_text){"{}", 2});
+
         feeder_digest_modify(&ledger->digest, row->uuid, &old, &difference);
+        require(ledger, feeder_values_free(&old));
     }
-    feeder_values_apply(&old, &difference, &new);
-    require(ledger, feeder_values_free(&old));
     require(ledger, feeder_values_free(&difference));
-    set_text(ledger, row, feeder_text_of(&new),
-             feeder_store_append(&ledger->store, text));
-    gate_buffer_consume(&new, new.length);
+    set_version(ledger, row, add_version(ledger, row, stored), stored);
 }
 
 /* "new" has all columns, even if only one has changed. */
@@ -161,7 +243,7 @@ static void hash_row(struct feeder_ledger *ledger, size_t i)
     ledger->hash.aux = ledger;
     feeder_row_hash_begin(&ledger->hash, feeder_rows_table(&ledger->rows, &row));
     if (row.is_present) {
-        const struct feeder_text text = feeder_store_load(&ledger->store, row.text);
+        const struct feeder_text text = load(ledger, &row, row.text);
 
         require(ledger, feeder_row_hash_add(&ledger->hash, text, false));
         row.hash = feeder_row_hash_end(&ledger->hash, row.uuid);
@@ -257,10 +339,10 @@ void feeder_ledger_finish_hashes(struct feeder_ledger *ledger)
  * Sending changes.
  */
 
-static void put_stored(struct feeder_ledger *ledger, struct feeder_extent extent,
-                       struct gate_buffer *output)
+static void put_version(struct feeder_ledger *ledger, const struct feeder_row *row,
+                        struct feeder_extent version, struct gate_buffer *output)
 {
-    const struct feeder_text text = feeder_store_load(&ledger->store, extent);
+    const struct feeder_text text = load(ledger, row, version);
 
     gate_buffer_append(output, text.bytes, text.length);
     require(ledger, true);
@@ -269,10 +351,11 @@ static void put_stored(struct feeder_ledger *ledger, struct feeder_extent extent
 static void put_difference(struct feeder_ledger *ledger,
                            const struct feeder_change *change, struct gate_buffer *output)
 {
+    const struct feeder_row *row = &ledger->rows.row[change->row];
     struct gate_buffer copy = {0};
 
-    put_stored(ledger, change->old, &copy);
-    struct feeder_values new = load_values(ledger, &ledger->rows.row[change->row]);
+    put_version(ledger, row, change->old, &copy);
+    struct feeder_values new = load_values(ledger, row);
     struct feeder_values old = feeder_values_of(new.table, feeder_text_of(&copy));
 
     feeder_values_subtract(&old, &new, output);
@@ -290,7 +373,7 @@ void feeder_ledger_format(struct feeder_ledger *ledger,
         gate_buffer_append_text(output, "{\"delete\":null");
     } else if (change->old.length == 0) {
         gate_buffer_append_text(output, "{\"insert\":");
-        put_stored(ledger, row->text, output);
+        put_version(ledger, row, row->text, output);
     } else if (change->difference.length > 0) {
         gate_buffer_append_text(output, "{\"modify\":");
         put_stored(ledger, change->difference, output);
@@ -343,14 +426,16 @@ static void compact(struct feeder_ledger *ledger)
     struct feeder_store store = {0};
 
     for (size_t i = 0; i < rows.n; i++) {
-        rows.row[i].text = feeder_store_append(
-            &store, feeder_store_load(&ledger->store, rows.row[i].text));
+        rows.row[i].text =
+            feeder_store_append(&store, load(ledger, &rows.row[i], rows.row[i].text));
     }
     require(ledger, true);
     feeder_rows_free(&ledger->rows);
     feeder_store_free(&ledger->store);
     ledger->rows = rows;
     ledger->store = store;
+    ledger->n_bytes = feeder_store_size(&store);
+    ledger->n_patches = 0;
 }
 
 void feeder_ledger_forget_changes(struct feeder_ledger *ledger)
@@ -366,6 +451,8 @@ void feeder_ledger_forget_changes(struct feeder_ledger *ledger)
 void feeder_ledger_free(struct feeder_ledger *ledger)
 {
     free(ledger->changes);
+    free(ledger->patches);
+    gate_buffer_consume(&ledger->patched, ledger->patched.length);
     feeder_store_free(&ledger->store);
     feeder_row_hash_free(&ledger->hash);
     feeder_rows_free(&ledger->rows);

@@ -10,11 +10,19 @@
  * changes of any number of updates collect here, until they are sealed and then sent to
  * the relay as one transaction. */
 
+/* A version of a row is an extent.  If its offset is negative, it is the result of
+ * `patches[-offset - 1]`, and its length is that of the row's last whole text. */
+struct feeder_patch {
+    off_t older; /* the offset of the version that it changes */
+    struct feeder_extent difference;
+    size_t cost; /* of it and the older patches, in bytes */
+};
+
 /* A row that has changed since the last transaction. */
 struct feeder_change {
     uint32_t row; /* its index */
     uint16_t table;
-    struct feeder_extent old;        /* what the relay has; empty if it lacks the row */
+    struct feeder_extent old;        /* the relay's version; empty if it has none */
     struct feeder_extent difference; /* if that is the only change, or else empty */
 };
 
@@ -23,7 +31,10 @@ struct feeder_ledger {
     uint8_t key[FEEDER_KEY_SIZE];
     struct feeder_schema schema;
     struct feeder_store store;
-    /* Including some that were deleted.  `text` is in `store`, and `history` is an index
+    struct feeder_patch *patches;
+    size_t n_patches, patches_capacity;
+    struct gate_buffer patched; /* the text of the last patched version that was loaded */
+    /* Including some that were deleted.  `text` is a version, and `history` is an index
      * into `changes` plus 1, or 0. */
     struct feeder_rows rows;
     size_t n_present, n_dangled_at, n_uncertain;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gate/log.h"
+#include "store.h"
 
 /* Searching a text for at most this many keys is faster than reading its elements. */
 #define SEARCHED_KEYS_MAX 4
@@ -75,6 +76,16 @@ static int by_key(const void *a, const void *b)
     return compare_texts(((const struct entry *)a)->key, ((const struct entry *)b)->key);
 }
 
+static int by_key_and_position(const void *a_, const void *b_)
+{
+    const struct entry *a = a_, *b = b_;
+    const int order = by_key(a, b);
+
+    return order ? order
+                 : (a->element.bytes > b->element.bytes) -
+                       (a->element.bytes < b->element.bytes);
+}
+
 /* Never returns NULL. */
 static struct entry *sort_elements(const struct feeder_column *column,
                                    struct feeder_elements *elements, size_t *n)
@@ -87,7 +98,7 @@ static struct entry *sort_elements(const struct feeder_column *column,
         entries = gate_reserve(entries, &capacity, *n + 1, sizeof *entries);
         entries[*n] = entry_of(column, element);
     }
-    qsort(entries, *n, sizeof *entries, by_key);
+    qsort(entries, *n, sizeof *entries, by_key_and_position);
     return entries;
 }
 
@@ -98,6 +109,22 @@ static void put_elements(struct gate_buffer *output, bool *has_any,
         gate_buffer_append(output, ",", *has_any);
         gate_buffer_append(output, text.bytes, text.length);
         *has_any = true;
+    }
+}
+
+/* Only the last entry for a key can remain, unless it cancels the one before it. */
+static void put_entries(struct gate_buffer *output, bool *has_any, struct entry *entries,
+                        size_t n)
+{
+    for (struct entry *entry = entries; entry < entries + n; entry++) {
+        struct entry *next = entry + 1;
+
+        if (next < entries + n && by_key(entry, next) == 0) {
+            next->is_removed =
+                !entry->is_removed && compare_texts(entry->element, next->element) == 0;
+        } else if (!entry->is_removed) {
+            put_elements(output, has_any, entry->element);
+        }
     }
 }
 
@@ -137,6 +164,9 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
         struct entry *found = bsearch(&wanted, entries, n, sizeof wanted, by_key);
 
         if (found) {
+            while (found > entries && by_key(found - 1, found) == 0) {
+                found--;
+            }
             found->is_removed = compare_texts(found->element, element) == 0;
             put_elements(output, &has_any, kept);
             kept.length = 0;
@@ -153,11 +183,7 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
         }
     }
     put_elements(output, &has_any, kept);
-    for (size_t i = 0; i < n; i++) {
-        if (!entries[i].is_removed) {
-            put_elements(output, &has_any, entries[i].element);
-        }
-    }
+    put_entries(output, &has_any, entries, n);
     gate_buffer_append_text(output, "]]");
     free(entries);
     return of_a.reader.failed || of_b.reader.failed ? -1 : has_any;
@@ -210,23 +236,52 @@ static void put_name(struct gate_buffer *output, size_t *n,
     gate_buffer_append_text(output, "\":");
 }
 
+/* Reads the old value of column `i` once, however many differences there are. */
+static void toggle_all(struct feeder_values *old, size_t i,
+                       const struct feeder_values *differences, size_t n_differences,
+                       struct gate_buffer *output)
+{
+    struct gate_buffer all = {0};
+    bool has_any = false;
+
+    gate_buffer_append_text(&all, "[\"set\",[");
+    for (size_t k = 0; k < n_differences; k++) {
+        if (differences[k].given[i].length > 0) {
+            struct feeder_elements elements = feeder_elements_of(differences[k].given[i]);
+
+            for (struct feeder_text element; feeder_elements_next(&elements, &element);) {
+                put_elements(&all, &has_any, element);
+            }
+            old->failed |= elements.reader.failed;
+        }
+    }
+    gate_buffer_append_text(&all, "]]");
+    old->failed |=
+        feeder_elements_toggle(&old->table->columns[i], feeder_values_get(old, i),
+                               feeder_text_of(&all), output) < 0;
+    gate_buffer_consume(&all, all.length);
+}
+
 /* The difference for a column of at most one element is its new value. */
 void feeder_values_apply(struct feeder_values *old,
-                         const struct feeder_values *difference,
+                         const struct feeder_values *differences, size_t n_differences,
                          struct gate_buffer *output)
 {
     gate_buffer_append_text(output, "{");
     for (size_t i = 0, n = 0; i < old->table->n_columns; i++) {
         const struct feeder_column *column = &old->table->columns[i];
-        const struct feeder_text change = difference->given[i];
+        struct feeder_text change = {0};
+
+        for (size_t k = n_differences; k > 0 && change.length == 0; k--) {
+            change = differences[k - 1].given[i];
+        }
         const struct feeder_text value = change.length > 0 ? change : old->given[i];
 
         if (value.length > 0) {
             put_name(output, &n, column);
         }
         if (change.length > 0 && column->type.max > 1) {
-            old->failed |= feeder_elements_toggle(column, feeder_values_get(old, i),
-                                                  change, output) < 0;
+            toggle_all(old, i, differences, n_differences, output);
         } else {
             gate_buffer_append(output, value.bytes, value.length);
         }

@@ -24,9 +24,9 @@ bool feeder_values_free(struct feeder_values *values);
 /* The value of column `i`, which may be its default. */
 struct feeder_text feeder_values_get(const struct feeder_values *values, size_t i);
 
-/* Appends the row that results from applying `difference` to `old`. */
+/* Appends the row that results from applying the differences to `old`, in order. */
 void feeder_values_apply(struct feeder_values *old,
-                         const struct feeder_values *difference,
+                         const struct feeder_values *differences, size_t n_differences,
                          struct gate_buffer *output);
 
 /* Appends the difference that turns `old` into `new`. */
@@ -45,6 +45,7 @@ bool feeder_elements_next(struct feeder_elements *elements, struct feeder_text *
 
 /* Appends the set or map that has the elements of only `a` or only `b`.  For a key in
  * both maps, the pair of `b` counts.  This both applies and computes a difference.
+ * Elements of `b` with the same key apply one after the other.
  * Returns 1 if the result has an element, 0 if not, and -1 if a text is invalid.  The
  * elements of `a` after the last changed one may be copied without a check. */
 int feeder_elements_toggle(const struct feeder_column *column, struct feeder_text a,

@@ -103,6 +103,7 @@ unit_tests = \
 	tests/unit/test_control_link \
 	tests/unit/test_feeder \
 	tests/unit/test_feeder_kept \
+	tests/unit/test_feeder_ledger \
 	tests/unit/test_feeder_values \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
@@ -216,6 +217,7 @@ tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_feeder_kept_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
+tests_unit_test_feeder_ledger_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_feeder_values_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)

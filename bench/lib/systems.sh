@@ -106,6 +106,23 @@ create_large_site() {
 	[[ $system != large-site-direct ]] || configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2
 }
 
+# Three client ports: those of both databases, and that of the relays.
+create_with_tls() {
+	local -a files=(privkey=/etc/ovn/ovn.key cert=/etc/ovn/ovn.pem cacert=/etc/ovn/ca.pem)
+	set_up_tls >&2
+	create_resource monitor=$MONITOR order="$ORDER" -- master_ip="$VIP" manage_northd=yes \
+		{nb,sb}_master_protocol=ssl "${files[@]/#/ovn_nb_db_}" "${files[@]/#/ovn_sb_db_}" || return
+	configure "pcs resource create ovn-relay ocf:ovnha:ovn-relay sb_db=ssl:$VIP:6642 protocol=ssl ${files[*]} \
+		resync=incremental client_resume=yes clone" >&2
+}
+
+have_reached_relay() {
+	local host
+	for host in $(hosts); do
+		on "$host" grep -qE ':16642":"(local|remote)' "/var/lib/ovnha/$RESOURCE/reached.json" || return
+	done
+}
+
 is_synchronous() { [[ $system == synchronous || $system == strict* ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }

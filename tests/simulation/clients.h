@@ -50,6 +50,7 @@ extern struct clients {
     unsigned encrypted; /* the ports that a Connection row has changed to TLS */
     int forecast_ms;    /* for the scheduler to answer */
     struct path path[HOSTS_MAX];
+    unsigned n_attempts[HOSTS_MAX]; /* that each daemon has made */
 } clients;
 
 /* Instead of begin(), for hosts with a virtual IP and these ports. */

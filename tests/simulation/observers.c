@@ -52,6 +52,7 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
     const unsigned port = port_of(strtoul(strrchr(probe->method, ':') + 1, NULL, 10));
 
     (void)deadline;
+    clients.n_attempts[here - hosts]++;
     *result =
         (struct ovnha_probe_result){.attempt = try_port(here, port), .err = {"it fails"}};
     result->rows = (struct ovnha_port_rows){

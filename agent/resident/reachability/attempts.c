@@ -10,14 +10,20 @@
 #include "agent/host/listeners/readiness_check.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 
 #define EVERY_MS 3000
+
+/* After a success over TLS, which costs a process.  This is six turns of a calm loop, the
+ * most with which an outage is still confirmed within 15 s. */
+#define TLS_EVERY_MS 5500
 
 /* A generation is announced before its listeners open.  An attempt at once would fail,
  * and delay the replication state, for which the clients are waiting. */
 #define FIRST_MS 250
 
-/* A node whose attempts prove nothing makes fewer, because each can cause a log line. */
+/* A node whose attempts prove nothing makes fewer: each can cost a log line or a process.
+ */
 #define RARELY_MS 30000
 
 /* An overdue attempt counts as failed, but continues, so that a slow answer is seen. */
@@ -62,7 +68,22 @@ static void start(struct resident *r, struct resident_port *port)
     }
 }
 
-static ovnha_msec interval(const struct resident_port *port)
+/* The verdict then does not depend on the active node's own attempts. */
+static bool serves_a_replica(const struct resident *r, const struct resident_port *port)
+{
+    struct ovnha_witness witness;
+    const char *error;
+
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_reports_witness(r, p, port, &witness, &error) &&
+            witness.attempt == OVNHA_ATTEMPT_SERVED) {
+            return ovnha_resident_may_acknowledge(r);
+        }
+    }
+    return false;
+}
+
+static ovnha_msec interval(const struct resident *r, const struct resident_port *port)
 {
     const struct resident_attempts *attempts = &port->attempts;
     const bool is_useless =
@@ -70,6 +91,9 @@ static ovnha_msec interval(const struct resident_port *port)
     const ovnha_msec failing_ms =
         attempts->failing_since ? attempts->started_at - attempts->failing_since : 0;
 
+    if (attempts->last.attempt == OVNHA_ATTEMPT_SERVED && ovnha_port_is_tls(port)) {
+        return serves_a_replica(r, port) ? RARELY_MS : TLS_EVERY_MS;
+    }
     if (!is_useless || port->rows.lacks_files || failing_ms < EVERY_MS) {
         return EVERY_MS;
     }
@@ -169,8 +193,9 @@ void ovnha_attempts_run(struct resident *r, struct resident_port *port)
     learn(r, port);
     if (!ovnha_task_is_pending(&attempts->task) &&
         ovnha_reports_state(r, port) != OVNHA_PORT_BUSY &&
-        ovnha_deadline_passed(attempts->started_at ? attempts->started_at + interval(port)
-                                                   : attempts->reset_at + FIRST_MS,
+        ovnha_deadline_passed(attempts->started_at
+                                  ? attempts->started_at + interval(r, port)
+                                  : attempts->reset_at + FIRST_MS,
                               ovnha_now())) {
         start(r, port);
     }

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The list of inherited generations: its text, its changes, and a replica's position in
- * it. */
+/* The list of inherited generations: its text and its changes. */
 #include "inheritance.h"
 
 #include <inttypes.h>
@@ -12,8 +11,10 @@
 #include <ovnha/text.h>
 
 #define HASH_DIGITS 16
+#define HEX         "0123456789abcdef"
 
-/* Later entries keep only the beginning of their ID, and two hashes. */
+/* Later entries keep only the beginning of their ID, and two hashes unless those are
+ * ambiguous. */
 #define FULL_ENTRIES 5
 #define SHORT_ID     8
 #define SHORT_STATES 2
@@ -55,11 +56,15 @@ static bool parse_entry(const char *at, struct ovnha_inherited *entry)
     if (skip(&at, "=")) {
         parse_id(&at, entry->heir);
     }
-    while (states->n < OVNHA_STATES_MAX &&
-           strspn(at, "0123456789abcdef") == HASH_DIGITS) {
+    while (states->n < OVNHA_STATES_MAX && strspn(at, HEX) == HASH_DIGITS) {
         states->hash[states->n++] = strtoull(at, NULL, 16);
         at += HASH_DIGITS;
         skip(&at, ",");
+    }
+    if (skip(&at, "+")) {
+        states->older = at;
+        states->n_older = strspn(at, HEX) / OVNHA_OLDER_DIGITS;
+        at += strspn(at, HEX);
     }
     entry->position = skip(&at, "@") ? strtoull(at, NULL, 10) : 0;
     return true;
@@ -75,8 +80,14 @@ void ovnha_inheritance_parse(const char *value, struct ovnha_inheritance *list)
     }
 }
 
-static void print_entry(const struct ovnha_inherited *entry, bool is_full, FILE *out)
+static void print_entry(const struct ovnha_inherited *entry, bool is_full, size_t *room,
+                        FILE *out)
 {
+    const struct ovnha_states *states = &entry->states;
+    const size_t n_older = states->n_older < *room ? states->n_older : *room;
+    const bool keeps_hashes = is_full || (ovnha_states_is_return(states, 0) &&
+                                          ovnha_states_is_return(states, 1));
+
     fprintf(out, "%.*s:%s", is_full ? OVNHA_UUID_SIZE : SHORT_ID, entry->generation,
             ends[entry->end]);
     if (entry->end == OVNHA_END_ALL) {
@@ -85,8 +96,12 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, FILE 
     if (entry->end == OVNHA_END_PENDING) {
         fprintf(out, "=%s", entry->heir);
     }
-    for (size_t i = 0; i < entry->states.n && (is_full || i < SHORT_STATES); i++) {
-        fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, entry->states.hash[i]);
+    for (size_t i = 0; i < states->n && (keeps_hashes || i < SHORT_STATES); i++) {
+        fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, states->hash[i]);
+    }
+    if (is_full && n_older > 0) {
+        fprintf(out, "+%.*s", (int)n_older * OVNHA_OLDER_DIGITS, states->older);
+        *room -= n_older;
     }
     if (entry->position > 0) {
         fprintf(out, "@%" PRIu64, entry->position);
@@ -96,7 +111,7 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, FILE 
 char *ovnha_inheritance_format(const struct ovnha_inheritance *list)
 {
     char *text = NULL;
-    size_t size, n_incomplete = 0;
+    size_t size, n_incomplete = 0, room = OVNHA_OLDER_MAX;
     FILE *out = open_memstream(&text, &size);
 
     if (!out) {
@@ -107,7 +122,7 @@ char *ovnha_inheritance_format(const struct ovnha_inheritance *list)
 
         fputs(i ? " " : "", out);
         print_entry(entry, entry->end != OVNHA_END_ALL && n_incomplete++ < FULL_ENTRIES,
-                    out);
+                    &room, out);
     }
     if (fclose(out) != 0) {
         free(text);
@@ -172,26 +187,22 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
     }
 }
 
-/* The replica's last step must be one that the promoted node took before its own last
- * one.  If the replica ever had the inherited content, the steps must agree back to
- * before that time, and none of them may be the promoted node's last step. */
-bool ovnha_inheritance_is_behind(const struct ovnha_states *own,
-                                 const struct ovnha_states *inherited)
+size_t ovnha_states_find(const struct ovnha_states *states, size_t from, uint64_t hash)
 {
-    size_t needed = 2;
+    char digits[OVNHA_OLDER_DIGITS + 1];
 
-    for (size_t i = own->n; inherited->n > 1 && i-- > 0;) {
-        if (own->hash[i] == inherited->hash[0]) {
-            if (i + 1 < own->n && own->hash[i + 1] == inherited->hash[1]) {
-                return false;
-            }
-            needed = i + 2;
+    snprintf(digits, sizeof digits, "%08" PRIx32, (uint32_t)hash);
+    for (size_t i = from; i < states->n + states->n_older; i++) {
+        if (i < states->n ? states->hash[i] == hash
+                          : memcmp(states->older + (i - states->n) * OVNHA_OLDER_DIGITS,
+                                   digits, OVNHA_OLDER_DIGITS) == 0) {
+            return i;
         }
     }
-    for (size_t j = 1; needed <= own->n && j + needed <= inherited->n; j++) {
-        if (memcmp(own->hash, &inherited->hash[j], needed * sizeof own->hash[0]) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return 0;
+}
+
+bool ovnha_states_is_return(const struct ovnha_states *states, size_t i)
+{
+    return i < states->n && ovnha_states_find(states, i + 1, states->hash[i]) > 0;
 }

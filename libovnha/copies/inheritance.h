@@ -18,19 +18,31 @@
  *
  *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION] ...
  *
- * END is "open", "all", "pending=HEIR", or any number of hashes with commas between them.
- * Versions up to 1.0.0 read and write only "pending" and hashes, and skip the rest. */
+ * END is "open", "all", "pending=HEIR", or "HASH,...[+OLDER]" with up to 16 hashes.
+ * Versions up to 1.0.0 read and write only "pending" and the hashes, and skip the rest.
+ */
 
 #define OVNHA_INHERITED_SUFFIX "-inherited"
 #define OVNHA_STATES_MAX       16
 #define OVNHA_GENERATIONS_MAX  100
+#define OVNHA_OLDER_MAX        1000 /* in the whole list */
+#define OVNHA_OLDER_DIGITS     8
+#define OVNHA_OLDER_SIZE       (OVNHA_OLDER_MAX * OVNHA_OLDER_DIGITS + 1)
 
 /* Hashes of the successive contents of a database, the latest first.  They cover only
  * what users write, and neighbors differ. */
 struct ovnha_states {
     size_t n;
     uint64_t hash[OVNHA_STATES_MAX];
+    size_t n_older;
+    const char *older; /* borrowed: the low 32 bits of further ones, in hexadecimal */
 };
+
+/* The first index, from `from` on, that has the hash; or 0.  `from` is at least 1. */
+size_t ovnha_states_find(const struct ovnha_states *states, size_t from, uint64_t hash);
+
+/* Whether `states->hash[i]` is a return to an earlier content. */
+bool ovnha_states_is_return(const struct ovnha_states *states, size_t i);
 
 enum ovnha_generation_end {
     OVNHA_END_HASHED,  /* `states` has the last inherited contents, if they are known */
@@ -54,7 +66,7 @@ struct ovnha_inheritance {
     struct ovnha_inherited entry[OVNHA_GENERATIONS_MAX];
 };
 
-/* `value` may be NULL. */
+/* `value` may be NULL.  The list borrows from it. */
 void ovnha_inheritance_parse(const char *value, struct ovnha_inheritance *list);
 
 /* Returns a string for the caller to free, or NULL. */
@@ -72,11 +84,6 @@ struct ovnha_inheritance_facts {
 /* Opens the entry of the generation and ends all others.  Idempotent. */
 void ovnha_inheritance_advance(struct ovnha_inheritance *list,
                                const struct ovnha_inheritance_facts *facts);
-
-/* Whether a replica with the states `own` was certainly behind the promoted node.  If a
- * value changes back and forth, it may as well have been ahead. */
-bool ovnha_inheritance_is_behind(const struct ovnha_states *own,
-                                 const struct ovnha_states *inherited);
 
 struct ovnha_inheritance_request {
     const struct ovnha_database *database;

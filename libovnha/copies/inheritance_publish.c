@@ -59,7 +59,8 @@ static const char *find_value(json_t *results, const char *column, const char *k
 typedef bool edit_fn(struct ovnha_inheritance *list, json_t *root, const void *aux);
 
 /* The daemon and its task both edit the list.  The mutation has no effect unless the old
- * value is still there, so the edit is repeated until it changes nothing. */
+ * value is still there, so the edit is repeated until it changes nothing.  The `older`
+ * hashes of `list` are invalid afterwards. */
 static enum ovnha_result update(const struct ovnha_inheritance_request *request,
                                 edit_fn *edit, const void *aux,
                                 struct ovnha_inheritance *list, struct ovnha_err *err)
@@ -161,7 +162,8 @@ static bool add_hashes(struct ovnha_inheritance *list, json_t *root, const void 
 /* The log is compared with a server that has nothing but the heir's marker.  If that
  * arrived together with data, the file does not show the contents at the promotion. */
 static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
-                                struct ovnha_inherited *pending, struct ovnha_err *err)
+                                struct ovnha_inherited *pending,
+                                char older[OVNHA_OLDER_SIZE], struct ovnha_err *err)
 {
     struct ovnha_aside_entry entry = {.mark.kind = OVNHA_ASIDE_ACTIVE};
     const struct ovnha_salvage_request log = {.entry = &entry,
@@ -173,6 +175,8 @@ static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
         return ovnha_salvage_status(s, err);
     }
     ovnha_text_copy(entry.path, sizeof entry.path, request->file);
+    ovnha_text_copy(entry.mark.generation, sizeof entry.mark.generation,
+                    pending->generation);
     snprintf(key, sizeof key, "ovnha-%s-generation", request->resource);
     s->request = &log;
     s->database = request->database;
@@ -191,7 +195,7 @@ static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
             result = ovnha_salvage_status(s, err);
             if (result == OVNHA_OK &&
                 s->records[time].state == s->records[time - 1].state) {
-                pending->states = salvage_states(s, time);
+                pending->states = salvage_states(s, time, older);
             }
         }
     }
@@ -212,7 +216,10 @@ enum ovnha_result ovnha_inheritance_hash(const struct ovnha_inheritance_request 
             break;
         }
         struct ovnha_inherited entry = *pending;
-        const enum ovnha_result replayed = replay(request, &entry, err);
+        char older[OVNHA_OLDER_SIZE];
+
+        entry.states = (struct ovnha_states){.n = 0};
+        const enum ovnha_result replayed = replay(request, &entry, older, err);
 
         result = update(request, add_hashes, &entry, &list, err);
         result = result ? result : replayed;

@@ -130,6 +130,7 @@ struct salvage_record {
     enum salvage_record_kind kind;
     bool proven;    /* the server has a UUID or a marker that this record introduced */
     uint64_t state; /* a hash of the content after it; see salvage_hash_states() */
+    int64_t date;   /* in milliseconds */
 };
 
 struct salvage_bounds {
@@ -157,6 +158,7 @@ struct salvage {
 
     uint64_t file_size;
     uint64_t position; /* of the log in its generation; see struct ovnha_inherited */
+    uint32_t begun;    /* the first record with the marker of that generation, or 0 */
     uint32_t n_records;
     struct salvage_record *records; /* by time */
     bool compacted;                 /* the first record hides earlier history */
@@ -288,7 +290,10 @@ bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *
 
 /* Sets the `state` of every record.  Call it only once. */
 void salvage_hash_states(struct salvage *s);
-struct ovnha_states salvage_states(const struct salvage *s, uint32_t time);
+
+/* The last contents of the log's generation up to `time`.  Borrows `older`. */
+struct ovnha_states salvage_states(const struct salvage *s, uint32_t time,
+                                   char older[OVNHA_OLDER_SIZE]);
 
 /* Whether this pair of the root row has an entry for the log's generation. */
 bool salvage_read_inherited(const struct salvage *s, const char *key, json_t *value,

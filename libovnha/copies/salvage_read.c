@@ -147,6 +147,16 @@ static json_t *server_markers(struct salvage *s)
     return markers;
 }
 
+/* The generation's ID may be abbreviated. */
+static bool begins_generation(const struct salvage *s, const char *key, const char *value)
+{
+    const char *id = s->request->entry->mark.generation;
+    const char *suffix = key ? strrchr(key, '-') : NULL;
+
+    return !s->begun && id[0] && suffix && strcmp(suffix, "-generation") == 0 && value &&
+           strncmp(value, id, strlen(id)) == 0;
+}
+
 /* Only the first mention counts: a diff repeats a pair to remove it. */
 static void note_markers(struct reader *r, json_t *values)
 {
@@ -158,6 +168,9 @@ static void note_markers(struct reader *r, json_t *values)
         const char *key = json_string_value(json_array_get(pair, 0));
         struct ovnha_inherited own;
 
+        if (begins_generation(r->s, key, json_string_value(json_array_get(pair, 1)))) {
+            r->s->begun = r->time;
+        }
         if (salvage_read_inherited(r->s, key, json_array_get(pair, 1), &own) &&
             own.position > r->s->position) {
             r->s->position = own.position;
@@ -281,6 +294,7 @@ static bool begin_record(struct reader *r, bool after_reset)
         s->compacted = is_compaction(r->info.comment);
     }
     s->records[r->time] = (struct salvage_record){
+        .date = r->info.date,
         .kind = after_reset || (r->time == 1 && (s->compacted || !commented))
                     ? SALVAGE_SNAPSHOT
                 : commented || s->request->entry->mark.kind == OVNHA_ASIDE_ACTIVE

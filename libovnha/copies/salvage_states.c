@@ -2,10 +2,14 @@
 /* Hashes the content after each record of a log, and finds the inherited one. */
 #include "salvage_model.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "libovnha/base/hash.h"
+
+/* A node that is further behind has normally fallen out of sync, and lacks a position. */
+#define RECENT_MS 30000
 
 /* A state is the exclusive or of one term for each row and each cell.  While the rows are
  * replayed, a record's `state` has only the terms that the record changes. */
@@ -80,13 +84,33 @@ void salvage_hash_states(struct salvage *s)
     }
 }
 
-struct ovnha_states salvage_states(const struct salvage *s, uint32_t time)
+/* The last time before `time` with another content in the same generation, or 0. */
+static uint32_t previous(const struct salvage *s, uint32_t time)
 {
-    struct ovnha_states states = {.n = 0};
+    const uint64_t hash = s->records[time].state;
 
-    for (; time > 0 && states.n < OVNHA_STATES_MAX; time--) {
-        if (states.n == 0 || states.hash[states.n - 1] != s->records[time].state) {
-            states.hash[states.n++] = s->records[time].state;
+    while (time > 0 && s->records[time].state == hash) {
+        time--;
+    }
+    return time >= s->begun ? time : 0;
+}
+
+struct ovnha_states salvage_states(const struct salvage *s, uint32_t time,
+                                   char older[OVNHA_OLDER_SIZE])
+{
+    struct ovnha_states states = {.older = older};
+    const int64_t since = s->records[previous(s, time) + 1].date - RECENT_MS;
+    size_t n_spare = OVNHA_STATES_MAX / 2; /* for the steps before the recent ones */
+
+    for (; time > 0 && states.n_older < OVNHA_OLDER_MAX; time = previous(s, time)) {
+        const uint64_t hash = s->records[time].state;
+
+        n_spare -= n_spare > 0 && s->records[time].date < since;
+        if (states.n < OVNHA_STATES_MAX) {
+            states.hash[states.n++] = hash;
+        } else if (n_spare > 0) {
+            snprintf(older + OVNHA_OLDER_DIGITS * states.n_older++,
+                     OVNHA_OLDER_DIGITS + 1, "%08" PRIx32, (uint32_t)hash);
         }
     }
     return states;
@@ -111,36 +135,72 @@ bool salvage_read_inherited(const struct salvage *s, const char *key, json_t *va
     return entry != NULL;
 }
 
-/* The last time up to `time` at which the log had the state, or 0. */
+/* The last time up to `time` at which the generation had the state, or 0. */
 static uint32_t find_state(const struct salvage *s, uint32_t time, uint64_t hash)
 {
     while (time > 0 && s->records[time].state != hash) {
         time--;
     }
-    return time;
+    return time >= s->begun ? time : 0;
 }
 
-/* `match` is the last time at which the log had the inherited content.  A former active
- * node can be behind after a power loss, but a compaction can hide a match. */
-static bool was_behind(const struct salvage *s, const struct ovnha_states *inherited,
+/* Whether the promoted node cannot know the content at `time` from a time that the log
+ * does not show.  Hashes without a position may include earlier generations. */
+static bool is_new(const struct salvage *s, const struct ovnha_inherited *inherited,
+                   uint32_t time)
+{
+    bool is_new = s->begun > 1 && inherited->position > 0;
+
+    for (const struct salvage_row *row = s->rows; row && !is_new; row = row->next) {
+        is_new = !row->is_daemons && row->born > 1 && row->born > s->begun &&
+                 row->born <= time && (!row->died || row->died > time);
+    }
+    return is_new;
+}
+
+/* Whether the promoted node went through the log's last contents in the same order, and
+ * then on.  Clients can repeat contents, so the order must hold back to an anchor: a
+ * content that occurred for the first time.  `match` is the last time at which the log
+ * had the inherited content.
+ *
+ * Replication merges transactions, so either side may lack contents of the other.  The
+ * number of steps proves nothing: somebody may have written to the promoted node. */
+static bool was_behind(const struct salvage *s, const struct ovnha_inherited *inherited,
                        uint32_t match)
 {
-    const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
-    const struct ovnha_states own = salvage_states(s, s->n_records);
+    const bool was_active = s->request->entry->mark.kind == OVNHA_ASIDE_ACTIVE;
+    const struct ovnha_states *states = &inherited->states;
+    size_t index = 0, n_shared = 0;
+    bool is_anchored = false;
 
-    return (kind == OVNHA_ASIDE_REPLICA ||
-            (kind == OVNHA_ASIDE_ACTIVE && !match && !s->compacted)) &&
-           ovnha_inheritance_is_behind(&own, inherited);
-}
+    if (s->position > inherited->position && inherited->position > 0) {
+        return false;
+    }
+    if (match && s->compacted && s->begun <= 1 && !previous(s, match)) {
+        return false; /* the rest may restore rows that the compaction hides */
+    }
+    for (uint32_t time = s->n_records; time > 0; time = previous(s, time)) {
+        const uint64_t hash = s->records[time].state;
 
-static bool had_earlier(const struct ovnha_states *states, uint64_t hash)
-{
-    for (size_t i = 1; i < states->n; i++) {
-        if (states->hash[i] == hash) {
+        if (n_shared > 0 && hash != states->hash[0] &&
+            !ovnha_states_find(states, 1, hash)) {
+            continue;
+        }
+        index = ovnha_states_find(states, index + 1, hash);
+        if (index == 0) {
+            return false;
+        }
+        n_shared++;
+        /* Without a match, only a compaction or a merge can hide that the log went on. */
+        is_anchored =
+            is_anchored || (!match && n_shared >= OVNHA_STATES_MAX) ||
+            (!find_state(s, previous(s, time), hash) &&
+             ((!match && !was_active && n_shared > 1) || is_new(s, inherited, time)));
+        if (is_anchored && n_shared > 1 && (!match || time <= match)) {
             return true;
         }
     }
-    return false;
+    return is_anchored;
 }
 
 /* Whether the promoted node may have had the whole log, and then have returned to the
@@ -152,15 +212,16 @@ static bool may_have_returned(const struct salvage *s,
     if (inherited->n < 2 || inherited->hash[1] == 0) {
         return false;
     }
-    const bool had_end = had_earlier(inherited, s->records[s->n_records].state);
+    const bool had_end =
+        ovnha_states_find(inherited, 1, s->records[s->n_records].state) > 0;
+    const bool is_replica = s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA;
 
     if (find_state(s, match, inherited->hash[1])) {
-        return had_end && had_earlier(inherited, inherited->hash[0]);
+        return ovnha_states_is_return(inherited, 0) &&
+               (had_end || ovnha_states_is_return(inherited, 1));
     }
-    const bool shows_previous = !s->compacted || salvage_states(s, match).n > 1;
-
-    return had_end || shows_previous ||
-           s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA;
+    return had_end || is_replica || previous(s, match) > 0 ||
+           ovnha_states_is_return(inherited, 0);
 }
 
 uint32_t salvage_find_inherited(struct salvage *s)
@@ -189,7 +250,8 @@ uint32_t salvage_find_inherited(struct salvage *s)
     const uint32_t match =
         states->n > 0 ? find_state(s, s->n_records, states->hash[0]) : 0;
 
-    if (match == s->n_records || (states->n > 0 && was_behind(s, states, match))) {
+    if (match == s->n_records || (states->n > 0 && kind != OVNHA_ASIDE_DOUBTED &&
+                                  was_behind(s, &inherited, match))) {
         return s->n_records;
     }
     s->summary.in_doubt = !match || may_have_returned(s, states, match);

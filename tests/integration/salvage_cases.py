@@ -171,6 +171,7 @@ def a_replica_that_was_ahead_reports_a_loss_after_many_generations(lab):
 @case
 def a_difference_without_evidence_is_called_doubt(lab):
     fall_behind(lab)
+    lab.active.ctl("ovsdb-server/compact")
     lab.promote()
     same(verdict(lab), "doubt")
     assert "In doubt" in lab.salvage("--apply")
@@ -212,9 +213,9 @@ def miss_a_deletion(lab):
 
 
 @case
-def a_return_to_an_earlier_content_is_no_certain_loss(lab):
+def a_return_to_an_earlier_content_is_no_loss(lab):
     miss_a_deletion(lab)
-    same(verdict(lab, "active"), "doubt")
+    same(verdict(lab, "active"), "nothing")
 
 
 @case
@@ -232,13 +233,54 @@ def a_return_many_generations_ago_is_no_certain_loss(lab):
 
 
 @case
-def a_repeated_return_is_no_certain_loss(lab):
+def a_repeated_return_is_no_loss(lab):
     for value in "router", '""', "router":
         lab.former.nbctl(*set_type("p1", value))
     lab.fork()
     lab.active.nbctl(*set_type("p1", '""'))
     lab.promote()
-    same(verdict(lab, "active"), "doubt")
+    same(verdict(lab, "active"), "nothing")
+    pass_generations(lab)
+    same(verdict(lab, "active"), "nothing")
+
+
+def play(lab, server, steps):
+    """A letter or digit is a port's new type, "|" begins the generation, and "/" compacts."""
+    for step in steps:
+        if step == "|":
+            server.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-generation=" + FIRST,
+                         'external_ids:ovnha-ovndb-inherited="%s:open@1"' % FIRST)
+        elif step == "/":
+            server.ctl("ovsdb-server/compact")
+        else:
+            server.transact({"op": "update", "table": "Logical_Switch_Port", "where": [["name", "==", "p1"]],
+                             "row": {"type": step}})
+
+
+def history(name, preserved, promoted, as_active, as_replica):
+    def test(lab):
+        lab.fork()
+        play(lab, lab.former, preserved)
+        play(lab, lab.active, promoted)
+        lab.promote()
+        same([verdict(lab, "active"), verdict(lab)], [as_active, as_replica])
+    test.__name__ = name
+    case(test)
+
+
+LONG = "abcdefghijklmnopqrst"
+history("a node that was far behind has lost nothing", "|ab", "|ab" + "xy" * 400, "nothing", "nothing")
+history("nor has one with a compacted file", "|/" + LONG, "|" + LONG + "u", "nothing", "nothing")
+history("nor has one whose steps were merged", "|abc", "|acd", "nothing", "nothing")
+history("writes to the promoted node hide no loss", "|ab", "|axyz", "doubt", "doubt")
+history("a distant return is no loss", "|abc", "|abc" + "xy" * 10 + "ab", "nothing", "nothing")
+history("a return past a merged step is no certain loss", "|abc", "|abdab", "doubt", "doubt")
+history("a return to an earlier generation's content is no loss", "ab|c", "ab|cab", "nothing", "nothing")
+history("a write that is lost twice is reported", "ab|c", "abcxb|", "loss", "loss")
+history("a lost return is reported", "|abcb", "|abc", "loss", "loss")
+history("a lost repetition is reported", "|ababa", "|abab", "doubt", "doubt")
+history("a lost return is reported after a merge", "|adbc", "|abcd", "doubt", "doubt")
+history("a lost return is reported after a compaction", "|aba/", "|ab", "doubt", "doubt")
 
 
 @case

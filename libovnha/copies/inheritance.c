@@ -54,7 +54,7 @@ static bool parse_entry(const char *at, struct ovnha_inherited *entry)
         entry->end--;
     }
     if (skip(&at, "=")) {
-        parse_id(&at, entry->heir);
+        parse_id(&at, entry->end == OVNHA_END_OPEN ? entry->author : entry->heir);
     }
     while (states->n < OVNHA_STATES_MAX && strspn(at, HEX) == HASH_DIGITS) {
         states->hash[states->n++] = strtoull(at, NULL, 16);
@@ -93,8 +93,8 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, size_
     if (entry->end == OVNHA_END_ALL) {
         return;
     }
-    if (entry->end == OVNHA_END_PENDING) {
-        fprintf(out, "=%s", entry->heir);
+    if (entry->end != OVNHA_END_HASHED) {
+        fprintf(out, "=%s", entry->end == OVNHA_END_OPEN ? entry->author : entry->heir);
     }
     for (size_t i = 0; i < states->n && (keeps_hashes || i < SHORT_STATES); i++) {
         fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, states->hash[i]);
@@ -174,6 +174,7 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
     }
     struct ovnha_inherited *current = find_or_open(list, facts->generation);
 
+    ovnha_text_copy(current->author, sizeof current->author, facts->author);
     if (facts->position > current->position) {
         current->position = facts->position;
     }

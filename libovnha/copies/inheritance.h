@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include <jansson.h>
 #include <ovnha/database.h>
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
@@ -18,8 +19,9 @@
  *
  *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION] ...
  *
- * END is "open", "all", "pending=HEIR", or "HASH,...[+OLDER]" with up to 16 hashes.
- * Versions up to 1.0.0 read and write only "pending" and the hashes, and skip the rest.
+ * END is "open=AUTHOR", "all", "pending=HEIR", or "HASH,...[+OLDER]" with up to 16
+ * hashes. Versions up to 1.0.0 read and write only "pending" and the hashes, and skip the
+ * rest.
  */
 
 #define OVNHA_INHERITED_SUFFIX "-inherited"
@@ -55,6 +57,7 @@ struct ovnha_inherited {
     char generation[OVNHA_UUID_SIZE]; /* abbreviated in old entries */
     enum ovnha_generation_end end;
     char heir[OVNHA_UUID_SIZE];
+    char author[OVNHA_UUID_SIZE]; /* while open: a hash of the active node's name */
     struct ovnha_states states;
     /* Increases while the generation is served, and replicates in order with the data: a
      * file with a lower position has nothing that this database lacks.  0 if unknown. */
@@ -79,6 +82,7 @@ struct ovnha_inherited *ovnha_inheritance_find(struct ovnha_inheritance *list,
 struct ovnha_inheritance_facts {
     const char *generation, *parent, *complete; /* the markers of the database */
     uint64_t position;                          /* 0 leaves it unchanged */
+    const char *author;
 };
 
 /* Opens the entry of the generation and ends all others.  Idempotent. */
@@ -87,12 +91,17 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
 
 struct ovnha_inheritance_request {
     const struct ovnha_database *database;
-    const char *resource;
+    const char *resource, *node;
     const char *file, *socket; /* of the active server */
     const char *generation;    /* that it serves */
     uint64_t position;
     ovnha_msec deadline;
 };
+
+/* Whether `root`, the result of ovnha_marks_query(), names the request's node as the
+ * active node of its generation.  Uses neither the file nor the socket. */
+bool ovnha_inheritance_is_author(const struct ovnha_inheritance_request *request,
+                                 json_t *root);
 
 /* Advances the server's list, and sets *is_pending if an entry awaits its hashes.
  * OVNHA_ERR_CONFLICT if the server lacks the marker of the generation. */

@@ -2,6 +2,7 @@
 /* Publishes what a promoted node has inherited. */
 #include "inheritance.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +11,7 @@
 #include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/hash.h"
 #include "salvage_model.h"
 
 #define KEY_SIZE (OVNHA_NODE_SIZE + 32)
@@ -53,6 +55,28 @@ static const char *find_value(json_t *results, const char *column, const char *k
         }
     }
     return "";
+}
+
+/* A node's name can be long, and can contain the list's separators. */
+static const char *name_author(const char *node, char author[OVNHA_UUID_SIZE])
+{
+    snprintf(author, OVNHA_UUID_SIZE, "%016" PRIx64, hash_text(HASH_EMPTY, node));
+    return author;
+}
+
+bool ovnha_inheritance_is_author(const struct ovnha_inheritance_request *request,
+                                 json_t *root)
+{
+    char key[KEY_SIZE], author[OVNHA_UUID_SIZE];
+    struct ovnha_inheritance list;
+
+    snprintf(key, sizeof key, "ovnha-%s" OVNHA_INHERITED_SUFFIX, request->resource);
+    ovnha_inheritance_parse(find_value(root, request->database->marker_column, key),
+                            &list);
+    const struct ovnha_inherited *entry =
+        ovnha_inheritance_find(&list, request->generation);
+
+    return entry && strcmp(entry->author, name_author(request->node, author)) == 0;
 }
 
 /* Returns false if the server, whose root row is in `root`, must not be changed. */
@@ -105,7 +129,7 @@ static enum ovnha_result update(const struct ovnha_inheritance_request *request,
 static bool advance(struct ovnha_inheritance *list, json_t *root, const void *aux)
 {
     const struct ovnha_inheritance_request *request = aux;
-    char complete[OVNHA_COMPLETE_SIZE];
+    char complete[OVNHA_COMPLETE_SIZE], author[OVNHA_UUID_SIZE];
     struct ovnha_copy_marks marks;
 
     if (ovnha_marks_read(request->database, request->resource, "", root, &marks, NULL) !=
@@ -117,7 +141,9 @@ static bool advance(struct ovnha_inheritance *list, json_t *root, const void *au
     const struct ovnha_inheritance_facts facts = {.generation = marks.generation,
                                                   .parent = marks.parent,
                                                   .complete = complete,
-                                                  .position = request->position};
+                                                  .position = request->position,
+                                                  .author =
+                                                      name_author(request->node, author)};
 
     ovnha_inheritance_advance(list, &facts);
     return true;

@@ -16,6 +16,7 @@ int main(int argc, char **argv)
         const struct ovnha_inheritance_request request = {
             .database = ovnha_database_find("nb"),
             .resource = "ovndb",
+            .node = "node1",
             .file = argv[1],
             .socket = argv[2],
             .generation = argv[3],

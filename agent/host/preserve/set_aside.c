@@ -24,6 +24,7 @@
 #include "agent/host/checks/server_check.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/copies/content.h"
+#include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/salvage_plan.h"
 #include "previous_files.h"
@@ -130,12 +131,24 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
     return answer;
 }
 
-static bool is_opened_here(const struct ovnha_context *context,
+/* The replication state no longer tells once this node has voted for its successor. */
+static bool is_opened_here(const struct ovnha_context *context, size_t i,
                            const struct ovnha_facts *facts, const char *generation)
 {
+    const struct ovnha_inheritance_request own = {
+        .database = context->params.settings.db[i].database,
+        .resource = context->params.settings.resource,
+        .node = facts->self,
+        .generation = generation};
+    json_t *root = generation[0] && !own.database->client_tables[0]
+                       ? ask(context, i, ovnha_marks_query(own.database))
+                       : NULL;
+    const bool is_author = ovnha_inheritance_is_author(&own, root);
     struct ovnha_repl_state record;
 
-    return ovnha_record_file_read(context->paths.record, &record, NULL) != OVNHA_OK ||
+    json_decref(root);
+    return is_author ||
+           ovnha_record_file_read(context->paths.record, &record, NULL) != OVNHA_OK ||
            (strcmp(record.active, facts->self) == 0 &&
             strcmp(record.generation.uuid, generation) == 0);
 }
@@ -151,7 +164,7 @@ static bool make_mark(const struct ovnha_context *context, const struct ovnha_fa
     read_marks(context, i, aside->generation, complete);
     aside->guarded = ovnha_facts_guarded(facts);
     aside->doubted = ovnha_aside_is_doubted(store, store->place[i].db);
-    aside->opened_here = is_opened_here(context, facts, aside->generation);
+    aside->opened_here = is_opened_here(context, i, facts, aside->generation);
     ovnha_text_copy(mark->db, sizeof mark->db, store->place[i].db);
     ovnha_text_copy(mark->generation, sizeof mark->generation, aside->generation);
     return ovnha_aside_is_needed(aside, &mark->kind);

@@ -79,7 +79,9 @@ static void publish(struct resident *r, const char *generation, ovnha_msec posit
         .name = "ovnha-inherit", .run = hash, .limit_s = LIMIT_S};
     struct resident_inheritance *state = &r->storage->inheritance;
     struct update update = {r->context,
-                            {.generation = generation, .position = (uint64_t)position}};
+                            {.node = ovnha_instance_node(r),
+                             .generation = generation,
+                             .position = (uint64_t)position}};
     bool needs_task = false;
     struct ovnha_err err;
 

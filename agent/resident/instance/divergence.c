@@ -19,9 +19,9 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
-/* A server that keeps skipping changes must not return to the in-sync set every minute,
- * and each reload delays clients and displaces a previous file. */
-#define RELOAD_AGAIN_MS 3600000
+/* Short, because strict mode holds writes while its only replica is out of sync.  A
+ * lasting fault causes one reload a minute, which is how often Open vSwitch logs it. */
+#define RELOAD_AGAIN_MS 5000
 
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"

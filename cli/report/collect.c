@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
@@ -19,6 +20,7 @@
 #include "cli/view/relay.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
+#include "libovnha/base/subprocess.h"
 #include "redact.h"
 
 #define MIB ((off_t)1024 * 1024)
@@ -29,6 +31,7 @@
 #define OUTPUT_LIMIT      (4 * MIB)
 #define CIB_LIMIT         (16 * MIB)
 
+#define KILL_MS    500
 #define TOOL_MS    10000
 #define COMMAND_MS 30000 /* ovnha waits up to 25 s for Pacemaker and its daemon */
 
@@ -159,6 +162,8 @@ static void run(struct report *r, const char *const *argv, int ms, FILE *spool,
 
         (void)ovnha_fail(err, OVNHA_ERR_REFUSED, "ovnha%s", raw.text + strlen(SELF));
     }
+    /* The tools that ovnha runs have their own process groups, and survive its end. */
+    (void)ovnha_subprocess_end_all(KILL_MS);
 }
 
 /* Closes `spool`. */
@@ -485,6 +490,7 @@ bool ovnha_report_collect(const struct ovnha_report_order *order)
     if (!r.index) {
         return false;
     }
+    (void)prctl(PR_SET_CHILD_SUBREAPER, 1);
     r.secrets = json_array();
     fputs("Passwords, keys and database contents are replaced with \"" OVNHA_REDACTED
           "\".\n"

@@ -2,15 +2,23 @@
 /* Creates processes: runs a program, runs a function, or daemonizes. */
 #include "subprocess.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <poll.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
+
+#include <ovnha/deadline.h>
+#include <ovnha/process_stat.h>
+
+#define LOOK_AGAIN_MS 5
 
 /* Returns 0 or an errno value.  This order also works if the caller's standard
  * descriptors were closed and its pipes took their numbers: 'stdout_fd' is then never 0,
@@ -175,4 +183,44 @@ enum ovnha_subprocess_result ovnha_subprocess_daemonize(struct ovnha_subprocess 
         }
     }
     return result;
+}
+
+/* A child's PID cannot be reused until it is reaped. */
+static void kill_children(void)
+{
+    DIR *processes = opendir("/proc");
+    struct dirent *entry;
+
+    while (processes && (entry = readdir(processes))) {
+        const pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10); /* 0: another entry */
+        struct ovnha_process_stat stat;
+
+        if (pid > 0 && ovnha_process_stat_read(pid, &stat, NULL) == OVNHA_OK &&
+            stat.parent == getpid()) {
+            kill(pid, SIGKILL);
+        }
+    }
+    if (processes) {
+        closedir(processes);
+    }
+}
+
+bool ovnha_subprocess_end_all(int ms)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ms);
+
+    for (;;) {
+        const pid_t pid = waitpid(-1, NULL, WNOHANG);
+
+        if (pid < 0 && errno == ECHILD) {
+            return true;
+        }
+        if (pid == 0) {
+            if (ovnha_deadline_passed(deadline, ovnha_now())) {
+                return false;
+            }
+            kill_children();
+            poll(NULL, 0, LOOK_AGAIN_MS);
+        }
+    }
 }

@@ -87,4 +87,8 @@ bool ovnha_subprocess_watch_parent(pid_t parent, int signum);
  * the parent, for reporting readiness. */
 enum ovnha_subprocess_result ovnha_subprocess_daemonize(struct ovnha_subprocess *process);
 
+/* Kills and reaps all children and, with PR_SET_CHILD_SUBREAPER, all other descendants.
+ * Returns false if one is left after 'ms'. */
+bool ovnha_subprocess_end_all(int ms);
+
 #endif

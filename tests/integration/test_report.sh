@@ -76,8 +76,8 @@ ok "an existing file is refused" fails_with "cannot create mine: File exists; na
 is "and kept" "$(<mine)" mine
 ok "a missing directory is refused" fails_with "cannot create none/a.tgz: No such file" none/a.tgz
 
-# It hangs until this test ends, because a report that reaches its time limit can leave it behind.
-printf '#!/bin/sh\ntouch "%s"\nexec tail --pid=%d -f /dev/null >/dev/null\n' "$work/waits" $$ >bin/crm_mon
+# It holds a lock for as long as it hangs.
+printf '#!/bin/sh\nexec flock --shared "%s" sleep 600\n' "$work/waits" >bin/crm_mon
 chmod +x bin/crm_mon
 
 # Pacemaker hangs, and so does the disk of a file.
@@ -88,6 +88,7 @@ ok "the index says so" grep -q "the time limit was reached" report/contents.txt
 rm state/ovndb/record.json
 ok "so does a hung Pacemaker" unpack --timeout 2 late.tgz
 ok "the index says so too" grep -q "the time limit was reached" report/contents.txt
+ok "and no crm_mon is left" flock --wait 20 waits true
 
 rm -f waits
 "$ovnha" report interrupted.tgz 2>said &
@@ -97,6 +98,7 @@ kill -TERM "$pid"
 wait "$pid" || true
 ok "an interruption is reported" grep -q "no report was written: the command was interrupted" said
 refused "and leaves no archive" test -e interrupted.tgz
+ok "and no crm_mon" flock --wait 20 waits true
 
 rm bin/crm_mon
 {

@@ -2,7 +2,6 @@
 /* Runs what may block in a process that leaves nothing half done. */
 #include "worker.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -14,64 +13,15 @@
 #include <unistd.h>
 
 #include <ovnha/process_handle.h>
-#include <ovnha/process_stat.h>
 
 #include "agent/base/helper_lock.h"
 #include "libovnha/base/subprocess.h"
 
 /* For what was killed to be gone. */
-#define KILL_MS       2000
-#define LOOK_AGAIN_MS 5
+#define KILL_MS 2000
 
 /* How the one who watches ends. */
 enum { FINISHED, CRASHED, ENDED, OUT_OF_TIME, NOT_WATCHED, NOT_KILLED };
-
-/*
- * All that came of it.
- */
-
-/* Our own children: nobody else can be given their pids before we have waited for them.
- */
-static void kill_children(void)
-{
-    DIR *processes = opendir("/proc");
-    struct dirent *entry;
-
-    while (processes && (entry = readdir(processes))) {
-        const pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10); /* 0: another entry */
-        struct ovnha_process_stat stat;
-
-        if (pid > 0 && ovnha_process_stat_read(pid, &stat, NULL) == OVNHA_OK &&
-            stat.parent == getpid()) {
-            kill(pid, SIGKILL);
-        }
-    }
-    if (processes) {
-        closedir(processes);
-    }
-}
-
-/* What a child leaves behind becomes our child (PR_SET_CHILD_SUBREAPER): when we have
- * none any more, nothing is left.  False: something cannot be killed. */
-static bool end_all(void)
-{
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), KILL_MS);
-
-    for (;;) {
-        const pid_t pid = waitpid(-1, NULL, WNOHANG);
-
-        if (pid < 0 && errno == ECHILD) {
-            return true;
-        }
-        if (pid == 0) {
-            if (ovnha_deadline_passed(deadline, ovnha_now())) {
-                return false;
-            }
-            kill_children();
-            poll(NULL, 0, LOOK_AGAIN_MS);
-        }
-    }
-}
 
 /*
  * Watching over it.
@@ -148,7 +98,7 @@ static int watch(int fd, void *aux)
     const int how =
         pidfd < 0 ? NOT_WATCHED : await(child.pid, pidfd, task->signals, task->deadline);
 
-    return how == FINISHED || end_all() ? how : NOT_KILLED;
+    return how == FINISHED || ovnha_subprocess_end_all(KILL_MS) ? how : NOT_KILLED;
 }
 
 enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,

@@ -12,6 +12,7 @@
 #include "agent/host/operation/hung_disk.h"
 #include "agent/host/operation/operation.h"
 #include "agent/host/operation/change_check.h"
+#include "agent/host/checks/condition.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/program_check.h"
 #include "agent/host/service/log_levels.h"
@@ -185,6 +186,12 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     ovnha_log_levels_apply(invocation, context.deadline);
     if (operation.action == OVNHA_MONITOR || operation.action == OVNHA_STOP) {
         ovnha_replaced_report_databases(invocation, context.deadline);
+    }
+    if (operation.action == OVNHA_MONITOR || operation.action == OVNHA_START ||
+        operation.action == OVNHA_STOP) {
+        operation.answer.code =
+            ovnha_condition_report_result(invocation, context.paths.state_dir,
+                                          operation.answer.code, reason, context.deadline);
     }
     if (reason[0]) {
         ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, reason);

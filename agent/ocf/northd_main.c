@@ -120,6 +120,9 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
         return OVNHA_OCF_SUCCESS;
     }
     ovnha_northd_explain_disconnected(context, db, deadline, &err);
+    code =
+        ovnha_condition_report_result(context->invocation, context->paths.northd_pidfile,
+                                      code, err.text, context->deadline);
     return ovnha_program_report(context->invocation, code, err.text);
 }
 

@@ -101,12 +101,15 @@ static enum ovnha_ocf report_database(const struct ovnha_relay *relay, pid_t pid
     if (ovnha_relay_is_loading(relay, pid)) {
         snprintf(err.text, sizeof err.text, "the relay is loading %s from %.300s",
                  params->database->schema, params->source);
-        return ovnha_program_report(relay->invocation, OVNHA_OCF_SUCCESS, err.text);
+        code = OVNHA_OCF_SUCCESS;
+    } else {
+        ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE,
+                   "%s is unreachable at %s: check %s_db%s and the databases",
+                   params->database->schema, params->source, params->database->name,
+                   strstr(params->source, "ssl:") ? ", the certificates" : "");
     }
-    ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE,
-               "%s is unreachable at %s: check %s_db%s and the databases",
-               params->database->schema, params->source, params->database->name,
-               strstr(params->source, "ssl:") ? ", the certificates" : "");
+    code = ovnha_condition_report_result(relay->invocation, relay->pidfile, code,
+                                         err.text, relay->deadline);
     return ovnha_program_report(relay->invocation, code, err.text);
 }
 

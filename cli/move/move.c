@@ -142,8 +142,8 @@ enum ovnha_cli_move_state ovnha_cli_move_judge(const struct ovnha_cli_cluster *b
                : OVNHA_CLI_MOVING;
 }
 
-/* Pacemaker keeps a degraded result after its cause has ended, and after a restart.  An
- * old one therefore counts only for an instance that already ran without a score. */
+/* A degraded result lasts until the next monitor.  An old one therefore counts only for
+ * an instance that already ran without a score. */
 static const struct ovnha_cli_failure *
 lasting_failure(const struct ovnha_cli_cluster *before,
                 const struct ovnha_cli_cluster *now, const struct ovnha_cli_node *node)

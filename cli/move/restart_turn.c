@@ -14,7 +14,6 @@
 
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
-#include "cleanup.h"
 #include "constraint.h"
 #include "restart_values.h"
 
@@ -227,7 +226,6 @@ static int stop_and_release(struct ovnha_restart_turn *turn,
     if (code == EXIT_OK) {
         turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
                                                 turn->node, turn->awaited);
-        code = ovnha_cli_clean_up_schema_conflict(restart->work, stopped, turn->node);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
         code = ovnha_restart_write_values(

@@ -652,13 +652,13 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
         if (ovnha_cli_is_cut_off(&o->cluster, one->resource, one->node)) {
             continue; /* that has its own finding, and a cleanup would not help */
         }
+        if (one->is_degraded) {
+            ovnha_find_degraded(f, OVNHA_FINDING_RECORDED_FAILURE, one);
+            continue;
+        }
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RECORDED_FAILURE, one->node,
                            "Pacemaker recorded a failed %s of %s on %s (%s): %s",
                            one->task, id, one->node, one->when, one->reason);
-        if (ovnha_cli_is_degraded(&o->cluster, one)) {
-            ovnha_advise(f, "fix the cause; this warning then ends");
-            continue;
-        }
         ovnha_by_cleanup(f,
                          ovnha_cli_is_connection_failure(one)
                              ? "clearing this entry can restart the container, so do it "

@@ -135,6 +135,7 @@ struct ovnha_cli_failure {
     const char *resource, *node, *task;
     const char *reason; /* or how it exited */
     const char *when;
+    bool is_degraded; /* a present condition, which needs no cleanup; `when` can be "" */
     bool in_bundle; /* of the bundled instance, a container or a connection */
     const char *replica; /* the ID of that container or connection, or NULL */
     const char *guest;   /* the guest node on which the instance failed, or NULL */

@@ -456,10 +456,26 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     return true;
 }
 
+void ovnha_find_degraded(struct ovnha_findings *f, enum ovnha_finding_kind kind,
+                         const struct ovnha_cli_failure *failure)
+{
+    ovnha_findings_add(f, OVNHA_WARNING, kind, failure->node, "%s is degraded on %s: %s",
+                       failure->resource, failure->node, failure->reason);
+    f->finding[f->n - 1].failure = failure;
+    ovnha_advise(f, "fix the cause, which ends this warning; %s",
+                 ovnha_exit_cause(failure->reason) == OVNHA_EXIT_FAILED_DISK
+                     ? OVNHA_SEE("Failed file system")
+                     : OVNHA_SEE("Degraded resource"));
+}
+
 void ovnha_find_failed_action(struct ovnha_findings *f,
                               const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure)
 {
+    if (failure->is_degraded) {
+        ovnha_find_degraded(f, OVNHA_FINDING_FAILED_ACTION, failure);
+        return;
+    }
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FAILED_ACTION, failure->node,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);

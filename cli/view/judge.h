@@ -112,4 +112,8 @@ bool ovnha_is_left_behind(const char *constraint);
 void ovnha_find_move(struct ovnha_findings *findings, enum ovnha_severity severity,
                      const struct ovnha_cli_location *move);
 
+/* For a failure with `is_degraded`. */
+void ovnha_find_degraded(struct ovnha_findings *f, enum ovnha_finding_kind kind,
+                         const struct ovnha_cli_failure *failure);
+
 #endif

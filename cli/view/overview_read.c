@@ -11,7 +11,6 @@
 
 #include "bundle.h"
 #include "cli/base/text_codes.h"
-#include "relay.h"
 #include "vip.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
@@ -159,8 +158,7 @@ static void take_service_failures(struct ovnha_overview *o)
 
     for (size_t i = 0; i < o->cluster.n_failures && n < OVNHA_OVERVIEW_SERVICE_FAILURES;
          i++) {
-        if (is_service(&o->cluster, o->cluster.failure[i].resource) &&
-            !ovnha_cli_has_recovered(&o->cluster, &o->cluster.failure[i])) {
+        if (is_service(&o->cluster, o->cluster.failure[i].resource)) {
             o->service_failure[n++] = o->cluster.failure[i];
         }
     }
@@ -176,9 +174,8 @@ static void keep_own_failures(struct ovnha_overview *overview)
     size_t n = 0;
 
     for (size_t i = 0; i < overview->cluster.n_failures && n < FAILURES_MAX; i++) {
-        if ((strcmp(failure[i].resource, overview->resource) == 0 ||
-             strcmp(failure[i].resource, overview->vip) == 0) &&
-            !ovnha_cli_has_recovered(&overview->cluster, &failure[i])) {
+        if (strcmp(failure[i].resource, overview->resource) == 0 ||
+            strcmp(failure[i].resource, overview->vip) == 0) {
             failure[n++] = failure[i];
         }
     }

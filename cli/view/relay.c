@@ -95,39 +95,6 @@ static const xmlNode *history_of(const struct ovnha_cli_cluster *cluster, const 
                                  id);
 }
 
-bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
-                          const char *node)
-{
-    const xmlNode *history = history_of(cluster, id, node);
-
-    return history && ovnha_xml_attribute_is(history, "type", "ovn-relay") &&
-           ends_degraded(history);
-}
-
-static const xmlNode *history_with(const struct ovnha_cli_cluster *cluster,
-                                   const struct ovnha_cli_failure *failure)
-{
-    return history_of(cluster, failure->resource,
-                      failure->guest ? failure->guest : failure->node);
-}
-
-bool ovnha_cli_is_degraded(const struct ovnha_cli_cluster *cluster,
-                           const struct ovnha_cli_failure *failure)
-{
-    char id[300];
-
-    snprintf(id, sizeof id, "%s_last_failure_0", failure->resource);
-    return is_degraded(
-        ovnha_xml_child_by_id(history_with(cluster, failure), "lrm_rsc_op", id));
-}
-
-bool ovnha_cli_has_recovered(const struct ovnha_cli_cluster *cluster,
-                             const struct ovnha_cli_failure *failure)
-{
-    return ovnha_cli_is_degraded(cluster, failure) &&
-           !ends_degraded(history_with(cluster, failure));
-}
-
 static const char *attribute_of(const struct ovnha_cli_cluster *cluster, const char *node,
                                 const char *name)
 {
@@ -159,4 +126,59 @@ const char *ovnha_cli_condition(const struct ovnha_cli_cluster *cluster,
     return value && strcmp(value, "none") != 0 && ovnha_cli_runs_on(resource, node)
                ? value
                : NULL;
+}
+
+bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
+                          const char *node)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        if (strcmp(one->id, id) == 0 && ovnha_cli_is_relay(one)) {
+            return ovnha_cli_condition(cluster, one, node, "degraded") ||
+                   ends_degraded(history_of(cluster, id, node));
+        }
+    }
+    return false;
+}
+
+static void drop_superseded(struct ovnha_cli_cluster *cluster)
+{
+    size_t n = 0;
+    char id[300];
+
+    for (size_t i = 0; i < cluster->n_failures; i++) {
+        struct ovnha_cli_failure one = cluster->failure[i];
+        const xmlNode *history =
+            history_of(cluster, one.resource, one.guest ? one.guest : one.node);
+
+        snprintf(id, sizeof id, "%s_last_failure_0", one.resource);
+        one.is_degraded = is_degraded(ovnha_xml_child_by_id(history, "lrm_rsc_op", id));
+        if (!one.is_degraded || ends_degraded(history)) {
+            cluster->failure[n++] = one;
+        }
+    }
+    cluster->n_failures = n;
+}
+
+void ovnha_cli_read_degraded(struct ovnha_cli_cluster *cluster)
+{
+    drop_superseded(cluster);
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        for (size_t k = 0; k < one->n_on; k++) {
+            const struct ovnha_cli_failure failure = {
+                .resource = one->id,
+                .node = one->on[k],
+                .task = "monitor",
+                .reason = ovnha_cli_condition(cluster, one, one->on[k], "degraded"),
+                .when = "",
+                .is_degraded = true};
+
+            if (failure.reason) {
+                *OVNHA_CLI_ADD(cluster->failure, cluster->n_failures) = failure;
+            }
+        }
+    }
 }

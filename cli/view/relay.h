@@ -21,17 +21,13 @@ bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource)
 
 bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node);
 
-/* Whether `id` is a relay whose last monitor on `node` found no database.  The list of
- * failures would keep that result after a recovery. */
+/* Whether `id` is a relay whose last monitor on `node` found no database. */
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
                           const char *node);
 
-/* Whether the failure is a degraded result, and whether a later result supersedes that.
- */
-bool ovnha_cli_is_degraded(const struct ovnha_cli_cluster *cluster,
-                           const struct ovnha_cli_failure *failure);
-bool ovnha_cli_has_recovered(const struct ovnha_cli_cluster *cluster,
-                             const struct ovnha_cli_failure *failure);
+/* Makes the failures list the instances that are degraded now, and no others that were.
+ * An agent reports that in a node attribute or with its exit code. */
+void ovnha_cli_read_degraded(struct ovnha_cli_cluster *cluster);
 
 /* What a running instance reports in the attribute ovnha-RESOURCE-NAME, or NULL. */
 const char *ovnha_cli_condition(const struct ovnha_cli_cluster *cluster,

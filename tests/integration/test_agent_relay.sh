@@ -200,7 +200,27 @@ expect 1 start 0 "^OVN_Southbound is unreachable at tcp:127.0.0.77:6642,tcp:127.
 expect 1 monitor 0 "${nowhere[@]}"
 touch -d "1 minute ago" /run/ovn/relay-sb.pid
 expect 1 monitor 190 "^OVN_Southbound is unreachable at" "${nowhere[@]}"
-expect 1 stop 0 "${nowhere[@]}"
+
+expecting="a degraded result under Pacemaker"
+mkdir "$work/tools"
+# shellcheck disable=SC2016
+printf '#!/bin/sh\necho "$4" >"%s/$2"\n' "$work" >"$work/tools/attrd_updater"
+chmod +x "$work/tools/attrd_updater"
+ordered=("${nowhere[@]}" OCF_RESKEY_CRM_meta_on_node_uuid=1 CIB_file="$work/cib" PATH="$work/tools:$host_path")
+mkdir "$work/ovnha-sb-degraded" # the update fails
+expect 1 monitor 190 unreachable "${ordered[@]}"
+rmdir "$work/ovnha-sb-degraded"
+expect 1 monitor 0 unreachable "${ordered[@]}"
+ok "an attribute has the reason" grep -q unreachable "$work/ovnha-sb-degraded"
+if command -v cibadmin >/dev/null; then
+	for selected in ovndb-in-sync:190 sb-degraded:0; do
+		cibadmin --empty | sed "s|</configuration>|<alerts><alert id='a' path='/ovnha-alert'><select><select_attributes>\
+			<attribute id='b' name='ovnha-${selected%:*}'/></select_attributes></select></alert></alerts>&|" >"$work/cib"
+		expect 1 monitor "${selected#*:}" unreachable "${ordered[@]}"
+	done
+fi
+expect 1 stop 0 "${ordered[@]}"
+is "a stop withdraws it" "$(<"$work/ovnha-sb-degraded")" none
 
 expecting="a long first load"
 pid=$(pid_of 1 sb)

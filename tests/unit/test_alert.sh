@@ -95,6 +95,10 @@ says "a guest node is reported as its host" notice "ovndb: host7 is now the acti
 	CRM_alert_node=ovndb-bundle-1
 says "a host whose name ends in a number keeps it" notice "ovndb: controller-1 is now the active node" "${event[@]}" \
 	CRM_alert_node=controller-1
+words attribute degraded "ovn-northd is absent"
+says "a degraded instance" warning "ovndb: node2 is degraded: ovn-northd is absent" "${event[@]}"
+words attribute degraded none
+silent "its recovery" "${event[@]}"
 words operation monitor 190 0
 says "a degraded replica" warning \
 	"ovndb: the replica on node2 is degraded; run 'crm_mon -1rf' for details" "${event[@]}"

@@ -220,11 +220,11 @@ static void test_cases(void **state)
 static void test_failed_actions(void **state)
 {
     static struct ovnha_cli_failure failures[] = {
-        {"ovndb", "node2", "start", "no such user", "then", false, NULL, NULL},
-        {"ovndb", "node3", "start", "no such user", "later", false, NULL, NULL},
-        {"ovndb", "node1", "start", "disk full", "then", false, NULL, NULL},
-        {"ovndb", "node1", "stop", "timed out", "then", false, NULL, NULL},
-        {"vip", "node1", "start", "no such interface", "then", false, NULL, NULL},
+        {"ovndb", "node2", "start", "no such user", "then", .in_bundle = false},
+        {"ovndb", "node3", "start", "no such user", "later", .in_bundle = false},
+        {"ovndb", "node1", "start", "disk full", "then", .in_bundle = false},
+        {"ovndb", "node1", "stop", "timed out", "then", .in_bundle = false},
+        {"vip", "node1", "start", "no such interface", "then", .in_bundle = false},
     };
 
     (void)state;

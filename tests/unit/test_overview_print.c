@@ -375,7 +375,7 @@ static void test_a_crash_that_revealed_damage(void **state)
 {
     struct ovnha_cli_failure failure = {"ovndb", "node2", "monitor",
                                         "nb has died (stale pidfile)",
-                                        "Sat Nov 21 16:48:33 2026", false, NULL, NULL};
+                                        "Sat Nov 21 16:48:33 2026", .in_bundle = false};
     struct ovnha_overview_damage *damage = &overview->node[1].db[0].damage;
 
     (void)state;

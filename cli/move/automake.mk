@@ -36,8 +36,6 @@ cli_ovnha_SOURCES += \
 	cli/move/request.c \
 	cli/move/request.h \
 	cli/move/restart.c \
-	cli/move/restart_services.c \
-	cli/move/restart_services.h \
 	cli/move/restart_turn.c \
 	cli/move/restart_turn.h \
 	cli/move/restart_values.c \

@@ -9,6 +9,7 @@
 #include "cli/view/judge.h"
 #include "cli/view/judge_preference.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/relay.h"
 #include "move.h"
 #include "preflight.h"
 
@@ -55,17 +56,76 @@ static bool is_out_of_sync(const struct ovnha_cli_cluster *cluster, const char *
            !ovnha_members_find(&cluster->record.in_sync, node);
 }
 
-static int rank(const struct ovnha_cli_cluster *cluster,
-                const struct ovnha_cli_node *node)
+bool ovnha_restart_lacks_database(const struct ovnha_cli_cluster *cluster,
+                                  const char *node)
 {
-    if (node->role == OVNHA_CLI_PROMOTED) {
+    return ovnha_cli_condition(cluster, cluster->db, node, "no-database") != NULL;
+}
+
+static bool has_failed(const struct ovnha_cli_node *node)
+{
+    return !ovnha_cli_role_runs(node->role) && node->failcount >= OVNHA_CLI_INFINITE;
+}
+
+bool ovnha_restart_is_last_working(const struct ovnha_cli_cluster *cluster,
+                                   const char *node)
+{
+    bool has_broken = false;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *one = &cluster->node[i];
+
+        if (has_failed(one) || ovnha_restart_lacks_database(cluster, one->name)) {
+            has_broken = true;
+        } else if (ovnha_cli_role_runs(one->role) && strcmp(one->name, node) != 0) {
+            return false;
+        }
+    }
+    return has_broken && ovnha_cli_runs_on(cluster->db, node) &&
+           !ovnha_restart_lacks_database(cluster, node);
+}
+
+static bool is_active(const struct ovnha_cli_cluster *databases, const char *node)
+{
+    const struct ovnha_cli_node *one = ovnha_cli_cluster_node(databases, node);
+
+    return one && one->role == OVNHA_CLI_PROMOTED;
+}
+
+bool ovnha_restart_needs_switchover(const struct ovnha_cli_cluster *databases,
+                                    const char *id, const char *node)
+{
+    struct ovnha_cli_cluster view;
+    bool needs = false;
+
+    if (!is_active(databases, node)) {
+        return false;
+    }
+    ovnha_cli_cluster_view_on(databases, node, &view);
+    for (size_t i = 0; i < view.n_resources; i++) {
+        const struct ovnha_cli_resource *one = &view.resource[i];
+
+        needs |= strcmp(one->id, id) == 0 && (one == view.db || one->with_promoted ||
+                                              ovnha_cli_is_relay_at_virtual_ip(one));
+    }
+    ovnha_cli_cluster_free_view(&view);
+    return needs;
+}
+
+static int rank(const struct ovnha_cli_cluster *cluster,
+                const struct ovnha_cli_cluster *databases, const char *node)
+{
+    if (is_active(databases, node)) {
         return 2;
     }
-    return is_out_of_sync(cluster, node->name) ? 0 : 1;
+    return is_out_of_sync(cluster, node) || ovnha_restart_lacks_database(cluster, node)
+               ? 0
+               : 1;
 }
 
 const struct ovnha_cli_node *ovnha_restart_next(const struct ovnha_restart_queue *queue,
-                                                const struct ovnha_cli_cluster *cluster)
+                                                const struct ovnha_cli_cluster *cluster,
+                                                const struct ovnha_cli_cluster *databases)
 {
     const struct ovnha_cli_node *next = NULL;
 
@@ -74,7 +134,8 @@ const struct ovnha_cli_node *ovnha_restart_next(const struct ovnha_restart_queue
 
         if (ovnha_cli_role_runs(node->role) &&
             ovnha_restart_has(queue, cluster, node->name) &&
-            (!next || rank(cluster, node) < rank(cluster, next))) {
+            (!next || rank(cluster, databases, node->name) <
+                          rank(cluster, databases, next->name))) {
             next = node;
         }
     }
@@ -127,19 +188,71 @@ void ovnha_restart_find_other(struct ovnha_findings *f,
     ovnha_advise(f, "wait for that restart, or until that time, and try again");
 }
 
+bool ovnha_restart_can_stop(const struct ovnha_restart_queue *queue,
+                            const struct ovnha_cli_cluster *cluster,
+                            struct ovnha_findings *f)
+{
+    const struct ovnha_cli_location *other =
+        ovnha_cli_constraint_of(cluster, OVNHA_CLI_TO_RESTART);
+    bool can_stop = !other || other->inactive;
+
+    if (!can_stop) {
+        ovnha_restart_find_other(f, other);
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (ovnha_restart_has(queue, cluster, node->name) &&
+            ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node)) {
+            can_stop = false;
+        }
+    }
+    return can_stop;
+}
+
+/* A repeated command must not give a harmful value or program to one node after another.
+ */
+void ovnha_restart_check_service(const struct ovnha_restart_queue *queue,
+                                 const struct ovnha_cli_cluster *cluster,
+                                 const struct ovnha_cli_rollout *rollout,
+                                 bool sets_values, const char *next,
+                                 struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < cluster->n_nodes && queue->n > 0; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (ovnha_restart_has(queue, cluster, node->name)) {
+            continue;
+        }
+        if (rollout->n > 0 &&
+            !ovnha_cli_rollout_is_pending(cluster, rollout, node->name) &&
+            (ovnha_restart_lacks_database(cluster, node->name) ||
+             node->failcount >= OVNHA_CLI_INFINITE)) {
+            ovnha_say(f, OVNHA_CRITICAL, "%s does not work with the new values on %s",
+                      cluster->db->id, node->name);
+            ovnha_advise(f, "for the cause and the way back: ovnha status");
+        } else if (!sets_values && has_failed(node)) {
+            ovnha_say(f, OVNHA_CRITICAL,
+                      "%s has failed on %s, and may not start again on the other nodes",
+                      cluster->db->id, node->name);
+            ovnha_advise(f, "repair that instance first; for the cause: ovnha status");
+        }
+    }
+    if (next && ovnha_restart_is_last_working(cluster, next)) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s works only on %s, where it would stop",
+                  cluster->db->id, next);
+        ovnha_advise(f, "wait for the other instances, or repair them: ovnha status");
+    }
+}
+
 void ovnha_restart_check(const struct ovnha_restart_queue *queue,
                          const struct ovnha_cli_cluster *cluster,
                          struct ovnha_findings *f)
 {
-    const struct ovnha_cli_location *other =
-        ovnha_cli_constraint_of(cluster, OVNHA_CLI_TO_RESTART);
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
-    const struct ovnha_cli_node *next = ovnha_restart_next(queue, cluster);
+    const struct ovnha_cli_node *next = ovnha_restart_next(queue, cluster, cluster);
     const bool moves = active && ovnha_restart_has(queue, cluster, active->name);
 
-    if (other && !other->inactive) {
-        ovnha_restart_find_other(f, other);
-    }
     if (!next) {
         return;
     }
@@ -153,7 +266,6 @@ void ovnha_restart_check(const struct ovnha_restart_queue *queue,
 
         if (ovnha_cli_role_runs(node->role) &&
             ovnha_restart_has(queue, cluster, node->name)) {
-            (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
             check_instance_preferences(cluster, node->name, f);
         }
     }

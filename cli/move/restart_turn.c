@@ -14,7 +14,10 @@
 
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
+#include "cli/view/relay.h"
+#include "cli/view/takeover.h"
 #include "constraint.h"
+#include "mover.h"
 #include "restart_values.h"
 
 #define LOOK_MS 300
@@ -22,6 +25,18 @@
 #define PATCHES_MAX 20
 
 #define STOP_MS (80L * 1000)
+
+/* The time that a wait leaves for the checks that follow it. */
+#define CHECKS_MS 10000
+
+/* An idle relay gets its first transaction ID a second after it has loaded the rows
+ * (feeder/README.md).  No chassis can resume there before that. */
+#define FIRST_ID_MS 1500
+
+const char *ovnha_restart_name(const struct ovnha_restart *restart)
+{
+    return restart->rollout.service ? restart->rollout.service : "the instance";
+}
 
 int ovnha_restart_give_up(struct ovnha_cli_work *work, const char *why)
 {
@@ -145,11 +160,10 @@ static int ban(struct ovnha_restart_turn *turn, const struct ovnha_cli_move_ids 
 {
     struct ovnha_cli_work *work = turn->restart->work;
     char xml[OVNHA_CLI_MOVE_XML_SIZE];
-    const char *service = turn->restart->rollout.service;
     struct ovnha_err err = {"the node name cannot be used in a constraint"};
 
     ovnha_cli_tell(work, "stopping %s on %s (constraint %s)",
-                   service ? service : "the instance", turn->node, ids->constraint);
+                   ovnha_restart_name(turn->restart), turn->node, ids->constraint);
     if (format_ban(turn, ids, xml) &&
         ovnha_cli_constraint_add(work, xml, &err) == OVNHA_OK) {
         return EXIT_OK;
@@ -172,6 +186,13 @@ static void renew_ban(struct ovnha_restart_turn *turn,
     }
 }
 
+static bool is_idle(const struct ovnha_restart_turn *turn, struct ovnha_cli_cluster *now)
+{
+    const struct ovnha_cli_limit limit = ovnha_cli_work_limit(turn->restart->work);
+
+    return strcmp(ovnha_cli_cluster_state(now->dc, limit, now->state), "S_IDLE") == 0;
+}
+
 /* Returns false while it is worth waiting.  `why` is "" if the instance has stopped. */
 static bool has_settled(const struct ovnha_restart_turn *turn,
                         struct ovnha_cli_cluster *now, char why[300])
@@ -183,10 +204,7 @@ static bool has_settled(const struct ovnha_restart_turn *turn,
                  node && node->blocked ? "failed to stop" : "left the cluster");
         return true;
     }
-    if (ovnha_cli_role_runs(node->role) || node->pending_op[0] ||
-        strcmp(ovnha_cli_cluster_state(now->dc, ovnha_cli_work_limit(turn->restart->work),
-                                       now->state),
-               "S_IDLE") != 0) {
+    if (ovnha_cli_role_runs(node->role) || node->pending_op[0] || !is_idle(turn, now)) {
         return false;
     }
     why[0] = '\0';
@@ -234,16 +252,6 @@ static int stop_and_release(struct ovnha_restart_turn *turn,
     return code;
 }
 
-int ovnha_restart_check_move(const struct ovnha_cli_work *work, int moved)
-{
-    if (ovnha_cli_interrupted() || moved == EXIT_UNKNOWN) {
-        return EXIT_UNKNOWN;
-    }
-    return moved == EXIT_OK || (moved == EXIT_WARNING && work->cli->force)
-               ? EXIT_OK
-               : EXIT_CRITICAL;
-}
-
 int ovnha_restart_stop_and_start(struct ovnha_restart_turn *turn)
 {
     struct ovnha_cli_work *work = turn->restart->work;
@@ -251,6 +259,15 @@ int ovnha_restart_stop_and_start(struct ovnha_restart_turn *turn)
 
     if (ovnha_cli_interrupted()) {
         return EXIT_UNKNOWN;
+    }
+    /* An instance that has left with the role only needs its former values removed. */
+    if (turn->restart->rollout.service &&
+        !ovnha_cli_runs_on(turn->before->db, turn->node)) {
+        turn->n_awaited = ovnha_restart_awaited(&turn->restart->queue, turn->before,
+                                                turn->before, turn->node, turn->awaited);
+        return turn->restart->rollout.n > 0
+                   ? ovnha_restart_write_values(turn->restart, "")
+                   : EXIT_OK;
     }
     if (!ovnha_cli_constraint_begin(work, turn->before, OVNHA_CLI_TO_RESTART,
                                     &constraint)) {
@@ -263,35 +280,120 @@ int ovnha_restart_stop_and_start(struct ovnha_restart_turn *turn)
 }
 
 /*
- * Before and after.
+ * Waiting for a service.
  */
 
-/* With --set, an instance that already runs with the values is left alone. */
-void ovnha_restart_fill_queue(struct ovnha_restart *restart,
-                              const struct ovnha_cli_cluster *cluster)
-{
-    for (size_t i = 0; i < cluster->n_nodes; i++) {
-        const char *node = cluster->node[i].name;
+/* Returns false while it is worth waiting.  Empties `why` if all is well. */
+typedef bool condition(const struct ovnha_restart_turn *turn,
+                       struct ovnha_cli_cluster *now, char why[300]);
 
-        if (ovnha_cli_role_runs(cluster->node[i].role) &&
-            (restart->work->cli->n_sets == 0 ||
-             ovnha_cli_rollout_is_pending(cluster, &restart->rollout, node) ||
-             ovnha_restart_rejection(cluster, &restart->rollout, node))) {
-            ovnha_restart_add(&restart->queue, cluster, node);
-        }
-    }
+static bool await(const struct ovnha_restart_turn *turn, condition *is_met, char why[300])
+{
+    bool is_over;
+
+    snprintf(why, 300, "Pacemaker is busy or not responding");
+    do {
+        struct ovnha_cli_cluster now = {0};
+
+        is_over = ovnha_cli_glance(turn->restart->work, &now) && is_met(turn, &now, why);
+        ovnha_cli_cluster_free(&now);
+    } while (!is_over && ovnha_cli_pause(turn->restart->work, LOOK_MS));
+    return !why[0];
 }
 
-void ovnha_restart_note_unfinished(const struct ovnha_restart *restart,
-                                   struct ovnha_findings *findings)
+static bool has_others(const struct ovnha_restart_turn *turn,
+                       struct ovnha_cli_cluster *now, char why[300])
 {
-    char command[OVNHA_FINDING_TEXT];
+    why[0] = '\0'; /* the checks report the result */
+    return !ovnha_restart_is_last_working(now, turn->node) ||
+           ovnha_deadline_left(turn->restart->work->deadline, ovnha_now()) <= CHECKS_MS;
+}
 
-    if (restart->rollout.n > restart->work->cli->n_sets) {
-        ovnha_cli_rollout_command(&restart->rollout, command);
-        ovnha_say(findings, OVNHA_FINE, "this completes an unfinished change: %.600s",
-                  command);
+static bool serves(const struct ovnha_restart_turn *turn, struct ovnha_cli_cluster *now,
+                   char why[300])
+{
+    if (!is_idle(turn, now)) {
+        return false;
     }
+    for (size_t i = 0; i < turn->n_awaited; i++) {
+        if (ovnha_cli_cannot_sync(&turn->stopped, now, turn->awaited[i], why)) {
+            return true;
+        }
+    }
+    snprintf(why, 300, "%.100s has not started again", now->db->id);
+    for (size_t i = 0; i < now->n_nodes; i++) {
+        const char *node = now->node[i].name;
+
+        if (now->node[i].pending_op[0]) {
+            return false;
+        }
+        if (ovnha_restart_lacks_database(now, node) &&
+            !(turn->restart->work->cli->force &&
+              ovnha_restart_lacks_database(turn->before, node)) &&
+            !ovnha_restart_has(&turn->restart->queue, now, node)) {
+            snprintf(why, 300, "%.100s on %.100s has no database", now->db->id, node);
+            return ovnha_cli_is_cut_off(now, now->db->id, node);
+        }
+    }
+    if (now->db->n_on >= turn->before->db->n_on) {
+        why[0] = '\0';
+    }
+    return !why[0];
+}
+
+static bool is_not_ready(const struct ovnha_cli_cluster *databases, const char *node)
+{
+    const struct ovnha_cli_node *one = ovnha_cli_cluster_node(databases, node);
+
+    return one && ovnha_cli_impediments(databases, one) & OVNHA_IS_NOT_READY;
+}
+
+/* The node's daemon has lowered its score while the relay was away. */
+static bool is_ready_again(const struct ovnha_restart_turn *turn,
+                           struct ovnha_cli_cluster *now, char why[300])
+{
+    why[0] = '\0';
+    if (is_not_ready(now, turn->node) && !is_not_ready(turn->databases, turn->node)) {
+        snprintf(why, 300, "%s could not serve clients yet", turn->node);
+    }
+    return !why[0];
+}
+
+void ovnha_restart_await_others(const struct ovnha_restart_turn *turn)
+{
+    char why[300];
+
+    (void)await(turn, has_others, why);
+}
+
+int ovnha_restart_await_service(const struct ovnha_restart_turn *turn)
+{
+    struct ovnha_cli_work *work = turn->restart->work;
+    char why[300];
+
+    ovnha_activity_step("Waiting for %s to have its database", turn->before->db->id);
+    if (!await(turn, serves, why)) {
+        return ovnha_restart_give_up(work, why);
+    }
+    (void)ovnha_cli_pause(work, FIRST_ID_MS);
+    return EXIT_OK;
+}
+
+/*
+ * After the start.
+ */
+
+int ovnha_restart_await_readiness(const struct ovnha_restart_turn *turn)
+{
+    struct ovnha_cli_work *work = turn->restart->work;
+    char why[300];
+    const bool is_ready =
+        turn->restart->rollout.service
+            ? !turn->databases->db || work->cli->force || await(turn, is_ready_again, why)
+            : ovnha_cli_await_sync(work, &turn->stopped, NULL, turn->awaited,
+                                   turn->n_awaited, why);
+
+    return is_ready ? EXIT_OK : ovnha_restart_give_up(work, why);
 }
 
 int ovnha_restart_check_values(const struct ovnha_restart_turn *turn)

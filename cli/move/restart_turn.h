@@ -13,28 +13,32 @@ struct ovnha_restart {
     struct ovnha_restart_queue queue;
     size_t n_running; /* at the beginning */
     char *sets;       /* the parameters as this command has found or written them */
-    struct ovnha_restart_service *services; /* a list (restart_services.h) */
-    bool is_included;                       /* this is a service in such a list */
+    struct ovnha_cli own, databases; /* as `work->cli`, each selects that resource */
+
+    /* The restart of the databases is the head of a list of their services. */
+    struct ovnha_restart *next;
+    struct ovnha_cli_cluster first; /* of such a service, at the beginning; else empty */
+    bool is_skipped;                /* Pacemaker does not manage all its instances */
+    bool is_early;                  /* it restarts with the databases of each node */
 };
 
 /* The restart of one instance. */
 struct ovnha_restart_turn {
     struct ovnha_restart *restart;
-    const struct ovnha_cli_cluster *before;
+    const struct ovnha_cli_cluster *before, *databases;
     const char *node;
+    bool moves;                       /* a switchover comes first */
     ovnha_msec renew_at;              /* of the ban */
+    struct ovnha_cli_cluster moved;   /* becomes `before` of a service */
     struct ovnha_cli_cluster stopped; /* its failures predate the start */
     size_t n_awaited;
     const char *awaited[OVNHA_NODES_MAX];
 };
 
-void ovnha_restart_fill_queue(struct ovnha_restart *restart,
-                              const struct ovnha_cli_cluster *cluster);
-int ovnha_restart_give_up(struct ovnha_cli_work *work, const char *why);
+/* "the instance", or the ID of a service. */
+const char *ovnha_restart_name(const struct ovnha_restart *restart);
 
-/* Announces the values that an interrupted command has left to apply. */
-void ovnha_restart_note_unfinished(const struct ovnha_restart *restart,
-                                   struct ovnha_findings *findings);
+int ovnha_restart_give_up(struct ovnha_cli_work *work, const char *why);
 
 /* Fails if another command has changed the parameters. */
 int ovnha_restart_check_sets(const struct ovnha_restart *restart,
@@ -43,11 +47,15 @@ int ovnha_restart_check_sets(const struct ovnha_restart *restart,
 /* Applies ovnha_cli_rollout_patch(). */
 int ovnha_restart_write_values(struct ovnha_restart *restart, const char *released);
 
-/* Whether a stop may follow a switchover with the exit code `moved`. */
-int ovnha_restart_check_move(const struct ovnha_cli_work *work, int moved);
-
 /* Does not wait for the start.  The caller frees `turn->stopped`. */
 int ovnha_restart_stop_and_start(struct ovnha_restart_turn *turn);
+
+/* For a service, these wait until another instance works, and until the new one does. */
+void ovnha_restart_await_others(const struct ovnha_restart_turn *turn);
+int ovnha_restart_await_service(const struct ovnha_restart_turn *turn);
+
+/* Waits until the node can be promoted again.  `work` must select the databases. */
+int ovnha_restart_await_readiness(const struct ovnha_restart_turn *turn);
 
 /* Fails if a restarted instance has rejected a new value. */
 int ovnha_restart_check_values(const struct ovnha_restart_turn *turn);

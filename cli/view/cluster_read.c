@@ -266,17 +266,28 @@ enum ovnha_result ovnha_cli_cluster_read_any(const char *resource,
 {
     const enum ovnha_result result =
         ovnha_cli_cluster_read(resource, limit, cluster, err);
+    char names[300] = "";
 
     if (result != OVNHA_ERR_MISSING || !resource) {
         return result;
     }
     for (size_t i = 0; i < cluster->n_resources && !cluster->db; i++) {
-        if (ovnha_cli_is_service(&cluster->resource[i]) &&
-            ovnha_cli_is_named(&cluster->resource[i], resource)) {
-            cluster->db = &cluster->resource[i];
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+        const size_t length = strlen(names);
+
+        if (!ovnha_cli_is_service(one) && strcmp(one->type, "ovndb-servers") != 0) {
+            continue;
         }
+        snprintf(names + length, sizeof names - length, " %s", one->id);
+        cluster->db = ovnha_cli_is_named(one, resource) ? one : NULL;
     }
-    if (!cluster->db) {
+    if (!cluster->db && names[0]) {
+        return ovnha_fail(
+            err, result,
+            "the cluster has no database, relay or ovn-northd resource '%s': specify one of:%s",
+            resource, names);
+    }
+    if (!cluster->db || !ovnha_cli_is_service(cluster->db)) {
         return result;
     }
     read_chosen(cluster);

@@ -183,7 +183,7 @@ ok "a failed relay prevents a restart" says 2 "relay has failed on node1" restar
 ok "... also of the relays alone" says 2 "relay has failed on node1" restart --dry-run -r relay
 use_relays serves loads loads
 ok "the last working relay does not stop" says 2 "relay works only on node1" restart --dry-run
-ok "... but another one can restart first" says 0 "relay will restart on node2" restart --dry-run -r relay
+ok "... but another one can restart first" says 0 "order of the restarts: node2," restart --dry-run -r relay
 use_relays serves loads serves
 ok "one of two working relays can stop" says 0 "relay will restart too" restart --dry-run
 use_relays loads serves loads
@@ -191,6 +191,14 @@ ok "... and so can one without its database" says 0 "relay will restart too" res
 use_relays serves unmanaged serves
 ok "an unmanaged relay is skipped" says 0 "relay is not managed, and will not restart" restart --dry-run
 ok "... unless it is selected" says 2 "relay is not managed on node2" restart --dry-run -r relay
+ok "a mistyped resource is answered with the choices" says 3 "resource 'rely': specify one of: ovndb relay" restart -r rely
+use_relays unmanaged unmanaged serves
+sed -i '/<node name="node[12]"/s/maintenance="false"/maintenance="true"/' "$work/mon"
+for resource in ovndb relay; do
+	is "$resource: maintenance is reported without its consequences" \
+		"$("$OVNHA_BUILDDIR/cli/ovnha" restart --dry-run -r $resource | grep -v next:)" \
+		"$(printf '  error    %s is in maintenance mode\n' node1 node2)"
+done
 use_relays serves serves serves "$(set_for ovnha-set-relay-new ne 16643 | sed s/max_lag/port/)"
 unfinished="unfinished change: ovnha restart --resource relay --set port=16643"
 ok "a relay's unfinished change is announced" says 0 "$unfinished" restart --dry-run

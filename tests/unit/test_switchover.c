@@ -81,9 +81,11 @@ static void ask_restart(const struct ovnha_cli_cluster *cluster, struct text *ou
     struct ovnha_findings findings = {0};
     const struct ovnha_cli_node *node;
 
-    ovnha_restart_check(&queue, cluster, &findings);
+    if (ovnha_restart_can_stop(&queue, cluster, &findings)) {
+        ovnha_restart_check(&queue, cluster, &findings);
+    }
     add_findings(out, &findings);
-    while ((node = ovnha_restart_next(&queue, cluster))) {
+    while ((node = ovnha_restart_next(&queue, cluster, cluster))) {
         add(out, node->name);
         ovnha_restart_remove(&queue, cluster, node->name);
     }

@@ -176,14 +176,19 @@ static void test_over_tcp(void **state)
     /* An outage that has begun before the measurement counts from its first attempt. */
     struct ovnha_cli_outage outage;
     struct ovnha_cli_outage_result result;
+    const ovnha_msec deadline = generous();
 
-    assert_int_equal(kill(server->pid, SIGSTOP), 0);
-    begin(&cluster, &outage);
-    poll(NULL, 0, 1000);
-    assert_int_equal(kill(server->pid, SIGCONT), 0);
-    poll(NULL, 0, 500);
-    ovnha_cli_outage_end(&outage, 5000, 0, &result);
-    assert_true(result.successes == 0 || result.longest_ms >= 1000);
+    do { /* a measurement without any success does not wait for one */
+        assert_false(ovnha_deadline_passed(deadline, ovnha_now()));
+        assert_int_equal(kill(server->pid, SIGSTOP), 0);
+        assert_int_equal(waitpid(server->pid, NULL, WUNTRACED), server->pid);
+        begin(&cluster, &outage);
+        poll(NULL, 0, 1000);
+        assert_int_equal(kill(server->pid, SIGCONT), 0);
+        poll(NULL, 0, 500);
+        ovnha_cli_outage_end(&outage, GENEROUS_MS, 0, &result);
+    } while (result.successes == 0);
+    assert_true(result.longest_ms >= 1000);
 
     turn_read_only(server);
     expect_no_writes(&cluster);

@@ -40,8 +40,6 @@ cli_ovnha_SOURCES += \
 	cli/move/restart_turn.h \
 	cli/move/restart_values.c \
 	cli/move/restart_values.h \
-	cli/move/slow_disks.c \
-	cli/move/slow_disks.h \
 	cli/move/switchover.c \
 	cli/move/warm_target.c \
 	cli/move/warm_target.h \

@@ -8,8 +8,12 @@
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/overview.h"
 #include "cli/view/takeover.h"
 #include "move.h"
+
+/* From here on, the flushes of a promotion take longer than all the rest of it. */
+#define SLOW_MS 500
 
 /*
  * The cluster.
@@ -170,6 +174,29 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
             choose(cluster, active->name, false, "no other node can be promoted", f);
     }
     offer_manual_promotion(f);
+}
+
+static void check_disk(const struct ovnha_overview *overview, const char *name,
+                       struct ovnha_findings *f)
+{
+    const struct ovnha_overview_node *node = ovnha_overview_node(overview, name);
+
+    if (node && node->flush_ms >= SLOW_MS) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "the disk of %s is slow: a flush takes %.1f s, and writes pause for at "
+                  "least five flushes",
+                  name, (double)node->flush_ms / 1000);
+        ovnha_advise(f, "wait until the disk is fast again, or %s",
+                     OVNHA_SEE("Hung or slow disk"));
+    }
+}
+
+void ovnha_cli_preflight_hosts(const struct ovnha_overview *overview,
+                               struct ovnha_cli_preflight *preflight)
+{
+    check_disk(overview, preflight->from, &preflight->findings);
+    check_disk(overview, preflight->to, &preflight->findings);
+    ovnha_find_address_conflict(&preflight->findings, OVNHA_WARNING, &overview->cluster);
 }
 
 static bool has_text(const struct ovnha_findings *findings, const char *text)

@@ -50,4 +50,9 @@ void ovnha_cli_preflight_again(const struct ovnha_cli_cluster *before,
 void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
                                     const char *node, struct ovnha_findings *findings);
 
+/* Warns of what Pacemaker cannot see: slow disks, and a duplicate virtual IP. */
+struct ovnha_overview;
+void ovnha_cli_preflight_hosts(const struct ovnha_overview *overview,
+                               struct ovnha_cli_preflight *preflight);
+
 #endif

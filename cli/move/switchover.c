@@ -5,9 +5,10 @@
 #include <string.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/overview.h"
 #include "mover.h"
+#include "preflight.h"
 #include "recovery.h"
-#include "slow_disks.h"
 
 static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
               const char *wanted)
@@ -16,7 +17,13 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
     struct ovnha_cli_preflight preflight;
 
     ovnha_cli_preflight(cluster, wanted, &preflight);
-    ovnha_cli_check_disks(resource, &preflight);
+    if (preflight.findings.worst != OVNHA_CRITICAL &&
+        strcmp(preflight.from, preflight.to) != 0) {
+        struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+
+        ovnha_cli_preflight_hosts(overview, &preflight);
+        ovnha_overview_free(overview);
+    }
     if (work->json) {
         json_object_set_new(work->json, "resource", json_string(resource));
         json_object_set_new(work->json, "from", json_string(preflight.from));

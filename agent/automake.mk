@@ -14,7 +14,7 @@ agent_libcluster_a_SOURCES =
 # What needs libxml2 or Pacemaker's libraries, too.
 noinst_LIBRARIES += agent/libhelper.a
 agent_libhelper_a_SOURCES =
-helper_libs = agent/libhelper.a agent/libchild.a agent/libforecast.a agent/libxml.a $(RULES_LIBS)
+helper_libs = agent/libhelper.a agent/libforecast.a agent/libchild.a agent/libxml.a $(RULES_LIBS)
 
 include agent/ocf/automake.mk
 include agent/resident/automake.mk

@@ -29,8 +29,6 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/node_lookup.h \
 	agent/cluster/relocation.c \
 	agent/cluster/relocation.h \
-	agent/cluster/ring.c \
-	agent/cluster/ring.h \
 	agent/cluster/placement.c \
 	agent/cluster/placement.h \
 	agent/cluster/publisher.c \
@@ -44,4 +42,6 @@ agent_libcluster_a_SOURCES += \
 noinst_LIBRARIES += agent/libforecast.a
 agent_libforecast_a_SOURCES = \
 	agent/cluster/forecast.c \
-	agent/cluster/forecast.h
+	agent/cluster/forecast.h \
+	agent/cluster/ring.c \
+	agent/cluster/ring.h

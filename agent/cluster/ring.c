@@ -16,6 +16,7 @@
 
 /* Ends the child if Corosync does not answer. */
 #define COUNT_LIMIT_S 5
+#define BLOCKING_MS   1000
 
 struct ovnha_ring {
     cmap_handle_t cmap;
@@ -195,15 +196,21 @@ static bool has_unreported_loss(const struct ovnha_ring *ring)
     return !ring->incomplete && remaining < ring->n_reported;
 }
 
+struct count {
+    bool lacks_quorum;
+    struct ovnha_votes without; /* all the members */
+};
+
 /* Unlike Corosync's other services, votequorum normally answers during a
  * synchronization. */
 static enum ovnha_result count_votes(const struct ovnha_task_call *call)
 {
     const struct ovnha_ring *ring = call->aux;
-    bool *lacks_quorum = call->data;
+    struct count *count = call->data;
     struct votequorum_info info = {0};
     votequorum_handle_t votequorum;
     unsigned votes = 0;
+    bool are_present = true;
 
     if (votequorum_initialize(&votequorum, NULL) != CS_OK) {
         return OVNHA_ERR_UNAVAILABLE;
@@ -213,31 +220,54 @@ static enum ovnha_result count_votes(const struct ovnha_task_call *call)
             return OVNHA_ERR_UNAVAILABLE;
         }
         votes += info.node_votes;
+        are_present &= info.node_state == VOTEQUORUM_NODESTATE_MEMBER;
     }
-    *lacks_quorum =
-        !(info.flags & OVNHA_VARIABLE_QUORUM) && votes + info.qdevice_votes < info.quorum;
+    if (!(info.flags & OVNHA_VARIABLE_QUORUM)) {
+        count->lacks_quorum = votes + info.qdevice_votes < info.quorum;
+        if (are_present) {
+            count->without = (struct ovnha_votes){info.total_votes - votes, info.quorum};
+        }
+    }
     votequorum_finalize(votequorum);
     return OVNHA_OK;
 }
 
 static const struct ovnha_task_class count_task = {.name = "ovnha-votes",
                                                    .run = count_votes,
-                                                   .data_size = sizeof(bool),
+                                                   .data_size = sizeof(struct count),
                                                    .limit_s = COUNT_LIMIT_S};
 
 bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
 {
     struct ovnha_task_outcome outcome;
-    bool lacks_quorum = false;
+    struct count count = {0};
 
     if (ring->counted || !has_unreported_loss(ring)) {
         return false;
     }
     /* After a failure, the next call tries again. */
-    if (ovnha_task_take(&ring->counter, &outcome, &lacks_quorum)) {
-        ring->counted = outcome.result == OVNHA_OK && !lacks_quorum;
+    if (ovnha_task_take(&ring->counter, &outcome, &count)) {
+        ring->counted = outcome.result == OVNHA_OK && !count.lacks_quorum;
     } else if (!ovnha_task_is_pending(&ring->counter)) {
         (void)!ovnha_task_start(&ring->counter, &count_task, ring, NULL);
     }
-    return lacks_quorum;
+    return count.lacks_quorum;
+}
+
+struct ovnha_votes ovnha_ring_votes_without(const char *id)
+{
+    char *end;
+    struct ovnha_ring ring = {.members = {(uint32_t)strtoul(id, &end, 10)},
+                              .n_members = 1};
+    struct ovnha_task_outcome outcome;
+    struct count count = {0};
+
+    /* The ID of a Pacemaker Remote node is its name. */
+    if (ring.members[0] && !*end &&
+        ovnha_task_start(&ring.counter, &count_task, &ring, NULL) == OVNHA_OK &&
+        (!ovnha_task_wait(&ring.counter, BLOCKING_MS) ||
+         !ovnha_task_take(&ring.counter, &outcome, &count))) {
+        ovnha_task_kill(&ring.counter);
+    }
+    return count.without;
 }

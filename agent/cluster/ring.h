@@ -37,4 +37,12 @@ void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, s
  * Does not block: a child process asks for the votes, and a later call has the result. */
 bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring);
 
+/* Both are 0 if they are unknown, or if the quorum does not depend on them alone. */
+struct ovnha_votes {
+    unsigned remaining, needed;
+};
+
+/* The votes after the loss of the node `id`.  Needs root, and blocks for up to 1 s. */
+struct ovnha_votes ovnha_ring_votes_without(const char *id);
+
 #endif

@@ -58,9 +58,7 @@ cli_libcli_a_SOURCES += \
 	cli/view/takeover.c \
 	cli/view/takeover.h \
 	cli/view/vip.c \
-	cli/view/vip.h \
-	cli/view/votes.c \
-	cli/view/votes.h
+	cli/view/vip.h
 
 cli_ovnha_SOURCES += \
 	cli/view/overview_gather.c

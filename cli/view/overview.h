@@ -12,11 +12,11 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/err.h>
 
+#include "agent/cluster/ring.h"
 #include "cluster.h"
 #include "finding.h"
 #include "libovnha/protocol/reason.h"
 #include "listeners.h"
-#include "votes.h"
 
 /* All that `ovnha status` and `ovnha metrics` show, gathered once: what Pacemaker says of
  * the cluster, and what the resident helpers say of each node.  Either may be missing.
@@ -207,7 +207,7 @@ struct ovnha_overview {
      * containers. */
     size_t n_service_failures;
     struct ovnha_cli_failure service_failure[OVNHA_OVERVIEW_SERVICE_FAILURES];
-    struct ovnha_cli_votes votes; /* without the active node */
+    struct ovnha_votes votes; /* without the active node */
     bool guarded;
     bool in_bundle;            /* the instances run in containers */
     int64_t wanted;            /* on so many nodes at most; -1: on all */

@@ -204,7 +204,7 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&overview->cluster);
 
     if (active && overview->may_ask) {
-        overview->votes = ovnha_cli_votes_without(active);
+        overview->votes = ovnha_ring_votes_without(active->id);
     }
     ask_helper(overview, resource);
     if (!overview->self[0]) {

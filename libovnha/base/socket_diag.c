@@ -2,7 +2,6 @@
 /* Questions to the kernel about TCP and Unix sockets. */
 #include "socket_diag.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
@@ -11,8 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
+
+#include <ovnha/process_handle.h>
 
 /* The kernel answers at once; this only bounds what must not happen. */
 #define ANSWER_MS 500
@@ -199,27 +201,65 @@ void ovnha_diag_copy_attribute(const struct ovnha_socket *socket, unsigned short
     }
 }
 
-int ovnha_diag_descriptor(pid_t pid, uint32_t inode)
+struct ovnha_socket_walk ovnha_socket_walk_begin(pid_t pid)
 {
-    char path[64], wanted[64], found[64];
-    int descriptor = -1;
+    /* First, so that the number cannot pass to another process. */
+    struct ovnha_socket_walk walk = {.pidfd = ovnha_process_pin(pid)};
+    char path[32];
 
-    snprintf(wanted, sizeof wanted, "socket:[%u]", inode);
     snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
-    DIR *dir = opendir(path);
+    walk.dir = opendir(path);
+    walk.errnum = walk.dir || walk.pidfd < 0 ? 0 : errno;
+    return walk;
+}
 
-    for (struct dirent *entry = dir ? readdir(dir) : NULL; entry && descriptor < 0;
-         entry = readdir(dir)) {
-        const ssize_t size =
-            readlinkat(dirfd(dir), entry->d_name, found, sizeof found - 1);
+/* Skips files, because closing a duplicate would flush them, which can block. */
+static int next_descriptor(struct ovnha_socket_walk *walk, uint32_t inode)
+{
+    static const char prefix[] = "socket:[";
 
-        found[size > 0 ? size : 0] = '\0';
-        if (strcmp(found, wanted) == 0) {
-            descriptor = (int)strtol(entry->d_name, NULL, 10);
+    for (const struct dirent *entry; walk->dir && (entry = readdir(walk->dir));) {
+        char target[32] = "";
+
+        if (readlinkat(dirfd(walk->dir), entry->d_name, target, sizeof target - 1) < 0 &&
+            errno == EACCES) {
+            walk->errnum = errno;
+        }
+        if (strncmp(target, prefix, strlen(prefix)) == 0 &&
+            (inode == OVNHA_ANY_SOCKET ||
+             strtoul(target + strlen(prefix), NULL, 10) == inode)) {
+            return (int)strtol(entry->d_name, NULL, 10);
         }
     }
-    if (dir) {
-        closedir(dir);
+    return -1;
+}
+
+int ovnha_socket_walk_borrow(struct ovnha_socket_walk *walk, uint32_t inode)
+{
+    int fd = -1, descriptor;
+
+    while (fd < 0 && (descriptor = next_descriptor(walk, inode)) >= 0) {
+        fd = (int)syscall(SYS_pidfd_getfd, walk->pidfd, descriptor, 0);
+        walk->errnum = fd < 0 && errno != EBADF ? errno : walk->errnum;
     }
+    return fd;
+}
+
+void ovnha_socket_walk_end(struct ovnha_socket_walk *walk)
+{
+    if (walk->dir) {
+        closedir(walk->dir);
+    }
+    if (walk->pidfd >= 0) {
+        close(walk->pidfd);
+    }
+}
+
+int ovnha_diag_descriptor(pid_t pid, uint32_t inode)
+{
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(pid);
+    const int descriptor = next_descriptor(&walk, inode);
+
+    ovnha_socket_walk_end(&walk);
     return descriptor;
 }

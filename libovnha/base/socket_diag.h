@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #include <arpa/inet.h>
+#include <dirent.h>
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/unix_diag.h>
@@ -71,5 +72,19 @@ void ovnha_diag_copy_attribute(const struct ovnha_socket *socket, unsigned short
 
 /* The number by which process `pid` knows the socket `inode`; -1: it does not have it. */
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode);
+
+/* The sockets of another process. */
+struct ovnha_socket_walk {
+    DIR *dir;
+    int pidfd;
+    int errnum; /* why a socket was inaccessible, or 0 */
+};
+
+#define OVNHA_ANY_SOCKET UINT32_MAX
+
+struct ovnha_socket_walk ovnha_socket_walk_begin(pid_t pid);
+/* Duplicates the next socket with `inode`, or returns -1.  The caller closes it. */
+int ovnha_socket_walk_borrow(struct ovnha_socket_walk *walk, uint32_t inode);
+void ovnha_socket_walk_end(struct ovnha_socket_walk *walk);
 
 #endif

@@ -5,17 +5,14 @@
 
 #include <errno.h>
 #include <linux/filter.h>
-#include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
-#include <ovnha/process_handle.h>
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
@@ -187,32 +184,20 @@ struct listener {
     struct ovnha_client_queue queue;
 };
 
-static uint32_t count_drops(const struct ovnha_socket *socket)
-{
-    long left = (long)(socket->size - sizeof *socket->message);
-
-    for (const struct rtattr *one = (const void *)(socket->message + 1);
-         RTA_OK(one, left); one = RTA_NEXT(one, left)) {
-        if (one->rta_type == INET_DIAG_SKMEMINFO &&
-            RTA_PAYLOAD(one) > SK_MEMINFO_DROPS * sizeof(uint32_t)) {
-            return ((const uint32_t *)RTA_DATA(one))[SK_MEMINFO_DROPS];
-        }
-    }
-    return 0;
-}
-
 /* The kernel calls the length of a listener's queue its write queue. */
 static bool take_listener(const struct ovnha_socket *socket, void *aux)
 {
     struct listener *listener = aux;
+    uint32_t memory[SK_MEMINFO_VARS] = {0};
 
     if (strcmp(socket->local, listener->address) != 0 &&
         strcmp(socket->local, "0.0.0.0") != 0 && strcmp(socket->local, "::") != 0) {
         return true;
     }
+    ovnha_diag_copy_attribute(socket, INET_DIAG_SKMEMINFO, memory, sizeof memory);
     listener->queue = (struct ovnha_client_queue){.inode = socket->message->idiag_inode,
                                                   .length = socket->message->idiag_wqueue,
-                                                  .drops = count_drops(socket)};
+                                                  .drops = memory[SK_MEMINFO_DROPS]};
     return false;
 }
 
@@ -233,47 +218,6 @@ struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t 
         close(fd);
     }
     return listener.queue;
-}
-
-/* Duplicates the listening socket of process `pid`.  The caller closes `fd`. */
-static enum ovnha_result borrow(const struct ovnha_client_queue *queue, pid_t pid,
-                                int *fd, struct ovnha_err *err)
-{
-    const int pidfd = ovnha_process_pin(pid); /* before its number can be another's */
-    const int descriptor = pidfd < 0 ? -1 : ovnha_diag_descriptor(pid, queue->inode);
-
-    *fd = descriptor < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, pidfd, descriptor, 0);
-    const int errnum = errno;
-
-    if (pidfd >= 0) {
-        close(pidfd);
-    }
-    if (descriptor < 0) {
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                          "process %d is not listening for clients", (int)pid);
-    }
-    return *fd >= 0
-               ? OVNHA_OK
-               : ovnha_fail_errno(err, errnum, "cannot change the listen backlog from %u",
-                                  queue->length);
-}
-
-enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
-                                              pid_t pid, int length,
-                                              struct ovnha_err *err)
-{
-    int fd;
-    enum ovnha_result result = borrow(queue, pid, &fd, err);
-
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    if (listen(fd, length) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot change the listen backlog from %u",
-                                  queue->length);
-    }
-    close(fd);
-    return result;
 }
 
 #define ACCEPT BPF_STMT(BPF_RET | BPF_K, UINT32_MAX)
@@ -324,20 +268,43 @@ static int set_filter(int fd, const struct ovnha_client_filter *filter)
                       sizeof program);
 }
 
+/* Sets the listener's `filter`, or its backlog if that is NULL. */
+static enum ovnha_result change(const struct ovnha_client_queue *queue, pid_t pid,
+                                const struct ovnha_client_filter *filter, int backlog,
+                                struct ovnha_err *err)
+{
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(pid);
+    const int fd = ovnha_socket_walk_borrow(&walk, queue->inode);
+    int errnum = walk.errnum;
+
+    ovnha_socket_walk_end(&walk);
+    if (fd >= 0) {
+        errnum = (filter ? set_filter(fd, filter) : listen(fd, backlog)) ? errno : 0;
+        close(fd);
+    } else if (!errnum || errnum == ENOENT || errnum == EACCES) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                          "process %d is not listening for clients", (int)pid);
+    }
+    if (!errnum || errnum == ENOENT) { /* there was no filter to remove */
+        return OVNHA_OK;
+    }
+    return filter
+               ? ovnha_fail_errno(err, errnum, "cannot limit the admission of clients")
+               : ovnha_fail_errno(err, errnum, "cannot change the listen backlog from %u",
+                                  queue->length);
+}
+
+enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
+                                              pid_t pid, int length,
+                                              struct ovnha_err *err)
+{
+    return change(queue, pid, NULL, length, err);
+}
+
 enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
                                           pid_t pid,
                                           const struct ovnha_client_filter *filter,
                                           struct ovnha_err *err)
 {
-    int fd;
-    enum ovnha_result result = borrow(queue, pid, &fd, err);
-
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    if (set_filter(fd, filter) != 0 && errno != ENOENT) {
-        result = ovnha_fail_errno(err, errno, "cannot limit the admission of clients");
-    }
-    close(fd);
-    return result;
+    return change(queue, pid, filter, 0, err);
 }

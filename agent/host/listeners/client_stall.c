@@ -2,24 +2,19 @@
 /* Keeps the requests of clients from a server that is about to become read-only. */
 #include "client_stall.h"
 
-#include <dirent.h>
-#include <errno.h>
 #include <linux/filter.h>
 #include <netinet/in.h>
 #include <poll.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
-#include <ovnha/process_handle.h>
 #include <ovnha/process_stat.h>
 
 #include "agent/base/log.h"
 #include "agent/host/service/gate_process.h"
+#include "libovnha/base/socket_diag.h"
 
 struct stall {
     pid_t server;
@@ -106,50 +101,19 @@ static bool disconnect_if_behind(struct stall *stall, int fd)
            (n_unread > 0 || !is_ready(fd, POLLOUT)) && shutdown(fd, SHUT_WR) == 0;
 }
 
-/* Closing the duplicate of a file would flush it, which can block. */
-static int duplicate_socket(struct stall *stall, int pidfd, DIR *dir, const char *name)
-{
-    char target[sizeof "socket:"] = "";
-
-    if (readlinkat(dirfd(dir), name, target, sizeof target - 1) < 0 && errno == EACCES) {
-        stall->errnum = errno;
-    }
-    if (strcmp(target, "socket:") != 0) {
-        return -1;
-    }
-    const int fd = (int)syscall(SYS_pidfd_getfd, pidfd, (int)strtol(name, NULL, 10), 0);
-
-    stall->errnum = fd < 0 && errno != EBADF ? errno : stall->errnum;
-    return fd;
-}
-
 /* Returns whether `visit` has returned true for a socket.  It misses the sessions that
  * the process has yet to accept. */
 static bool visit_sockets(struct stall *stall, socket_visitor *visit)
 {
-    const int pidfd = ovnha_process_pin(stall->listener);
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(stall->listener);
     bool any = false;
-    char path[32];
 
-    if (pidfd < 0) {
-        return false;
+    for (int fd; (fd = ovnha_socket_walk_borrow(&walk, OVNHA_ANY_SOCKET)) >= 0;
+         close(fd)) {
+        any = visit(stall, fd) || any;
     }
-    snprintf(path, sizeof path, "/proc/%d/fd", (int)stall->listener);
-    DIR *dir = opendir(path);
-
-    stall->errnum = dir ? stall->errnum : errno;
-    for (const struct dirent *entry; dir && (entry = readdir(dir));) {
-        const int fd = duplicate_socket(stall, pidfd, dir, entry->d_name);
-
-        if (fd >= 0) {
-            any = visit(stall, fd) || any;
-            close(fd);
-        }
-    }
-    if (dir) {
-        closedir(dir);
-    }
-    close(pidfd);
+    ovnha_socket_walk_end(&walk);
+    stall->errnum = walk.errnum ? walk.errnum : stall->errnum;
     return any;
 }
 

@@ -9,6 +9,7 @@
 #include "bundle.h"
 #include "listeners.h"
 #include "libovnha/base/shell_word.h"
+#include "relay.h"
 
 #define UPDATE  "pcs resource bundle update "
 #define RESTART "expect an outage, because this command can restart all containers"
@@ -96,16 +97,6 @@ void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
                  cluster->db->id);
 }
 
-static bool runs_on(const struct ovnha_cli_resource *resource, const char *node)
-{
-    for (size_t i = 0; i < resource->n_on; i++) {
-        if (strcmp(resource->on[i], node) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A disabled proxy has the same text for each node, which makes it one finding. */
 static void say_no_proxy(struct ovnha_findings *findings,
                          const struct ovnha_cli_resource *proxy,
@@ -139,7 +130,7 @@ void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
          i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
 
-        if (node->online && node->container[0] && !runs_on(proxy, node->name)) {
+        if (node->online && node->container[0] && !ovnha_cli_runs_on(proxy, node->name)) {
             say_no_proxy(findings, proxy, node);
         }
     }

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -71,4 +72,12 @@ int ovnha_owned_file_link(const char *from, const char *to)
     return fd < 0 ? -1
                   : close_and_return(
                         fd, linkat(AT_FDCWD, name, AT_FDCWD, to, AT_SYMLINK_FOLLOW));
+}
+
+int ovnha_owned_file_resolve(const char *path, char *target)
+{
+    char name[FD_PATH_SIZE];
+    const int fd = pin(path, name);
+
+    return fd < 0 ? -1 : close_and_return(fd, realpath(name, target) ? 0 : -1);
 }

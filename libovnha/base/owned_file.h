@@ -14,4 +14,7 @@ int ovnha_owned_file_open(const char *path, int flags);
 /* As link(2), for the file that 'from' leads to. */
 int ovnha_owned_file_link(const char *from, const char *to);
 
+/* As realpath(3), but returns 0 or -1. */
+int ovnha_owned_file_resolve(const char *path, char *target);
+
 #endif

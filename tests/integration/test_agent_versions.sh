@@ -310,6 +310,29 @@ start_is_refused "a column becomes ephemeral" 'drop 2 values' 9.0.0 'switch["use
 start_is_refused "a narrower type" 'cannot be converted' 9.0.0 'switch["used"]["type"]["max"] = 1'
 start_is_refused "the same version with another checksum" 'drop 2 values' 50.0.0 \
 	'schema["cksum"] = "1 2"; del switch["used"]'
+
+link_survives() { # DIRECTORY REASON STATEMENT
+	expecting="a database that links to $1: $2"
+	variant other 9.0.0 "$3"
+	has_full_database
+	chmod 660 "$file"
+	mv "$file" "$1/linked.db"
+	ln -sr "$1/linked.db" "$file"
+	expect 1 start 1 "$2" OCF_RESKEY_ovn_ctl="$work/other-ctl"
+	is "the link stays" "$(realpath "$file")" "$(realpath "$1/linked.db")"
+	ok "[data-loss] its target is unchanged" cmp "$1/linked.db" "$work/full.db"
+	is "so is the mode" "$(stat -c %a "$1/linked.db")" 660
+	is "no second name is left" "$(find "$(dbdir 1)" -name 'ovnnb*ovnha*')" ""
+	expect 1 stop 0
+}
+
+# Usually another file system.
+elsewhere=$(mktemp -d -p /dev/shm || mktemp -d)
+for directory in "$work" "$elsewhere"; do
+	link_survives "$directory" 'cannot be converted' 'switch["used"]["type"]["max"] = 1'
+	link_survives "$directory" 'drop 2 values' 'del switch["used"]'
+done
+rm -r "$elsewhere"
 start_converts "a downgrade that drops nothing" 9.0.0 'del switch["unused"], tables["Unused"]'
 start_converts "an upgrade that removes a column and a table" 100.0.0 'del switch["used"], tables["Used"]'
 

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +26,10 @@
 #include "libovnha/copies/kept_copy.h"
 #include "kept_store.h"
 #include "previous_files.h"
+
+/* A copy of the symbolic link to a database.  ovn-ctl removes the link itself if the
+ * conversion fails. */
+#define SAVED_LINK "%s.ovnha-symlink"
 
 static void name_second(const struct ovnha_context *context, size_t i,
                         char path[PATH_MAX])
@@ -182,16 +187,28 @@ enum ovnha_result ovnha_conversion_undo(const struct ovnha_context *context, siz
                                         struct ovnha_err *err)
 {
     const char *path = context->paths.file[i];
-    char second[PATH_MAX];
+    char second[PATH_MAX], saved[PATH_MAX], target[PATH_MAX];
 
     name_second(context, i, second);
-    if (rename(second, path) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot rename %s to %s", second, path);
+    snprintf(saved, sizeof saved, SAVED_LINK, path);
+    if (rename(saved, path) != 0 && errno != ENOENT) {
+        return ovnha_fail_errno(err, errno, "cannot rename %s to %s", saved, path);
     }
-    const int errnum = sync_path(context->database_dir, O_DIRECTORY);
+    if (ovnha_owned_file_resolve(path, target) != 0) {
+        snprintf(target, sizeof target, "%s", path);
+    }
+    int errnum = sync_path(context->database_dir, O_DIRECTORY);
 
-    return errnum == 0 ? OVNHA_OK
-                       : ovnha_fail_errno(err, errnum, "cannot sync %s", context->database_dir);
+    if (errnum == 0 && rename(second, target) != 0) {
+        errnum = errno == EXDEV ? copy(second, target) : errno;
+        errnum = errnum ? errnum : inherit_access(target, second);
+    }
+    errnum = errnum ? errnum : sync_path(dirname(target), O_DIRECTORY);
+    if (errnum != 0) {
+        return ovnha_fail_errno(err, errnum, "cannot restore %s from %s", path, second);
+    }
+    unlink(second);
+    return OVNHA_OK;
 }
 
 void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
@@ -199,10 +216,17 @@ void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
     const char *path = context->paths.file[i];
     struct stat now, before;
     struct ovnha_err err;
-    char second[PATH_MAX];
+    char second[PATH_MAX], saved[PATH_MAX];
 
+    if (ovnha_conversion_failed(context, i)) {
+        return;
+    }
+    snprintf(saved, sizeof saved, SAVED_LINK, path);
+    if (lstat(saved, &before) == 0) {
+        unlink(saved);
+    }
     name_second(context, i, second);
-    if (access(second, F_OK) != 0 || ovnha_conversion_failed(context, i)) {
+    if (access(second, F_OK) != 0) {
         return;
     }
     if ((stat(path, &now) == 0 && stat(second, &before) == 0 &&
@@ -229,13 +253,17 @@ enum ovnha_result ovnha_conversion_begin(const struct ovnha_context *context, si
                                          struct ovnha_err *err)
 {
     const char *file = context->paths.file[i];
-    char second[PATH_MAX];
+    char second[PATH_MAX], saved[PATH_MAX], target[PATH_MAX] = "";
     int errnum;
 
     ovnha_conversion_end(context, i);
     name_second(context, i, second);
     if (access(file, F_OK) != 0 && errno == ENOENT) {
         return OVNHA_OK;
+    }
+    snprintf(saved, sizeof saved, SAVED_LINK, file);
+    if (readlink(file, target, sizeof target - 1) > 0 && symlink(target, saved) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", saved);
     }
     if (ovnha_owned_file_link(file, second) == 0) {
         return OVNHA_OK;

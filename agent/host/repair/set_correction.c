@@ -109,24 +109,6 @@ enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *contex
     return result;
 }
 
-/* Finds the file behind a symbolic link, if the server's user has not planted the link.
- */
-static enum ovnha_result resolve(const char *path, char target[PATH_MAX],
-                                 struct ovnha_err *err)
-{
-    const int fd = ovnha_owned_file_open(path, O_RDONLY);
-    char link[64];
-
-    if (fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot open %s", path);
-    }
-    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    const int errnum = realpath(link, target) ? 0 : errno;
-
-    close(fd);
-    return errnum ? ovnha_fail_errno(err, errnum, "cannot resolve %s", path) : OVNHA_OK;
-}
-
 enum ovnha_result ovnha_set_correction_compact(const struct ovnha_context *context,
                                                size_t i, bool is_replaced,
                                                struct ovnha_err *err)
@@ -136,11 +118,13 @@ enum ovnha_result ovnha_set_correction_compact(const struct ovnha_context *conte
     struct ovnha_row_store *rows = NULL;
     struct ovnha_db_log_report report;
     char path[PATH_MAX];
-    enum ovnha_result result = resolve(context->paths.file[i], path, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_row_store_load(path, NULL, &rows, &report, context->deadline, err);
+    if (ovnha_owned_file_resolve(context->paths.file[i], path) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot open %s", context->paths.file[i]);
     }
+    enum ovnha_result result =
+        ovnha_row_store_load(path, NULL, &rows, &report, context->deadline, err);
+
     result = result ? result : ovnha_overwrite_prepare(context, i, &overwrite, err);
     if (result == OVNHA_OK) {
         ovnha_log(LOG_NOTICE,
@@ -161,7 +145,10 @@ enum ovnha_result ovnha_reference_correction_compact(const struct ovnha_context 
     struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_TRIM};
     struct ovnha_row_store *rows = NULL;
     char path[PATH_MAX];
-    enum ovnha_result result = resolve(context->paths.file[i], path, err);
+    enum ovnha_result result =
+        ovnha_owned_file_resolve(context->paths.file[i], path) == 0
+            ? OVNHA_OK
+            : ovnha_fail_errno(err, errno, "cannot open %s", context->paths.file[i]);
 
     if (result == OVNHA_OK) {
         result = ovnha_row_store_load_literally(path, &rows, context->deadline, err);

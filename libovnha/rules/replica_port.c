@@ -6,6 +6,11 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/earlier.h"
+
+/* Replicas of earlier versions do not confirm. */
+#define CONFIRM_MS 8000
+
 void ovnha_replica_port_set(struct ovnha_server_facts *server,
                             enum ovnha_replica_port port, const char *address)
 {
@@ -32,4 +37,15 @@ ovnha_port_change_decide(const struct ovnha_port_change_facts *facts)
     return (struct ovnha_port_change_plan){
         .is_following = facts->was_following && (!facts->has_source || facts->has_job),
         .reconnects = facts->was_following && !facts->has_source && facts->peer_serves};
+}
+
+/* New parameters replace the daemons, so an absent one's servers may be connected. */
+bool ovnha_port_change_waits(const struct ovnha_port_wait_facts *facts, ovnha_msec now,
+                             ovnha_msec *due)
+{
+    *due = facts->may_announce ? ovnha_deadline_earlier(facts->patience, now + CONFIRM_MS)
+                               : facts->due;
+    return facts->port && !ovnha_deadline_passed(*due, now) &&
+           (facts->n_held < facts->n_present ||
+            (facts->n_present + 1 < facts->n_voters && facts->has_connection));
 }

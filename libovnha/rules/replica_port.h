@@ -2,6 +2,7 @@
 #ifndef OVNHA_RULES_REPLICA_PORT_H
 #define OVNHA_RULES_REPLICA_PORT_H
 
+#include <ovnha/deadline.h>
 #include <ovnha/facts.h>
 
 /* The state of a server's replication port.
@@ -39,5 +40,17 @@ struct ovnha_port_change_plan {
 
 struct ovnha_port_change_plan
 ovnha_port_change_decide(const struct ovnha_port_change_facts *facts);
+
+/* The active node, before an operation. */
+struct ovnha_port_wait_facts {
+    uint16_t port; /* that passes to another database, or 0 */
+    bool has_connection, may_announce;
+    size_t n_voters, n_present, n_held; /* only the voters include this node */
+    ovnha_msec due, patience; /* the ends of the wait (or 0), and of the operation */
+};
+
+/* Whether the operation waits for the replicas.  Stores the next `due`. */
+bool ovnha_port_change_waits(const struct ovnha_port_wait_facts *facts, ovnha_msec now,
+                             ovnha_msec *due);
 
 #endif

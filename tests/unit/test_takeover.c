@@ -8,6 +8,7 @@
 
 #include <ovnha/eligibility.h>
 
+#include "libovnha/rules/replica_port.h"
 #include "libovnha/rules/takeover.h"
 
 #define NEVER OVNHA_SCORE_NEVER
@@ -189,6 +190,25 @@ static void a_vacant_role_returns_until_a_peer_serves(void **state)
     assert_false(ovnha_vacancy_observe(&vacancy, &seen, &found, 601000));
 }
 
+static void a_port_change_waits_for_replicas_that_may_be_connected(void **state)
+{
+    struct ovnha_port_wait_facts seen = {
+        .port = 6643, .n_voters = 3, .n_present = 1, .patience = 5000};
+
+    (void)state;
+    assert_false(ovnha_port_change_waits(&seen, 1000, &seen.due));
+    seen.may_announce = true;
+    assert_true(ovnha_port_change_waits(&seen, 1000, &seen.due));
+    seen.may_announce = false;
+    assert_false(ovnha_port_change_waits(&seen, 5001, &seen.due));
+    seen.n_held = 1;
+    assert_false(ovnha_port_change_waits(&seen, 2000, &seen.due));
+    seen.has_connection = true;
+    assert_true(ovnha_port_change_waits(&seen, 2000, &seen.due));
+    seen.n_held = seen.n_present = 2;
+    assert_false(ovnha_port_change_waits(&seen, 2000, &seen.due));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -196,6 +216,7 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(the_checks_of_a_start_do_not_demote_the_active_node,
                                set_up),
+        cmocka_unit_test(a_port_change_waits_for_replicas_that_may_be_connected),
         cmocka_unit_test(a_vacant_role_returns_until_a_peer_serves),
         cmocka_unit_test_setup(a_trial_needs_a_way_back, set_up),
         cmocka_unit_test_setup(a_node_gives_way_only_to_one_that_can_take_over, set_up),

@@ -14,12 +14,8 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
-#include "libovnha/base/earlier.h"
 #include "libovnha/rules/connections.h"
 #include "libovnha/rules/replica_port.h"
-
-/* Replicas of earlier versions do not confirm. */
-#define CONFIRM_MS 8000
 
 #define JOB_MS   10000
 #define RETRY_MS 1000
@@ -45,40 +41,30 @@ static uint16_t reassigned_port(const struct resident *r, size_t i)
     return 0;
 }
 
-/* New parameters replace the daemons, so the servers of an absent one may be connected.
- */
-static bool is_in_use(const struct resident *r, uint16_t port)
-{
-    size_t n_present = 1;
-
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const struct resident_peer *peer = ovnha_peers_at(r, p);
-
-        if (peer->state.present && !peer->beat.changes_ports) {
-            return true;
-        }
-        n_present += peer->state.present;
-    }
-    return n_present < ovnha_sync_record(r)->voters.n && ovnha_port_has_connection(port);
-}
-
 static bool waits_for_replicas(struct resident *r, struct resident_call *call)
 {
+    struct ovnha_port_wait_facts facts = {.due = call->ports_due,
+                                          .patience = call->patience,
+                                          .n_voters = ovnha_sync_record(r)->voters.n};
+
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         const uint16_t port = reassigned_port(r, i);
 
-        if (port && !call->ports_due && ovnha_resident_is_managed(r)) {
-            qb_log(LOG_NOTICE, "waiting for the replicas to disconnect from port %d",
-                   port);
-            call->ports_due = ovnha_deadline_earlier(
-                call->patience, ovnha_deadline_after(ovnha_now(), CONFIRM_MS));
-        }
-        if (port && !ovnha_deadline_passed(call->ports_due, ovnha_now()) &&
-            is_in_use(r, port)) {
-            return true;
-        }
+        facts.port = facts.port ? facts.port : port;
+        facts.has_connection |= port && ovnha_port_has_connection(port);
     }
-    return false;
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        facts.n_present += peer->state.present;
+        facts.n_held += peer->state.present && peer->beat.changes_ports;
+    }
+    facts.may_announce = facts.port && !facts.due && ovnha_resident_is_managed(r);
+    if (facts.may_announce) {
+        qb_log(LOG_NOTICE, "waiting for the replicas to disconnect from port %d",
+               facts.port);
+    }
+    return ovnha_port_change_waits(&facts, ovnha_now(), &call->ports_due);
 }
 
 /*

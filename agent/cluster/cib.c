@@ -20,6 +20,7 @@
 #include "agent/cib/bans.h"
 #include "agent/cib/managed.h"
 #include "agent/cib/xml.h"
+#include "forecast.h"
 
 /* libcib would wait two minutes for an answer; the helper's loop stands still meanwhile,
  * and a write that takes so long has met a cluster without a controller. */
@@ -41,6 +42,7 @@
 #define PROPERTIES                                                                       \
     "/cib/configuration[crm_config//@id-ref]"                                            \
     " | /cib/configuration/crm_config[not(.//@id-ref)]"
+#define UNDATED_ROOT "/cib[not(configuration//date_expression)]"
 
 struct ovnha_cib {
     char resource[OVNHA_NODE_SIZE];
@@ -186,6 +188,7 @@ static void free_result(xmlNode *result)
 static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const char *path,
                                xmlNode **found, struct ovnha_err *err)
 {
+    const int depth = strcmp(path, UNDATED_ROOT) == 0 ? cib_no_children : 0;
     enum ovnha_result result = sign_on(cib, err);
     int rc;
 
@@ -193,7 +196,7 @@ static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const ch
         return result;
     }
     rc = cib->connection->cmds->query(cib->connection, path, found,
-                                      cib_sync_call | cib_xpath);
+                                      cib_sync_call | cib_xpath | depth);
     if (rc == -ENXIO) {
         *found = NULL;
         return OVNHA_OK;
@@ -246,6 +249,18 @@ static void close_config(struct ovnha_config *config)
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err)
 {
+    if (strcmp(name, OVNHA_CIB_VERSION) == 0) {
+        xmlNode *root = NULL;
+        const enum ovnha_result read = query(cib, "the version", UNDATED_ROOT, &root, err);
+
+        value[0] = '\0';
+        if (read == OVNHA_OK && root) {
+            snprintf(value, size, "%s.%s %s", ovnha_xml_get(root, "admin_epoch"),
+                     ovnha_xml_get(root, "epoch"), ovnha_xml_get(root, "num_updates"));
+        }
+        free_result(root);
+        return read;
+    }
     struct ovnha_config config;
     const enum ovnha_result result = open_config(cib, name, PROPERTIES, &config, err);
     const char *text = ovnha_config_property(&config, name);

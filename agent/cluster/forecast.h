@@ -16,6 +16,10 @@ struct ovnha_forecast {
 
 #define OVNHA_FORECAST_MAX_MS 60000
 
+/* Reads like a cluster property: "ADMIN_EPOCH.EPOCH NUM_UPDATES" of the live CIB.  It is
+ * "" if a rule has a date, because the version then does not determine the forecast. */
+#define OVNHA_CIB_VERSION "#cib-version"
+
 /* Simulates a move of the primitive `resource` between two hosts, on a copy of the live
  * CIB.  Writes no file, and blocks for some seconds, or with a large CIB for up to
  * OVNHA_FORECAST_MAX_MS.  Fails if one of Pacemaker's tools fails. */

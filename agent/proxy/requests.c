@@ -99,7 +99,8 @@ static enum ovnha_result get_property(struct call *call)
     char value[OVNHA_NODE_SIZE] = "";
 
     if (!name ||
-        (strcmp(name, "no-quorum-policy") != 0 && strcmp(name, "OVN_REPL_INFO") != 0)) {
+        (strcmp(name, "no-quorum-policy") != 0 && strcmp(name, "OVN_REPL_INFO") != 0 &&
+         strcmp(name, OVNHA_CIB_VERSION) != 0)) {
         return invalid(call, "name");
     }
     const enum ovnha_result result = call->cluster->ops->get_property(

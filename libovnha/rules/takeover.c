@@ -23,7 +23,7 @@ enum effect {
     (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_BLOCKS_REPLICAS |                      \
      OVNHA_LACKS_FORECAST | TRIALS)
 
-/* No node serves after a failed promotion, and the others wait for this one. */
+/* No node serves after a failed promotion or a loss, so any promotable node will do. */
 #define WAITING                                                                          \
     (PARTIAL | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW | OVNHA_IS_NOT_READY)
 
@@ -40,7 +40,7 @@ static const struct row {
     unsigned tolerated; /* in the successor of a node that has it */
     const char *text;
 } table[] = {
-    {OVNHA_IS_ABSENT,        NONE,      0,                  0,       "is absent"},
+    {OVNHA_IS_ABSENT,        NONE,      0,                  WAITING, "is absent"},
     {OVNHA_IS_UNMANAGED,     NONE,      0,                  0,       "is unmanaged"},
     {OVNHA_IS_BANNED,        NONE,      0,                  0,       "is banned"},
     {OVNHA_IS_STOPPED,       NONE,      0,                  PARTIAL, "is stopped"},

@@ -46,9 +46,11 @@ extern struct clients {
     unsigned arriving; /* the ports with clients that come for one transaction */
     int route_ms;      /* for the network to follow the virtual IP */
     bool is_address_unmanaged, is_balancer_down;
-    unsigned unlisted;  /* the ports that no Connection row opens */
-    unsigned encrypted; /* the ports that a Connection row has changed to TLS */
-    int forecast_ms;    /* for the scheduler to answer */
+    enum { BY_CONFIGURATION, BY_STATUS, BY_DATE } held_by; /* an unmanaged address */
+    bool is_status_busy; /* the CIB's status changes all the time */
+    unsigned unlisted;   /* the ports that no Connection row opens */
+    unsigned encrypted;  /* the ports that a Connection row has changed to TLS */
+    int forecast_ms;     /* for the scheduler to answer */
     struct path path[HOSTS_MAX];
     unsigned n_attempts[HOSTS_MAX]; /* that each daemon has made */
 } clients;

@@ -376,17 +376,6 @@ static enum ovnha_result swap_record(const struct ovnha_provider *p,
                : OVNHA_OK;
 }
 
-static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
-                                      char *value, size_t size, struct ovnha_err *err)
-{
-    (void)p;
-    (void)name;
-    (void)size;
-    (void)err;
-    value[0] = '\0';
-    return OVNHA_OK;
-}
-
 static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
                                     bool *managed, struct ovnha_err *err)
 {
@@ -466,7 +455,7 @@ static enum ovnha_result forecast_move(const struct ovnha_provider *p, const cha
 
 static uint64_t saved_version(const struct ovnha_provider *p)
 {
-    uint64_t version = 2 * (here->epoch + 1) + clients.is_address_unmanaged;
+    uint64_t version = here->epoch + 1;
 
     (void)p;
     for (size_t i = 0; i < n_hosts; i++) {
@@ -475,6 +464,23 @@ static uint64_t saved_version(const struct ovnha_provider *p)
             2 * version + (hosts[i].is_in_maintenance && !hosts[i].has_maintenance_rule);
     }
     return 2 * version + is_in_maintenance;
+}
+
+/* What holds the address has not reached the CIB's file. */
+static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
+                                      char *value, size_t size, struct ovnha_err *err)
+{
+    const bool is_held = clients.is_address_unmanaged;
+
+    (void)err;
+    value[0] = '\0';
+    if (strcmp(name, OVNHA_CIB_VERSION) == 0 && clients.held_by != BY_DATE) {
+        snprintf(value, size, "%d.%llu %lld",
+                 is_held && clients.held_by == BY_CONFIGURATION,
+                 (unsigned long long)saved_version(p),
+                 clients.is_status_busy ? (long long)ovnha_now() : is_held);
+    }
+    return OVNHA_OK;
 }
 
 static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)

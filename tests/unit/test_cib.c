@@ -17,6 +17,7 @@
 #include <ovnha/spawn.h>
 
 #include "agent/cluster/cib.h"
+#include "agent/cluster/forecast.h"
 #include "tests/lib/mock.h"
 
 /* A CIB without a cluster: libcib's part of it is here.  Of its nodes, a runs and b was
@@ -219,9 +220,24 @@ static void test_a_failure_says_what_was_asked(void **state)
                 "cannot read fencing-enabled in the CIB: ");
 }
 
+static void test_only_a_cib_without_dates_has_a_version(void **state)
+{
+    static const char *const cases[][2] = {{"", "1.20 3"}, {"<date_expression/>", ""}};
+    char version[32];
+
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        snprintf(text, sizeof text, "<cib admin_epoch='1' epoch='20' num_updates='3'>"
+          "<configuration><rule>%s</rule></configuration></cib>", cases[i][0]);
+        assert_int_equal(ovnha_cib_property(cib, OVNHA_CIB_VERSION, version, sizeof version, NULL), OVNHA_OK);
+        assert_string_equal(version, cases[i][1]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+ cmocka_unit_test_setup_teardown(test_only_a_cib_without_dates_has_a_version, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_without_fencing_who_is_not_seen_is_off,
                                         set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_with_fencing_it_is_not_known, set_up,

@@ -379,6 +379,16 @@ static void test_forecast(void **state)
                      OVNHA_ERR_INVALID);
 }
 
+static void test_cib_version(void **state)
+{
+    char value[48];
+
+    (void)state;
+    assert_int_equal(
+        ops->get_property(&client, OVNHA_CIB_VERSION, value, sizeof value, &err),
+        OVNHA_OK);
+}
+
 static void test_own_guest_counts_as_its_host(void **state)
 {
     json_t *bans = ops->get_bans(&client);
@@ -751,6 +761,7 @@ int main(void)
         TEST(test_record),
         TEST(test_queries),
         TEST(test_forecast),
+        TEST(test_cib_version),
         TEST(test_own_guest_counts_as_its_host),
         TEST(test_wire_format),
         TEST(test_event_behind_a_reply_wakes_the_client),

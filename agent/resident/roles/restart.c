@@ -70,16 +70,22 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
 
     /* Clients are waiting, so Pacemaker is asked only if that can change the verdict. */
     struct ovnha_facts copy = *facts.copy;
-    const bool prefers_move = copy.settings.on_crash == OVNHA_ON_CRASH_MOVE;
+    const bool prefers_move = copy.settings.on_crash == OVNHA_ON_CRASH_MOVE ||
+                              !ovnha_restarts_allow(&facts.restarts, ovnha_now());
     struct ovnha_recovery_verdict alone;
 
     copy.settings.on_crash = OVNHA_ON_CRASH_AUTO;
     facts.copy = &copy;
     facts.has_candidate = false;
+    facts.restarts.n = 0;
     ovnha_recovery(&facts, ovnha_now(), &alone);
+    /* A node that is not ready gives way at the end of its restart. */
+    const bool has_choice = verdict->recovery != alone.recovery ||
+                            (alone.recovery == OVNHA_RECOVERY_RESTART &&
+                             ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY);
+    const enum ovnha_impediment motive = prefers_move ? OVNHA_IS_ABSENT : OVNHA_IS_STOPPED;
     const enum resident_successor successor =
-        verdict->recovery == alone.recovery ? SUCCESSOR_FOUND
-                                            : ovnha_takeover_find(r, OVNHA_IS_STOPPED);
+        has_choice ? ovnha_takeover_find(r, motive) : SUCCESSOR_FOUND;
     const bool is_overdue = ovnha_resident_lasts(
         &r->roles->restart.asked_at, successor == SUCCESSOR_PENDING, FORECAST_MS);
 

@@ -20,7 +20,7 @@
 /* How long an answer from the CIB is used. */
 #define CIB_MS 1000
 
-/* The configuration changes during a move, which a forecast would slow down. */
+/* The CIB changes during a move, which a forecast would slow down. */
 #define PREPARE_MS 3000
 
 /*
@@ -50,12 +50,24 @@ static unsigned in_cib(const struct resident *r, const char *node)
            ovnha_impediment_if(is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
 }
 
+static void read_version(const struct resident *r)
+{
+    struct cib_version *version = &r->takeover->version;
+    struct ovnha_err err;
+
+    if (r->cluster->ops->get_property(r->cluster, OVNHA_CIB_VERSION, version->text,
+                                      sizeof version->text, &err) != OVNHA_OK) {
+        version->text[0] = '\0';
+    }
+}
+
 static unsigned read_cib(const struct resident *r, size_t p)
 {
     struct resident_prospect *prospect = &r->takeover->prospect[p];
 
     if (ovnha_deadline_passed(prospect->cib_due, ovnha_now())) {
         prospect->in_cib = in_cib(r, ovnha_peers_at(r, p)->state.node);
+        read_version(r);
         prospect->cib_due = ovnha_deadline_after(ovnha_now(), CIB_MS);
     }
     return prospect->in_cib;
@@ -180,9 +192,6 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
     const bool has_role = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
     enum resident_successor found = SUCCESSOR_NONE;
 
-    if (has_role) {
-        r->takeover->version = r->cluster->ops->saved_version(r->cluster);
-    }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (is_impeded(r, p, motive, 0)) {
             continue;
@@ -194,7 +203,11 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
         if (!is_impeded(r, p, motive, more)) {
             return SUCCESSOR_FOUND;
         }
-        found = has_role && ovnha_task_is_pending(&r->takeover->forecast)
+        /* A promotion cannot wait, so the objection at the time of the crash stands. */
+        const bool stands = motive == OVNHA_IS_NOT_READY &&
+                            r->takeover->prospect[p].in_forecast == OVNHA_LACKS_ADDRESS;
+
+        found = has_role && !stands && ovnha_task_is_pending(&r->takeover->forecast)
                     ? SUCCESSOR_PENDING
                     : SUCCESSOR_REFUSED;
     }
@@ -216,18 +229,22 @@ static bool crash_may_move(const struct resident *r)
 void ovnha_takeover_prepare(struct resident *r)
 {
     struct resident_takeover *self = r->takeover;
-    const uint64_t before = self->version;
+    const struct cib_version before = self->version;
 
     if (!ovnha_resident_is_serving(r) ||
         !ovnha_deadline_passed(self->prepare_due, ovnha_now())) {
         return;
     }
     self->prepare_due = ovnha_deadline_after(ovnha_now(), PREPARE_MS);
-    self->version = crash_may_move(r) ? r->cluster->ops->saved_version(r->cluster) : 0;
-    for (size_t p = 0; before && self->version == before && p < ovnha_peers_count(r);
-         p++) {
+    if (!crash_may_move(r)) {
+        return;
+    }
+    read_version(r);
+    const bool is_steady = before.text[0] && strcmp(before.text, self->version.text) == 0;
+
+    for (size_t p = 0; is_steady && p < ovnha_peers_count(r); p++) {
         if (!is_impeded(r, p, OVNHA_IS_STOPPED, 0) &&
-            !ovnha_takeover_forecast(r, p, FORECAST_KEPT)) {
+            !ovnha_takeover_forecast(r, p, FORECAST_ADVANCE)) {
             return;
         }
     }

@@ -14,7 +14,9 @@
 #define OBJECTS_MS     5000
 #define OBJECTS_MAX_MS 30000 /* after this many objections in a row: */
 #define OBJECTIONS_MAX 24
-#define KEPT_MS        300000
+
+/* Forecasts in advance pause for this many times their duration. */
+#define PAUSE_FACTOR 10
 
 /* The child's time limit, in case Pacemaker does not answer. */
 #define LIMIT_S (OVNHA_FORECAST_MAX_MS / 1000 + 6)
@@ -81,9 +83,15 @@ static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
         *prospect = (struct resident_prospect){.in_forecast = 0};
     }
     prospect->version = r->takeover->forecast_version;
-    prospect->kept_until = outcome->result == OVNHA_OK && prospect->version
-                               ? ovnha_deadline_after(ovnha_now(), KEPT_MS)
-                               : 0;
+    prospect->cib_due = 0; /* the CIB may have changed meanwhile */
+    if (r->takeover->is_in_advance) {
+        prospect->forecast_due = 0;
+        r->takeover->prepare_due +=
+            outcome->result == OVNHA_OK
+                ? PAUSE_FACTOR * (ovnha_now() - r->takeover->forecast_began)
+                : OBJECTS_MAX_MS;
+        return;
+    }
     prospect->forecast_due = ovnha_deadline_after(
         ovnha_now(), !prospect->in_forecast                      ? PERMITS_MS
                      : ++prospect->n_objections > OBJECTIONS_MAX ? OBJECTS_MAX_MS
@@ -102,12 +110,14 @@ static void take_answer(void *aux)
     }
 }
 
-static void start(struct resident *r, size_t p)
+static void start(struct resident *r, size_t p, enum forecast_age age)
 {
     struct ovnha_task *task = &r->takeover->forecast;
     struct ovnha_task_outcome outcome;
 
     r->takeover->forecast_peer = p;
+    r->takeover->forecast_began = ovnha_now();
+    r->takeover->is_in_advance = age == FORECAST_ADVANCE;
     r->takeover->forecast_version = r->takeover->version;
     outcome.result = ovnha_task_start(task, &forecast_task, r, &outcome.err);
     if (outcome.result == OVNHA_OK) {
@@ -119,17 +129,18 @@ static void start(struct resident *r, size_t p)
     }
 }
 
+/* A forecast that was awaited outlasts changes of the status, which may never pause. */
 static bool is_usable(const struct resident_takeover *self, size_t p,
                       enum forecast_age age)
 {
     const struct resident_prospect *prospect = &self->prospect[p];
-    const bool is_fresh = !ovnha_deadline_passed(prospect->forecast_due, ovnha_now());
+    const char *then = prospect->version.text, *now = self->version.text;
 
-    return age == FORECAST_FRESH
-               ? is_fresh
-               : prospect->version == self->version &&
-                     (is_fresh ||
-                      !ovnha_deadline_passed(prospect->kept_until, ovnha_now()));
+    if (!ovnha_deadline_passed(prospect->forecast_due, ovnha_now())) {
+        return strncmp(then, now, strcspn(now, " ") + 1) == 0;
+    }
+    return age != FORECAST_FRESH && prospect->in_forecast != OVNHA_LACKS_FORECAST &&
+           now[0] && strcmp(then, now) == 0;
 }
 
 unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age age)
@@ -137,7 +148,7 @@ unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age
     const struct resident_takeover *self = r->takeover;
 
     if (!is_usable(self, p, age) && !ovnha_task_is_pending(&self->forecast)) {
-        start(r, p);
+        start(r, p, age);
     }
     return is_usable(self, p, age) ? self->prospect[p].in_forecast : OVNHA_LACKS_ADDRESS;
 }

@@ -7,14 +7,17 @@
 
 /* Only the files in this directory, and tests, include this header. */
 
+struct cib_version {
+    char text[48]; /* OVNHA_CIB_VERSION, or "" */
+};
+
 /* What Pacemaker last said about a peer. */
 struct resident_prospect {
     unsigned in_cib; /* impediments */
     ovnha_msec cib_due;
-    unsigned in_forecast; /* impediments */
-    ovnha_msec forecast_due;
-    uint64_t version;      /* of the configuration that the forecast is for, or 0 */
-    ovnha_msec kept_until; /* for FORECAST_KEPT */
+    unsigned in_forecast;       /* impediments */
+    ovnha_msec forecast_due;    /* 0 if the forecast was made in advance */
+    struct cib_version version; /* when it began */
     unsigned n_objections;
     struct ovnha_err objection; /* of the forecast, or "" */
 };
@@ -23,8 +26,9 @@ struct resident_takeover {
     struct resident_prospect prospect[OVNHA_NODES_MAX]; /* by the index of the peer */
     struct ovnha_task forecast;
     size_t forecast_peer;
-    uint64_t forecast_version;
-    uint64_t version; /* of the configuration, when it was last read */
+    ovnha_msec forecast_began;
+    bool is_in_advance;
+    struct cib_version forecast_version, version; /* the latter as last read */
     ovnha_msec prepare_due;
 
     struct ovnha_vacancy vacancy;
@@ -38,7 +42,8 @@ struct resident_takeover {
 enum forecast_age {
     FORECAST_NONE, /* this node has no role that it could keep instead */
     FORECAST_FRESH,
-    FORECAST_KEPT, /* clients are waiting, so one for the same configuration will do */
+    FORECAST_KEPT,    /* clients are waiting, so one for the same CIB will do */
+    FORECAST_ADVANCE, /* nothing waits for it yet */
 };
 
 /* facts.c.  Only ovnha_takeover_ask_pacemaker() waits for the CIB. */

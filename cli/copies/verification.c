@@ -137,16 +137,6 @@ static void add_node(struct comparison *c, const char *node, const json_t *answe
     }
 }
 
-static bool contains(const json_t *array, const json_t *value)
-{
-    for (size_t i = 0; i < json_array_size(array); i++) {
-        if (json_equal(json_array_get(array, i), value)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void keep_common(json_t *columns, const json_t *schema)
 {
     const char *table;
@@ -158,7 +148,7 @@ static void keep_common(json_t *columns, const json_t *schema)
         const json_t *other = json_object_get(json_object_get(schema, "columns"), table);
 
         for (size_t i = json_array_size(names); i-- > 0;) {
-            if (!contains(other, json_array_get(names, i))) {
+            if (!ovnha_json_contains(other, json_array_get(names, i))) {
                 json_array_remove(names, i);
             }
         }
@@ -278,7 +268,7 @@ static json_t *choose_detailed(const struct comparison *c, size_t n_barriers)
         json_t *tables = tables_with(c, &c->replica[i], OVNHA_DIGEST_UNDECIDED);
 
         for (size_t t = 0; t < json_array_size(tables) && c->replica[i].is_open; t++) {
-            if (!contains(undecided, json_array_get(tables, t))) {
+            if (!ovnha_json_contains(undecided, json_array_get(tables, t))) {
                 json_array_append(undecided, json_array_get(tables, t));
             }
         }

@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "bundle.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
 
 static const char *get_parameter(const char *name, void *pairs)
@@ -36,13 +37,6 @@ bool ovnha_cli_supports_rbac(const struct ovnha_database *database)
 static json_t *rows_of(json_t *results, size_t i)
 {
     return json_object_get(json_array_get(results, i), "rows");
-}
-
-static const char *text_of(json_t *row, const char *column)
-{
-    const char *text = json_string_value(json_object_get(row, column));
-
-    return text ? text : "";
 }
 
 /* The gate of a synchronous database opens only the ports that the parameters name. */
@@ -112,9 +106,10 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
         listeners->roles = rows_of(results, ssl_at + 1);
         take_listeners(listeners, rows_of(results, 0), params, i);
         if (ssl) {
-            listeners->ssl_row = (struct ovnha_tls_files){text_of(ssl, "private_key"),
-                                                          text_of(ssl, "certificate"),
-                                                          text_of(ssl, "ca_cert")};
+            listeners->ssl_row =
+                (struct ovnha_tls_files){ovnha_json_string_or_empty(ssl, "private_key"),
+                                         ovnha_json_string_or_empty(ssl, "certificate"),
+                                         ovnha_json_string_or_empty(ssl, "ca_cert")};
         }
     }
     ovnha_ovsdb_close(db);
@@ -179,7 +174,9 @@ bool ovnha_cli_has_rbac_role(const struct ovnha_cli_listeners *listeners,
                              const char *role)
 {
     for (size_t i = 0; i < json_array_size(listeners->roles); i++) {
-        if (strcmp(text_of(json_array_get(listeners->roles, i), "name"), role) == 0) {
+        if (strcmp(
+                ovnha_json_string_or_empty(json_array_get(listeners->roles, i), "name"),
+                role) == 0) {
             return true;
         }
     }

@@ -2,6 +2,8 @@
 #ifndef LIBOVNHA_BASE_JSON_MEMBER_H
 #define LIBOVNHA_BASE_JSON_MEMBER_H
 
+#include <stdbool.h>
+
 #include <jansson.h>
 
 /* Returns the string member `key` of `object`, or NULL if there is no such string.
@@ -18,6 +20,16 @@ static inline const char *ovnha_json_string_or_empty(const json_t *object,
     const char *text = ovnha_json_string(object, key);
 
     return text ? text : "";
+}
+
+static inline bool ovnha_json_contains(const json_t *array, const json_t *value)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        if (json_equal(json_array_get(array, i), value)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 #endif

@@ -8,25 +8,16 @@
 #include <ovnha/schema.h>
 
 #include "datum.h"
+#include "libovnha/base/json_member.h"
 
 /*
  * Column types.
  */
 
-static bool contains(json_t *array, json_t *wanted)
-{
-    for (size_t i = 0; i < json_array_size(array); i++) {
-        if (json_equal(json_array_get(array, i), wanted)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool contains_all(json_t *array, json_t *wanted)
 {
     for (size_t i = 0; i < json_array_size(wanted); i++) {
-        if (!contains(array, json_array_get(wanted, i))) {
+        if (!ovnha_json_contains(array, json_array_get(wanted, i))) {
             return false;
         }
     }
@@ -44,7 +35,7 @@ static json_t *elements_of(json_t *set)
 static bool enum_covers(json_t *wide, json_t *narrow)
 {
     return elements_of(narrow) ? contains_all(elements_of(wide), elements_of(narrow))
-                               : contains(elements_of(wide), narrow);
+                               : ovnha_json_contains(elements_of(wide), narrow);
 }
 
 static bool is_less(json_t *a, json_t *b)

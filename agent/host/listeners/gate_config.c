@@ -9,17 +9,11 @@
 #include "gate_audit.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/tls_versions.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
 #include "libovnha/rules/replica_port.h"
 #include "replica_listeners.h"
-
-static const char *text_of(const json_t *object, const char *key)
-{
-    const char *text = json_string_value(json_object_get(object, key));
-
-    return text ? text : "";
-}
 
 static int number_at(const json_t *array, size_t k)
 {
@@ -58,9 +52,10 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
                   row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
                   "dscp", ovnha_gated_row_dscp(json));
 
-    while (at < json_array_size(config->clients) &&
-           strcmp(text_of(json_array_get(config->clients, at), "listen"),
-                  text_of(client, "listen")) < 0) {
+    while (
+        at < json_array_size(config->clients) &&
+        strcmp(ovnha_json_string_or_empty(json_array_get(config->clients, at), "listen"),
+               ovnha_json_string_or_empty(client, "listen")) < 0) {
         at++;
     }
     json_array_insert_new(config->clients, at, client);
@@ -111,9 +106,11 @@ static void add_tls(json_t *arguments, const struct ovnha_params *params, size_t
     const struct ovnha_server_options *options = &params->options;
     const char *const settings[][3] = {
         {"ssl-protocols", ovnha_tls_versions_in_force(options),
-         text_of(ssl, "ssl_protocols")},
-        {"ssl-ciphers", options->ssl_ciphers, text_of(ssl, "ssl_ciphers")},
-        {"ssl-ciphersuites", options->ssl_ciphersuites, text_of(ssl, "ssl_ciphersuites")},
+         ovnha_json_string_or_empty(ssl, "ssl_protocols")},
+        {"ssl-ciphers", options->ssl_ciphers,
+         ovnha_json_string_or_empty(ssl, "ssl_ciphers")},
+        {"ssl-ciphersuites", options->ssl_ciphersuites,
+         ovnha_json_string_or_empty(ssl, "ssl_ciphersuites")},
     };
 
     add_option(arguments, "private-key", params->tls[i].privkey);
@@ -223,7 +220,8 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
 
         json_array_append_new(arguments, json_sprintf("--dscp=%d", dscp));
         json_array_append_new(arguments,
-                              json_sprintf("--client=%s=%s", text_of(client, "listen"),
+                              json_sprintf("--client=%s=%s",
+                                           ovnha_json_string_or_empty(client, "listen"),
                                            to ? json_string_value(to) : ""));
         json_decref(to);
     }
@@ -241,10 +239,11 @@ ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
         const json_t *client = json_array_get(config->clients, k);
 
         json_array_append_new(
-            rows, json_pack("{s:o,s:i,s:s,s:O}", "target",
-                            backend(context, i, config, k, true), "inactivity_probe",
-                            number_at(config->probes, k), "role", text_of(client, "role"),
-                            "read_only", json_object_get(client, "read_only")));
+            rows,
+            json_pack("{s:o,s:i,s:s,s:O}", "target", backend(context, i, config, k, true),
+                      "inactivity_probe", number_at(config->probes, k), "role",
+                      ovnha_json_string_or_empty(client, "role"), "read_only",
+                      json_object_get(client, "read_only")));
     }
     return (struct ovnha_listener_db){.name = OVNHA_GATE_DB, .rows = rows};
 }

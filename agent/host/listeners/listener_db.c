@@ -11,17 +11,8 @@
 #include <unistd.h>
 
 #include "agent/host/database/ask.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/db_log.h"
-
-static bool contains(const json_t *rows, const json_t *row)
-{
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (json_equal(json_array_get(rows, i), row)) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static size_t count_rows(const struct ovnha_listener_db *db)
 {
@@ -47,7 +38,7 @@ static void add_fixed_column(json_t *columns, const struct ovnha_listener_db *db
     for (size_t i = 0; i < count_rows(db); i++) {
         json_t *row = make_row(db, i), *value = json_object_get(row, name);
 
-        if (!contains(values, value)) {
+        if (!ovnha_json_contains(values, value)) {
             json_array_append(values, value);
         }
         json_decref(row);
@@ -175,7 +166,7 @@ static bool has_listeners(const struct ovnha_listener_db *db, json_t *results)
     for (size_t i = 0; matches && i < count_rows(db); i++) {
         json_t *row = make_row(db, i);
 
-        matches = contains(rows, row);
+        matches = ovnha_json_contains(rows, row);
         json_decref(row);
     }
     return matches;

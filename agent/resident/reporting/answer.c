@@ -36,6 +36,7 @@
 #include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/wall_clock.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100
@@ -243,7 +244,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_decref(files);
     ovnha_condition_explain(ovnha_instance_facts(r), trouble);
     answer = json_pack("{s:s,s:I,s:s,s:s,s:b,s:s,s:b,s:I,s:s,s:o,s:o,s:o}", "version",
-                       PACKAGE_VERSION, "time", (json_int_t)ovnha_reporting_time_ms(), "copy",
+                       PACKAGE_VERSION, "time", (json_int_t)ovnha_wall_clock_ms(), "copy",
                        ovnha_condition_to_str(ovnha_instance_condition(r)), "trouble",
                        trouble, "serving", ovnha_resident_is_serving(r), "quorate",
                        ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",

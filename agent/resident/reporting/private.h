@@ -97,9 +97,6 @@ struct resident_reporting {
     struct ovnha_role_history *role_history;
 };
 
-/* The wall clock, in ms since the epoch. */
-int64_t ovnha_reporting_time_ms(void);
-
 /* This node's part of the report. */
 json_t *ovnha_resident_answer_to_json(const struct resident *r);
 

@@ -20,6 +20,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
 #include "northd_timer.h"
 
@@ -71,14 +72,6 @@ struct ovnha_role_history {
  * Observing.
  */
 
-int64_t ovnha_reporting_time_ms(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_REALTIME, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
 static void add_current(struct ovnha_role_history *h)
 {
     (void)ovnha_role_changes_add(&h->unwritten, &h->current);
@@ -120,7 +113,7 @@ find_cause(const struct resident *r, const struct ovnha_role_history *h, const c
 static ovnha_msec find_outage(const struct ovnha_role_history *h,
                               enum ovnha_role_cause cause)
 {
-    const int64_t stopped_ms = ovnha_reporting_time_ms() - h->current.stopped_at_ms;
+    const int64_t stopped_ms = ovnha_wall_clock_ms() - h->current.stopped_at_ms;
 
     if (cause == OVNHA_CAUSE_RESTORE) {
         return h->restore_began_at;
@@ -475,8 +468,7 @@ static void note_stop(const struct resident *r, struct ovnha_role_history *h)
     if (h->state == OVNHA_FORMER_HANDED_OVER && h->ended_at &&
         !ovnha_sync_record(r)->attempt_node[0] &&
         ovnha_instance_condition(r) == OVNHA_COPY_STOPPED) {
-        h->current.stopped_at_ms =
-            ovnha_reporting_time_ms() - (ovnha_now() - h->ended_at);
+        h->current.stopped_at_ms = ovnha_wall_clock_ms() - (ovnha_now() - h->ended_at);
         add_current(h);
     }
 }

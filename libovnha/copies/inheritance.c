@@ -80,13 +80,29 @@ void ovnha_inheritance_parse(const char *value, struct ovnha_inheritance *list)
     }
 }
 
+/* Beyond the first `n`, keeps those that make one of the last two contents a return.
+ * Without them, a return would look like a certain loss. */
+static void print_older(const struct ovnha_states *states, size_t n, FILE *out)
+{
+    const size_t last = ovnha_states_find(states, 1, states->hash[0]);
+    const size_t previous = ovnha_states_find(states, 2, states->hash[1]);
+    const char *separator = "+";
+
+    for (size_t i = 0; i < states->n_older; i++) {
+        if (i < n || states->n + i == last || states->n + i == previous) {
+            fprintf(out, "%s%.*s", separator, OVNHA_OLDER_DIGITS,
+                    states->older + i * OVNHA_OLDER_DIGITS);
+            separator = "";
+        }
+    }
+}
+
 static void print_entry(const struct ovnha_inherited *entry, bool is_full, size_t *room,
                         FILE *out)
 {
     const struct ovnha_states *states = &entry->states;
     const size_t n_older = states->n_older < *room ? states->n_older : *room;
-    const bool keeps_hashes = is_full || (ovnha_states_is_return(states, 0) &&
-                                          ovnha_states_is_return(states, 1));
+    const bool keeps_hashes = is_full || ovnha_states_is_return(states, 0);
 
     fprintf(out, "%.*s:%s", is_full ? OVNHA_UUID_SIZE : SHORT_ID, entry->generation,
             ends[entry->end]);
@@ -99,8 +115,8 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, size_
     for (size_t i = 0; i < states->n && (keeps_hashes || i < SHORT_STATES); i++) {
         fprintf(out, "%s%0*" PRIx64, i ? "," : "", HASH_DIGITS, states->hash[i]);
     }
-    if (is_full && n_older > 0) {
-        fprintf(out, "+%.*s", (int)n_older * OVNHA_OLDER_DIGITS, states->older);
+    if (keeps_hashes) {
+        print_older(states, is_full ? n_older : 0, out);
         *room -= n_older;
     }
     if (entry->position > 0) {

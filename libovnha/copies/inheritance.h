@@ -27,7 +27,7 @@
 #define OVNHA_INHERITED_SUFFIX "-inherited"
 #define OVNHA_STATES_MAX       16
 #define OVNHA_GENERATIONS_MAX  100
-#define OVNHA_OLDER_MAX        1000 /* in the whole list */
+#define OVNHA_OLDER_MAX        1000 /* in the whole list, plus two for each entry */
 #define OVNHA_OLDER_DIGITS     8
 #define OVNHA_OLDER_SIZE       (OVNHA_OLDER_MAX * OVNHA_OLDER_DIGITS + 1)
 

@@ -170,7 +170,7 @@ static bool was_behind(const struct salvage *s, const struct ovnha_inherited *in
 {
     const bool was_active = s->request->entry->mark.kind == OVNHA_ASIDE_ACTIVE;
     const struct ovnha_states *states = &inherited->states;
-    size_t index = 0, n_shared = 0;
+    size_t index = 0, n_shared = 0, n_unique = 0;
     bool is_anchored = false;
 
     if (s->position > inherited->position && inherited->position > 0) {
@@ -191,11 +191,14 @@ static bool was_behind(const struct salvage *s, const struct ovnha_inherited *in
             return false;
         }
         n_shared++;
-        /* Without a match, only a compaction or a merge can hide that the log went on. */
-        is_anchored =
-            is_anchored || (!match && n_shared >= OVNHA_STATES_MAX) ||
-            (!find_state(s, previous(s, time), hash) &&
-             ((!match && !was_active && n_shared > 1) || is_new(s, inherited, time)));
+        n_unique += ovnha_states_find(states, 1, hash) == index &&
+                    !ovnha_states_find(states, index + 1, hash);
+        /* Without a match, only a compaction or a merge can hide that the log went on.
+         * Contents that clients have repeated before are no evidence against that. */
+        is_anchored = is_anchored || (!match && n_unique >= OVNHA_STATES_MAX) ||
+                      (!find_state(s, previous(s, time), hash) &&
+                       ((!match && !was_active && n_shared > 1 && n_unique > 0) ||
+                        is_new(s, inherited, time)));
         if (is_anchored && n_shared > 1 && (!match || time <= match)) {
             return true;
         }

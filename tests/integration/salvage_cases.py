@@ -226,10 +226,10 @@ def a_return_to_a_compacted_content_is_no_certain_loss(lab):
 
 
 @case
-def a_return_many_generations_ago_is_no_certain_loss(lab):
+def a_return_many_generations_ago_is_no_loss(lab):
     miss_a_deletion(lab)
     pass_generations(lab)
-    same(verdict(lab), "doubt")
+    same(verdict(lab), "nothing")
 
 
 @case
@@ -257,13 +257,22 @@ def play(lab, server, steps):
                              "row": {"type": step}})
 
 
-def history(name, preserved, promoted, as_active, as_replica):
+def pass_a_busy_generation(lab):
+    lab.serve(lab.active, "g3", "g2")
+    play(lab, lab.active, "xy" * 510 + "b")
+    lab.serve(lab.active, "g4", "g3")
+
+
+def history(name, preserved, promoted, as_active, as_replica, later=None):
     def test(lab):
         lab.fork()
         play(lab, lab.former, preserved)
         play(lab, lab.active, promoted)
         lab.promote()
         same([verdict(lab, "active"), verdict(lab)], [as_active, as_replica])
+        if later:
+            later(lab)
+            assert "loss" not in [verdict(lab, "active"), verdict(lab)]
     test.__name__ = name
     case(test)
 
@@ -273,7 +282,10 @@ history("a node that was far behind has lost nothing", "|ab", "|ab" + "xy" * 400
 history("nor has one with a compacted file", "|/" + LONG, "|" + LONG + "u", "nothing", "nothing")
 history("nor has one whose steps were merged", "|abc", "|acd", "nothing", "nothing")
 history("writes to the promoted node hide no loss", "|ab", "|axyz", "doubt", "doubt")
-history("a distant return is no loss", "|abc", "|abc" + "xy" * 10 + "ab", "nothing", "nothing")
+history("a distant return is no loss", "|abc", "|abc" + "xy" * 10 + "ab", "nothing", "nothing", pass_generations)
+history("nor is it after a busy generation", "|abc", "|abc" + "xy" * 10 + "ab", "nothing", "nothing",
+        pass_a_busy_generation)
+history("nor is a return through a merged step", "|abc", "|bcab", "nothing", "nothing", pass_generations)
 history("a return past a merged step is no certain loss", "|abc", "|abdab", "doubt", "doubt")
 history("a return to an earlier generation's content is no loss", "ab|c", "ab|cab", "nothing", "nothing")
 history("a write that is lost twice is reported", "ab|c", "abcxb|", "loss", "loss")
@@ -281,6 +293,7 @@ history("a lost return is reported", "|abcb", "|abc", "loss", "loss")
 history("a lost repetition is reported", "|ababa", "|abab", "doubt", "doubt")
 history("a lost return is reported after a merge", "|adbc", "|abcd", "doubt", "doubt")
 history("a lost return is reported after a compaction", "|aba/", "|ab", "doubt", "doubt")
+history("so is a long lost repetition", "|" + "xy" * 10 + "zx/" + "yx" * 8, "|" + "xy" * 10 + "z", "doubt", "doubt")
 
 
 @case

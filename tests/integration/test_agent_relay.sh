@@ -205,22 +205,54 @@ expecting="a degraded result under Pacemaker"
 mkdir "$work/tools"
 # shellcheck disable=SC2016
 printf '#!/bin/sh\necho "$4" >"%s/$2"\n' "$work" >"$work/tools/attrd_updater"
-chmod +x "$work/tools/attrd_updater"
+printf '#!/bin/sh\nexit 105\n' >"$work/tools/cibadmin"
+chmod +x "$work/tools"/*
 ordered=("${nowhere[@]}" OCF_RESKEY_CRM_meta_on_node_uuid=1 CIB_file="$work/cib" PATH="$work/tools:$host_path")
 mkdir "$work/ovnha-sb-degraded" # the update fails
 expect 1 monitor 190 unreachable "${ordered[@]}"
 rmdir "$work/ovnha-sb-degraded"
 expect 1 monitor 0 unreachable "${ordered[@]}"
 ok "an attribute has the reason" grep -q unreachable "$work/ovnha-sb-degraded"
+sed -i s/105/124/ "$work/tools/cibadmin" # a timeout
+expect 1 monitor 190 unreachable "${ordered[@]}"
+rm "$work/tools/cibadmin"
+
+with_alert() { # CODE AGENT [SELECTION]
+	local expecting="the alert ${*:2}"
+	cibadmin --empty |
+		sed "s|</configuration>|<alerts><alert id='a' path='/$2'>${3:+<select>$3</select>}</alert></alerts>&|" >"$work/cib"
+	expect 1 monitor "$1" unreachable "${ordered[@]}"
+}
+
 if command -v cibadmin >/dev/null; then
 	for selected in ovndb-in-sync:190 sb-degraded:0; do
-		cibadmin --empty | sed "s|</configuration>|<alerts><alert id='a' path='/ovnha-alert'><select><select_attributes>\
-			<attribute id='b' name='ovnha-${selected%:*}'/></select_attributes></select></alert></alerts>&|" >"$work/cib"
-		expect 1 monitor "${selected#*:}" unreachable "${ordered[@]}"
+		with_alert "${selected#*:}" ovnha-alert \
+			"<select_resources/><select_attributes><attribute id='b' name='ovnha-${selected%:*}'/></select_attributes>"
 	done
+	with_alert 0 ovnha-alert "<select_resources/><select_attributes/>"
+	with_alert 190 snmp
+	with_alert 190 snmp "<select_resources/><select_attributes/>"
+	with_alert 0 snmp "<select_fencing/>"
 fi
 expect 1 stop 0 "${ordered[@]}"
 is "a stop withdraws it" "$(<"$work/ovnha-sb-degraded")" none
+
+# A lease blocks the start of a program as a hung disk does, until the kernel revokes it.
+tool_hangs() { ! dd if="$work/tools/attrd_updater" iflag=nonblock of=/dev/null; }
+
+expecting="a tool that cannot be read"
+touch /run/ovn/relay-sb.pid.degraded
+python3 -c 'import fcntl, signal
+signal.signal(signal.SIGIO, signal.SIG_IGN)
+fcntl.fcntl(0, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+print("held", flush=True)
+signal.pause()' <"$work/tools/attrd_updater" >"$work/lease" &
+holder=$!
+ok_within 30 "the tool is leased" test -s "$work/lease"
+expect 1 stop 0 "${ordered[@]}" OCF_RESKEY_CRM_meta_timeout=10000
+ok "the stop has not waited for it" tool_hangs
+kill "$holder"
+ok "the withdrawal is still due" rm /run/ovn/relay-sb.pid.degraded
 
 expecting="a long first load"
 pid=$(pid_of 1 sb)

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# `ovnha status` during a role change.  Pacemaker's own tools read the state from a file.
+# `ovnha status` during a role change, and after a degraded result.  Pacemaker's own tools read the state from a file.
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -34,5 +34,20 @@ for change in promote:Promoting demote:Demoting start:Starting stop:Stopping; do
 	esac
 	ok "... and the instance is not called stopped" not grep "is stopped on node1" <<<"$text"
 done
+
+degrade() { # CALL-ID: of a monitor on node1
+	local key=1:9:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx
+	local entry="<lrm_rsc_op id='ovndb_last_failure_0' operation='monitor' operation_key='ovndb_monitor_30000' \
+call-id='$1' rc-code='190' exit-reason='nb cannot replicate' op-status='0' interval='30000' last-rc-change='1' \
+transition-key='$key' transition-magic='0:190;$key'/>"
+	sed "0,/<lrm_resource id=.ovndb.[^>]*>/s||&$entry|" "$work/started" >"$CIB_file"
+	text=$("$OVNHA_BUILDDIR/cli/ovnha" status --all) || true
+}
+
+degrade 99
+ok "a degraded exit code is reported" grep "degraded on node1: nb cannot replicate" <<<"$text"
+degrade 1
+ok "Pacemaker still lists it after a restart" grep "cannot replicate" <(crm_mon -1)
+ok "... but the status does not" not grep "cannot replicate" <<<"$text"
 
 finish

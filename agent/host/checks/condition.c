@@ -20,19 +20,62 @@
 /* The share of the remaining time for one of Pacemaker's tools. */
 #define TOOL_PERCENT 25
 
-/* The same for the report of a degraded result, which needs two tools. */
-#define RESULT_PERCENT 50
+/* The same for the child that runs the tool, and that must have time to end it. */
+#define CHILD_PERCENT 35
+
+#define CIBADMIN_NO_MATCH 105
+
+struct request {
+    bool (*run)(const struct request *request);
+    const struct ovnha_invocation *invocation;
+    const char *name, *value;
+    ovnha_msec deadline;
+};
+
+/* Writes a byte to `fd` on success. */
+static int child_main(int fd, void *aux)
+{
+    struct request *request = aux;
+
+    request->deadline = ovnha_deadline_part(request->deadline, ovnha_now(), TOOL_PERCENT);
+    return !request->run(request) || write(fd, "", 1) != 1;
+}
+
+/* Starting a program from a hung disk has no time limit. */
+static bool run_in_child(struct request request)
+{
+    static const struct ovnha_subprocess_options options = {
+        .channel = OVNHA_CHANNEL_TO_PARENT, .die_with_parent = true, .close_fds = true};
+    const ovnha_msec limit =
+        ovnha_deadline_part(request.deadline, ovnha_now(), CHILD_PERCENT);
+    struct ovnha_subprocess child;
+
+    if (ovnha_subprocess_call(&options, child_main, &request, &child) !=
+        OVNHA_SUBPROCESS_STARTED) {
+        return false;
+    }
+    struct pollfd done = {.fd = child.fd, .events = POLLIN};
+
+    if (poll(&done, 1, ovnha_deadline_left(limit, ovnha_now())) > 0) {
+        (void)waitpid(child.pid, NULL, 0);
+    }
+    close(child.fd);
+    return done.revents & POLLIN;
+}
+
+static bool update(const struct request *request)
+{
+    struct ovnha_context context;
+
+    ovnha_context_init_for_helper(&context, request->invocation);
+    return ovnha_publish_attribute(&context, request->name, request->value,
+                                   request->deadline, NULL) == OVNHA_OK;
+}
 
 static bool publish(const struct ovnha_invocation *invocation, const char *name,
                     const char *value, ovnha_msec deadline)
 {
-    struct ovnha_context context;
-
-    ovnha_context_init_for_helper(&context, invocation);
-    return ovnha_publish_attribute(
-               &context, name, value,
-               ovnha_deadline_part(deadline, ovnha_now(), TOOL_PERCENT),
-               NULL) == OVNHA_OK;
+    return run_in_child((struct request){update, invocation, name, value, deadline});
 }
 
 /* Every monitor repeats a report, because a restart of Pacemaker deletes it. */
@@ -61,72 +104,30 @@ void ovnha_condition_report_database(const struct ovnha_invocation *invocation,
                            deadline);
 }
 
-struct degradation {
-    const struct ovnha_invocation *invocation;
-    const char *prefix;
-    ovnha_msec deadline;
-    char reason[OVNHA_ERR_SIZE];
-};
-
-static bool is_hidden_from_alert(const struct degradation *d)
+/* Of the alert agents that receive resource events, only ovnha-alert can use the
+ * attribute instead. */
+static bool no_alert_needs_code(const struct request *request)
 {
     char xpath[OVNHA_NODE_SIZE + 200];
     const char *const argv[] = {"cibadmin", "--query", "--xpath", xpath, NULL};
     struct ovnha_spawn_result output;
 
     snprintf(xpath, sizeof xpath,
-             "//alert[contains(@path, 'ovnha-alert')][not(select/select_attributes"
+             "//alert[not(select/*) or select/select_resources]"
+             "[not(contains(@path, 'ovnha-alert') and select/select_attributes"
              "[not(*) or */@name='ovnha-%s-degraded'])]",
-             d->invocation->resource);
+             request->invocation->resource);
     return ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &output,
-                           ovnha_deadline_part(d->deadline, ovnha_now(), TOOL_PERCENT),
-                           NULL) == OVNHA_OK;
-}
-
-/* Writes a byte to `fd` if the attribute can replace the exit code. */
-static int publish_degradation(int fd, void *aux)
-{
-    struct degradation *d = aux;
-
-    /* The reason may have been cut within a character, which XML does not allow. */
-    for (char *c = d->reason; *c; c++) {
-        if (*c < ' ' || *c > '~') {
-            *c = '?';
-        }
-    }
-    return is_hidden_from_alert(d) ||
-           !ovnha_condition_report(d->invocation, d->prefix, "degraded", d->reason,
-                                   d->deadline) ||
-           write(fd, "", 1) != 1;
-}
-
-/* A child does it, because starting a program from a hung disk has no time limit. */
-static bool report_degradation(struct degradation *d)
-{
-    static const struct ovnha_subprocess_options options = {
-        .channel = OVNHA_CHANNEL_TO_PARENT, .die_with_parent = true, .close_fds = true};
-    const ovnha_msec limit =
-        ovnha_deadline_part(d->deadline, ovnha_now(), RESULT_PERCENT);
-    struct ovnha_subprocess child;
-
-    if (ovnha_subprocess_call(&options, publish_degradation, d, &child) !=
-        OVNHA_SUBPROCESS_STARTED) {
-        return false;
-    }
-    struct pollfd done = {.fd = child.fd, .events = POLLIN};
-
-    if (poll(&done, 1, ovnha_deadline_left(limit, ovnha_now())) > 0) {
-        (void)waitpid(child.pid, NULL, 0);
-    }
-    close(child.fd);
-    return done.revents & POLLIN;
+                           request->deadline, NULL) == OVNHA_ERR_REFUSED &&
+           WIFEXITED(output.status) && WEXITSTATUS(output.status) == CIBADMIN_NO_MATCH;
 }
 
 enum ovnha_ocf ovnha_condition_report_result(const struct ovnha_invocation *invocation,
                                              const char *prefix, enum ovnha_ocf code,
                                              const char *reason, ovnha_msec deadline)
 {
-    struct degradation degradation = {invocation, prefix, deadline, ""};
+    const struct request check = {no_alert_needs_code, invocation, .deadline = deadline};
+    char text[OVNHA_ERR_SIZE];
 
     /* Scripts that imitate Pacemaker do not set this. */
     if (!ovnha_env_parameter("CRM_meta_on_node_uuid", NULL)) {
@@ -141,8 +142,15 @@ enum ovnha_ocf ovnha_condition_report_result(const struct ovnha_invocation *invo
         ovnha_condition_report(invocation, prefix, "degraded", "", deadline);
         return code;
     }
-    ovnha_text_copy(degradation.reason, sizeof degradation.reason, reason);
-    if (!report_degradation(&degradation)) {
+    /* The reason may have been cut within a character, which XML does not allow. */
+    ovnha_text_copy(text, sizeof text, reason);
+    for (char *c = text; *c; c++) {
+        if (*c < ' ' || *c > '~') {
+            *c = '?';
+        }
+    }
+    if (!run_in_child(check) ||
+        !ovnha_condition_report(invocation, prefix, "degraded", text, deadline)) {
         return code;
     }
     return code == OVNHA_OCF_DEGRADED ? OVNHA_OCF_SUCCESS : OVNHA_OCF_RUNNING_PROMOTED;

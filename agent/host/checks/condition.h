@@ -19,8 +19,8 @@ void ovnha_condition_report_database(const struct ovnha_invocation *invocation,
 /* Pacemaker lists a degraded result as a failed action until a cleanup.  So this reports
  * `reason` as the condition "degraded", and returns the code of a healthy instance.  Any
  * other `code` withdraws the report.  The code is unchanged if the report would be
- * missed: the caller is not Pacemaker, the update fails, or ovnha-alert does not select
- * it. */
+ * missed: the caller is not Pacemaker, the update fails, or an alert may need the code.
+ */
 enum ovnha_ocf ovnha_condition_report_result(const struct ovnha_invocation *invocation,
                                              const char *prefix, enum ovnha_ocf code,
                                              const char *reason, ovnha_msec deadline);

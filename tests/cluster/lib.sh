@@ -461,11 +461,12 @@ scores_are_right() {
 	[[ $got == "$wanted" ]] || { echo "the scores: $got"; return 1; }
 }
 
+# A degraded instance counts, whether it reports that with an exit code or in an attribute.
 no_failed_actions() {
-	local xml
+	local xml failed="//failures/failure | //node_attributes/node[attribute[contains(@name, '-degraded') and @value != 'none']]"
 	xml=$(crm_xml) || return
-	[[ $(xmllint --xpath 'boolean(//nodes/node) and not(//failures/failure)' - <<<"$xml") == true ]] ||
-		{ xmllint --xpath '//failures/failure' - <<<"$xml"; return 1; }
+	[[ $(xmllint --xpath "boolean(//nodes/node) and not($failed)" - <<<"$xml") == true ]] ||
+		{ xmllint --xpath "$failed" - <<<"$xml"; return 1; }
 }
 
 # Nothing is under way and nothing is left to do.

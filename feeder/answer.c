@@ -32,7 +32,7 @@ json_t *feeder_refusal(const struct feeder_question *question, const char *reaso
 
 /* A wrong hash makes the replica fetch the row from the server's memory. */
 static void hash_file(struct feeder_file *file, struct feeder_kept *result,
-                      const struct feeder_buckets *only)
+                      const struct feeder_buckets *only, bool with_references)
 {
     struct feeder_rows *rows = &result->rows;
     struct feeder_scan scan;
@@ -40,7 +40,7 @@ static void hash_file(struct feeder_file *file, struct feeder_kept *result,
     feeder_kept_free(result);
     feeder_file_select(file, file->first, file->log.size);
     feeder_scan_init(&scan, file, rows, only);
-    scan.references = &result->references;
+    scan.references = with_references ? &result->references : NULL;
     while (feeder_scan_step(&scan)) {
     }
     feeder_scan_free(&scan);
@@ -141,7 +141,7 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
     file->trusted = kept.prefix.offset;
     if (!is_loaded || !is_usable(&kept, file, RENEWAL_FACTOR)) {
         file->trusted = 0;
-        hash_file(file, &kept, NULL);
+        hash_file(file, &kept, NULL, true);
         error = file->result == OVNHA_OK ? feeder_kept_store(&kept, file->kept, key) : 0;
     }
     feeder_kept_free(&kept);
@@ -159,7 +159,7 @@ static json_t *answer_sums(const struct feeder_question *question,
         feeder_kept_load(&kept, file->kept, question->key) && is_usable(&kept, file, 1);
 
     if (!is_kept) {
-        hash_file(file, &kept, NULL);
+        hash_file(file, &kept, NULL, false);
     }
     uint64_t *sums = feeder_buckets_sum(&question->buckets, &kept.rows);
     json_t *answer = json_pack(
@@ -243,7 +243,7 @@ static json_t *list_both(const struct feeder_question *question, struct feeder_f
     if (!feeder_kept_load(&kept, file->kept, question->key) ||
         !is_same(&kept.prefix, &question->prefix)) {
         feeder_file_select(file, file->first, question->prefix.offset);
-        hash_file(file, &kept, &question->buckets);
+        hash_file(file, &kept, &question->buckets, false);
     }
     const size_t next = choose_buckets(&question->buckets, &kept.rows,
                                        FEEDER_LIST_LIMIT - changed->n * DATUM_UUID_SIZE);

@@ -125,7 +125,7 @@ static bool read_rest(int fd, struct contents *contents, struct feeder_kept *kep
     return size > 0 && memcmp(checksum, contents->checksum, sizeof checksum) == 0;
 }
 
-/* Loads the first intact file for `key`, or for any key if that is NULL. */
+/* Loads the first intact file for `key`, or only the first header if that is NULL. */
 static bool load(struct feeder_kept *kept, const char *stem, const uint8_t *key,
                  struct contents *contents)
 {
@@ -140,8 +140,8 @@ static bool load(struct feeder_kept *kept, const char *stem, const uint8_t *key,
 
         if (fd >= 0) {
             found = read_header(fd, &contents->header) &&
-                    (!key || memcmp(contents->header.key, key, FEEDER_KEY_SIZE) == 0) &&
-                    read_rest(fd, contents, kept);
+                    (!key || (memcmp(contents->header.key, key, FEEDER_KEY_SIZE) == 0 &&
+                              read_rest(fd, contents, kept)));
             close(fd);
         }
     }
@@ -157,12 +157,10 @@ bool feeder_kept_load(struct feeder_kept *kept, const char *stem,
 
 bool feeder_kept_find_key(const char *stem, uint8_t key[FEEDER_KEY_SIZE])
 {
-    struct feeder_kept kept = {0};
     struct contents contents = {0};
-    const bool found = load(&kept, stem, NULL, &contents);
+    const bool found = load(NULL, stem, NULL, &contents);
 
     memcpy(key, contents.header.key, FEEDER_KEY_SIZE);
-    feeder_kept_free(&kept);
     return found;
 }
 

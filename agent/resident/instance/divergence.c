@@ -19,10 +19,6 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
-/* Short, because strict mode holds writes while its only replica is out of sync.  A
- * lasting fault causes one reload a minute, which is how often Open vSwitch logs it. */
-#define RELOAD_AGAIN_MS 5000
-
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
      * at the time.  Every new replication session reloads the whole database.
@@ -173,18 +169,17 @@ static bool is_logged(const struct resident *r, size_t i)
     return json_is_true(json_object_get(finding_of(r, i), "logged"));
 }
 
+/* Each logged violation causes one reload, and Open vSwitch logs one a minute. */
 bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
 {
     return is_logged(r, i) && !r->instance->divergence->reloaded[i] &&
-           !ovnha_instance_attachment(r)[0] &&
-           ovnha_deadline_passed(r->instance->reload_again_at[i], ovnha_now());
+           !ovnha_instance_attachment(r)[0];
 }
 
 void ovnha_divergence_session_ended(struct resident *r, size_t i)
 {
     if (ovnha_divergence_needs_reload(r, i)) {
         r->instance->divergence->reloaded[i] = true;
-        r->instance->reload_again_at[i] = ovnha_now() + RELOAD_AGAIN_MS;
     }
 }
 

@@ -139,7 +139,6 @@ struct resident_instance {
     struct resident_attachment *attachment; /* private to attachment.c */
     struct ovnha_divergence *divergence;    /* private to divergence.c; may be NULL */
     struct ovnha_server_log log[OVNHA_DB_MAX];
-    ovnha_msec reload_again_at[OVNHA_DB_MAX]; /* after a violation; or 0 */
 
     /* follow.c */
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */

@@ -18,7 +18,7 @@
  */
 #define PROXY_MS 4000
 
-enum sign { UNREACHABLE, NO_SERVER, ALIVE, SERVES };
+enum sign { UNREACHABLE, NO_SERVER, REFUSES, SILENT, SERVES };
 
 /* An open port without an answer can be a busy server, or the fault of this node's TLS
  * settings.  A lost SYN is repeated after one second, and after three. */
@@ -32,15 +32,19 @@ static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience
     if (port != OVNHA_LISTENER_OPEN) {
         return port == OVNHA_LISTENER_CLOSED ? NO_SERVER : UNREACHABLE;
     }
-    ovnha_client_probe(probe, ovnha_deadline_after(ovnha_now(), answer_ms), &result);
+    const ovnha_msec asked_at = ovnha_now();
+
+    ovnha_client_probe(probe, asked_at + answer_ms, &result);
     if (result.attempt == OVNHA_ATTEMPT_SERVED) {
         return SERVES;
     }
+    const enum sign sign = ovnha_now() - asked_at < answer_ms / 2 ? REFUSES : SILENT;
+
     return patience == OVNHA_PATIENCE_NONE ||
-                   (is_full && ovnha_listener_probe(probe->method, connect_ms,
-                                                    PROXY_MS) == OVNHA_LISTENER_CLOSED)
+                   ovnha_listener_probe(probe->method, connect_ms, PROXY_MS) ==
+                       OVNHA_LISTENER_CLOSED
                ? NO_SERVER
-               : ALIVE;
+               : sign;
 }
 
 enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
@@ -49,7 +53,7 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
                                               enum ovnha_patience patience)
 {
     const struct ovnha_settings *settings = &local->settings;
-    const bool is_full = patience == OVNHA_PATIENCE_FULL;
+    const bool is_patient = patience != OVNHA_PATIENCE_NONE;
     size_t n[SERVES + 1] = {0};
     struct ovnha_cluster_node node;
     char method[OVNHA_METHOD_SIZE];
@@ -59,7 +63,7 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
 
     ovnha_links_find(context, record->active, &node);
     /* A full listen queue makes a single port unreachable. */
-    for (; probe.db < settings->n_dbs && (is_full || !n[UNREACHABLE]); probe.db++) {
+    for (; probe.db < settings->n_dbs && (is_patient || !n[UNREACHABLE]); probe.db++) {
         const struct ovnha_db_settings *db = &settings->db[probe.db];
         const char *source = local->memory.remote[probe.db];
 
@@ -77,16 +81,16 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
     }
     /* An unmanaged node misses a change of the replication ports, and the address of a
      * removed node is unknown. */
-    if (n[NO_SERVER] == settings->n_dbs && patience != OVNHA_PATIENCE_NONE &&
-        settings->master_ip[0]) {
+    if (n[NO_SERVER] == settings->n_dbs && is_patient && settings->master_ip[0]) {
         probe.db = settings->n_dbs - 1;
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);
-        n[ask(&probe, is_full ? patience : OVNHA_PATIENCE_NONE)] = settings->n_dbs;
+        n[ask(&probe, patience)] = settings->n_dbs;
+        n[REFUSES] = 0; /* that may be another machine */
     }
-    return n[SERVES] == settings->n_dbs ? OVNHA_YES
-           : n[SERVES] || n[ALIVE]      ? OVNHA_UNKNOWN
-                                        : OVNHA_NO;
+    return n[SERVES] == settings->n_dbs           ? OVNHA_YES
+           : n[SERVES] || n[SILENT] || n[REFUSES] ? OVNHA_UNKNOWN
+                                                  : OVNHA_NO;
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

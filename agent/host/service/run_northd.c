@@ -3,9 +3,11 @@
 #include "run_northd.h"
 
 #include <poll.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <ovnha/cpu_clock.h>
@@ -14,6 +16,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
+#include "libovnha/ovsdb/file_lock.h"
 #include "northd_lock.h"
 #include "ovn_ctl.h"
 #include "ovn_services.h"
@@ -107,6 +110,19 @@ enum ovnha_northd_status ovnha_run_northd_look(const struct ovnha_context *conte
     }
     free(reply);
     return status;
+}
+
+/* The policy keeps the niceness.  Leaving it takes the privilege that has made that
+ * negative. */
+void ovnha_run_northd_set_idle(const struct ovnha_context *context, bool is_idle)
+{
+    const pid_t pid = ovnha_pidfile_holder(context->paths.northd_pidfile);
+
+    if (pid > 0 && getpriority(PRIO_PROCESS, (id_t)pid) < 0 &&
+        sched_getscheduler(pid) == (is_idle ? SCHED_OTHER : SCHED_IDLE)) {
+        (void)sched_setscheduler(pid, is_idle ? SCHED_IDLE : SCHED_OTHER,
+                                 &(struct sched_param){0});
+    }
 }
 
 /* One command, whose reply says nothing. */

@@ -17,6 +17,9 @@ void ovnha_run_northd_control(const struct ovnha_context *context, pid_t pid,
                               char path[OVNHA_PATH_SIZE]);
 enum ovnha_northd_status ovnha_run_northd_status_of(const char *text);
 
+/* Whether an ovn-northd with a raised priority gets only CPU time that is left over. */
+void ovnha_run_northd_set_idle(const struct ovnha_context *context, bool is_idle);
+
 /* Queues a command without waiting.  OVNHA_ERR_TIMEOUT if the queue is full. */
 enum ovnha_result ovnha_run_northd_send(const struct ovnha_context *context, pid_t pid,
                                         const char *method);

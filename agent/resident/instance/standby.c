@@ -245,12 +245,25 @@ static bool keeps_lock(const struct resident *r, bool is_likely)
            (!is_lent(r) || is_likely || ovnha_resident_is_promoting(r));
 }
 
+/* Clients then wait for the demote, and the paused process would take a CPU from it. */
+static bool is_finishing_demote(const struct resident *r)
+{
+    const struct ovnha_operation *operation = ovnha_pacemaker_operation(r);
+
+    return ovnha_pacemaker_job(r) == RESIDENT_OPERATION && operation &&
+           operation->action == OVNHA_DEMOTE && r->instance->facts.server[0].answered &&
+           r->instance->facts.server[0].sync.state == OVNHA_SYNC_BACKUP;
+}
+
 void ovnha_standby_run(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
     const bool is_likely = ovnha_early_is_wanted(r);
 
     follow_process(r);
+    if (standby->pid > 0) {
+        ovnha_run_northd_set_idle(r->context, is_finishing_demote(r));
+    }
     send_pause(r);
     if (ovnha_resident_is_promoting(r) && is_to_wait(r) &&
         (standby->is_frozen || !southbound_is(r, OVNHA_SYNC_BACKUP))) {

@@ -133,9 +133,10 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
 /* The member "relay" of the feeder's status (feeder/README.md) for this node's relay with
  * client_resume=yes.  It is "cut-off" if no such feeder responds. */
 const char *ovnha_feeders_relay_state(const struct resident *r);
-/* Whether each relay of this node that has a feeder replicates, in a session that has
- * caught up after `since`. */
-bool ovnha_feeders_relays_resumed(const struct resident *r, ovnha_msec since);
+/* Whether that relay replicates in a session that has caught up after `since`, or
+ * OVNHA_UNKNOWN if there is no such relay. */
+enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
+                                                ovnha_msec since);
 /* The member "relay-keys" of a heartbeat, as a new reference, or NULL. */
 json_t *ovnha_feeders_relay_keys(const struct resident *r);
 /* Renews the kept hashes for the keys in a group message, if they are due. */

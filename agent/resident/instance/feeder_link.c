@@ -243,21 +243,6 @@ void ovnha_feeder_links_run(struct resident *r, size_t i)
     globfree(&relays);
 }
 
-bool ovnha_feeders_relays_resumed(const struct resident *r, ovnha_msec since)
-{
-    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-            const struct resident_feeder *feeder = &r->instance->relay_feeder[i][k];
-
-            if (feeder->status && (feeder->state != OVNHA_FEEDER_REPLICATING ||
-                                   feeder->replicating_at < since)) {
-                return false;
-            }
-        }
-    }
-    return true;
-}
-
 void ovnha_feeder_links_close(struct resident *r, size_t i)
 {
     ovnha_feeder_link_close(&r->instance->feeder[i]);

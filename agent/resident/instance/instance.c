@@ -174,21 +174,6 @@ static const json_t *member(const struct resident_feeder *feeder, const char *ke
                  : json_object_get(json_object_get(feeder->status, "resume"), key);
 }
 
-json_t *ovnha_feeders_relay_keys(const struct resident *r)
-{
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-            const char *key = ovnha_feeder_text(&r->instance->relay_feeder[i][k], "key");
-
-            if (key[0]) {
-                return json_pack("{s:s}",
-                                 r->instance->facts.settings.db[i].database->name, key);
-            }
-        }
-    }
-    return NULL;
-}
-
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key)
 {
     const char *text = json_string_value(member(feeder, key));
@@ -280,19 +265,49 @@ void ovnha_instance_judged(struct resident *r,
     ovnha_text_copy(lineage->reason, sizeof lineage->reason, verdict->reason);
 }
 
-const char *ovnha_feeders_relay_state(const struct resident *r)
+/* The feeder of the relay with client_resume=yes, or NULL. */
+static const struct resident_feeder *find_resuming_relay(const struct resident *r)
 {
-    static const int silent_ms = 5000;
-
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-            const struct resident_feeder *feeder = &r->instance->relay_feeder[i][k];
-            const char *state = ovnha_feeder_text(feeder, "relay");
-
-            if (state[0]) {
-                return ovnha_now() - feeder->heard_at < silent_ms ? state : "cut-off";
+            if (ovnha_feeder_text(&r->instance->relay_feeder[i][k], "relay")[0]) {
+                return &r->instance->relay_feeder[i][k];
             }
         }
     }
-    return "cut-off";
+    return NULL;
+}
+
+const char *ovnha_feeders_relay_state(const struct resident *r)
+{
+    static const int silent_ms = 5000;
+    const struct resident_feeder *feeder = find_resuming_relay(r);
+
+    return feeder && ovnha_now() - feeder->heard_at < silent_ms
+               ? ovnha_feeder_text(feeder, "relay")
+               : "cut-off";
+}
+
+enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
+                                                ovnha_msec since)
+{
+    const struct resident_feeder *feeder = find_resuming_relay(r);
+
+    if (!feeder) {
+        return OVNHA_UNKNOWN;
+    }
+    return feeder->state == OVNHA_FEEDER_REPLICATING && feeder->replicating_at >= since
+               ? OVNHA_YES
+               : OVNHA_NO;
+}
+
+json_t *ovnha_feeders_relay_keys(const struct resident *r)
+{
+    const struct resident_feeder *feeder = find_resuming_relay(r);
+    const char *key = feeder ? ovnha_feeder_text(feeder, "key") : "";
+
+    return key[0]
+               ? json_pack("{s:s}",
+                           r->instance->facts.settings.db[feeder->i].database->name, key)
+               : NULL;
 }

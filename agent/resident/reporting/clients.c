@@ -31,7 +31,7 @@
 #define STEP_MS        100
 #define WOKEN_AT_ONCE  1000
 #define WOKEN_CROWDED  10
-#define WOKEN_RESUMING 20 /* more overflow the backlog of a relay that shares its CPU */
+#define WOKEN_RESUMING 50
 
 /* A relay's clients may have other addresses to try, so they do not wait longer for it.
  */
@@ -218,13 +218,13 @@ static bool wake_relay_clients(struct resident *r, int step)
     struct resident_clients *clients = &r->reporting->clients;
 
     if (!clients->relay_step && clients->n_direct < clients->n_heard) {
-        if (step < RELAY_STEPS_MAX &&
-            !ovnha_feeders_relays_resumed(r, clients->inactive_at)) {
+        const enum ovnha_tristate resumed =
+            ovnha_feeders_relay_resumed(r, clients->inactive_at);
+
+        if (resumed == OVNHA_NO && step < RELAY_STEPS_MAX) {
             return true;
         }
-        clients->relay_batch = strcmp(ovnha_feeders_relay_state(r), "cut-off") == 0
-                                   ? WOKEN_CROWDED
-                                   : WOKEN_RESUMING;
+        clients->relay_batch = resumed == OVNHA_YES ? WOKEN_RESUMING : WOKEN_CROWDED;
         qb_log(LOG_INFO, "waking the clients of the relay");
     }
     return wake_range(r, clients->n_direct, clients->n_heard, clients->relay_batch,
@@ -236,14 +236,17 @@ static void wake(void *aux)
     struct resident *r = aux;
     struct resident_clients *clients = &r->reporting->clients;
     const int step = clients->step++;
-    bool more = false;
 
-    if (ovnha_resident_may_acknowledge(r) &&
-        ovnha_client_address_is_here(address_of(r))) {
-        more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
-        more |= wake_range(r, clients->n_prompt, clients->n_direct, WOKEN_CROWDED, step);
-        more |= wake_relay_clients(r, step);
+    /* The service may return, as after a restart in place. */
+    if (!ovnha_resident_may_acknowledge(r) ||
+        !ovnha_client_address_is_here(address_of(r))) {
+        clients->step = clients->relay_step = 0;
+        return;
     }
+    bool more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
+
+    more |= wake_range(r, clients->n_prompt, clients->n_direct, WOKEN_CROWDED, step);
+    more |= wake_relay_clients(r, step);
     if (more && clients->heard) {
         ovnha_loop_timer_set(clients->timer, STEP_MS);
     } else {

@@ -101,6 +101,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/northd_timer.c \
 	agent/resident/reporting/northd_timer.h \
 	agent/resident/reporting/private.h \
+	agent/resident/reporting/relay_clients.c \
 	agent/resident/reporting/reporting.c \
 	agent/resident/reporting/role_history.c \
 	agent/resident/reporting/role_history.h \

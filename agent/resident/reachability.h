@@ -70,4 +70,7 @@ const char *ovnha_reachability_reason_to_stay(const struct resident *r);
 void ovnha_reachability_list_failed(struct resident *r,
                                     char text[OVNHA_ANNOUNCEMENT_SIZE]);
 
+/* Whether another node reports a current relay with client_resume=yes. */
+bool ovnha_reachability_peer_has_relay(const struct resident *r);
+
 #endif

@@ -35,6 +35,7 @@ struct search {
     int fd;    /* to end what is found */
     size_t db; /* whose clients are counted */
     struct ovnha_relay_ports relays;
+    json_t *lists;
 };
 
 static bool is_served_port(const struct search *search, uint16_t port)
@@ -66,35 +67,73 @@ static bool take_client(const struct ovnha_socket *socket, void *aux)
     return search->n < search->max;
 }
 
-static bool end_stranded(const struct ovnha_socket *socket, void *aux)
+static void end_session(struct search *search, const struct ovnha_socket *socket)
 {
     static bool has_logged;
+    struct ovnha_diag_question question;
+
+    ovnha_diag_ask_for(&question, socket->message->idiag_family, OVNHA_TCP_ESTABLISHED,
+                       NLM_F_ACK);
+    question.header.nlmsg_type = SOCK_DESTROY;
+    question.request.id = socket->message->id;
+    const int errnum = ovnha_diag_put(search->fd, &question, NULL, NULL);
+
+    search->n += errnum == 0;
+    if ((errnum == EOPNOTSUPP || errnum == EPERM) && !has_logged) {
+        has_logged = true;
+        ovnha_log(LOG_NOTICE,
+                  "local clients of %s wait for their inactivity probe, because "
+                  "SOCK_DESTROY needs %s",
+                  socket->local,
+                  errnum == EPERM ? "CAP_NET_ADMIN"
+                                  : "a kernel with CONFIG_INET_DIAG_DESTROY");
+    }
+}
+
+static bool end_stranded(const struct ovnha_socket *socket, void *aux)
+{
     struct search *search = aux;
     const char *address = search->params->settings.master_ip;
-    struct ovnha_diag_question question;
 
     if (strcmp(socket->local, address) == 0 &&
         ((strcmp(socket->remote, address) == 0 &&
           is_served_port(search, socket->remote_port)) ||
          ovnha_relay_ports_have(&search->relays, socket->local_port))) {
-        ovnha_diag_ask_for(&question, socket->message->idiag_family,
-                           OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
-        question.header.nlmsg_type = SOCK_DESTROY;
-        question.request.id = socket->message->id;
-        const int errnum = ovnha_diag_put(search->fd, &question, NULL, NULL);
-
-        search->n += errnum == 0;
-        if ((errnum == EOPNOTSUPP || errnum == EPERM) && !has_logged) {
-            has_logged = true;
-            ovnha_log(LOG_NOTICE,
-                      "local clients of %s wait for their inactivity probe, because "
-                      "SOCK_DESTROY needs %s",
-                      address,
-                      errnum == EPERM ? "CAP_NET_ADMIN"
-                                      : "a kernel with CONFIG_INET_DIAG_DESTROY");
-        }
+        end_session(search, socket);
     }
     return true;
+}
+
+static bool is_at_relay_address(const struct search *search,
+                                const struct ovnha_socket *socket)
+{
+    return ovnha_relay_ports_have(&search->relays, socket->local_port) &&
+           strcmp(socket->local, search->params->settings.master_ip) != 0;
+}
+
+static bool end_at_relay_address(const struct ovnha_socket *socket, void *aux)
+{
+    if (is_at_relay_address(aux, socket)) {
+        end_session(aux, socket);
+    }
+    return true;
+}
+
+static bool list_at_relay_address(const struct ovnha_socket *socket, void *aux)
+{
+    struct search *search = aux;
+
+    if (is_at_relay_address(search, socket) &&
+        strcmp(socket->local, socket->remote) != 0) {
+        if (!json_object_get(search->lists, socket->local)) {
+            json_object_set_new(search->lists, socket->local, json_array());
+        }
+        json_array_append_new(json_object_get(search->lists, socket->local),
+                              json_pack("[s,i,i]", socket->remote, socket->remote_port,
+                                        socket->local_port));
+        search->n++;
+    }
+    return search->n < OVNHA_CLIENTS_MAX;
 }
 
 static void look_through(struct search *search, ovnha_diag_take *take)
@@ -141,17 +180,56 @@ size_t ovnha_client_count(const struct ovnha_params *params, size_t i)
     return search.n;
 }
 
-size_t ovnha_client_end_stranded(const struct ovnha_params *params)
+json_t *ovnha_relay_sessions(const struct ovnha_params *params)
 {
     struct search search = {.params = params,
+                            .lists = json_object(),
                             .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
+
+    if (search.relays.n > 0) {
+        look_through(&search, list_at_relay_address);
+    }
+    return search.lists;
+}
+
+static size_t end_sessions(const struct ovnha_params *params,
+                           struct ovnha_relay_ports relays, ovnha_diag_take *end)
+{
+    struct search search = {.params = params, .relays = relays};
 
     if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
         return 0;
     }
-    look_through(&search, end_stranded);
+    look_through(&search, end);
     close(search.fd);
     return search.n;
+}
+
+size_t ovnha_client_end_stranded(const struct ovnha_params *params)
+{
+    return end_sessions(params, ovnha_relay_ports_find_all(params->ovn_rundir),
+                        end_stranded);
+}
+
+size_t ovnha_relay_end_sessions(const struct ovnha_params *params)
+{
+    return end_sessions(params, ovnha_relay_ports_find(params->ovn_rundir),
+                        end_at_relay_address);
+}
+
+bool ovnha_client_from_json(json_t *json, struct ovnha_client *client)
+{
+    const char *addr;
+    int port, server_port;
+
+    if (json_unpack(json, "[s,i,i]", &addr, &port, &server_port) != 0 || port < 1 ||
+        port > UINT16_MAX || server_port < 1 || server_port > UINT16_MAX) {
+        return false;
+    }
+    *client = (struct ovnha_client){.port = (uint16_t)port,
+                                    .server_port = (uint16_t)server_port};
+    ovnha_text_copy(client->addr, sizeof client->addr, addr);
+    return true;
 }
 
 /* Two lines begin with "Tcp:", names and values; the sixth value is PassiveOpens. */

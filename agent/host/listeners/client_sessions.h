@@ -6,6 +6,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include <jansson.h>
+
 #include <ovnha/endpoint.h>
 #include <ovnha/err.h>
 #include "agent/base/params.h"
@@ -17,6 +19,12 @@ struct ovnha_client {
     uint16_t port;
     uint16_t server_port; /* at the virtual address */
 };
+
+/* Further clients detect a failover by their own probes. */
+#define OVNHA_CLIENTS_MAX 4000
+
+/* Parses [ADDR, PORT, SERVER-PORT]. */
+bool ovnha_client_from_json(json_t *json, struct ovnha_client *client);
 
 /* Those of other hosts with a server or relay here, in the kernel's order; as many as
  * there is room for. */
@@ -36,6 +44,12 @@ uint64_t ovnha_client_accepted(void);
  * returned, they could keep a client with the same port from being woken.  How many; none
  * where the kernel cannot do that. */
 size_t ovnha_client_end_stranded(const struct ovnha_params *params);
+
+/* The relays' clients at the other addresses of the virtual IP's family, as a new object
+ * with a list for each address. */
+json_t *ovnha_relay_sessions(const struct ovnha_params *params);
+/* Disconnects those of the relay with client_resume=yes, and returns their number. */
+size_t ovnha_relay_end_sessions(const struct ovnha_params *params);
 
 /* New connections that a server has not accepted yet.  ovsdb-server asks the kernel to
  * keep ten (64 from Open vSwitch 3.4 on); of a crowd the others are turned away, and

@@ -15,6 +15,8 @@
 
 #include <ovnha/deadline.h>
 
+#include "agent/base/log.h"
+
 /* The time limit for notifying all clients. */
 #define SEND_MS 100
 
@@ -185,4 +187,30 @@ enum ovnha_result ovnha_client_wake(const char *address,
     }
     close(fd);
     return OVNHA_OK;
+}
+
+bool ovnha_client_wake_step(const char *address, const struct ovnha_client *client,
+                            size_t n, size_t at_once, int step)
+{
+    /* Switches and hosts may learn late where the address is, a client may be unreachable
+     * for a moment, and it answers at most twice a second. */
+    static const int starts[] = {1, 7, 15, 40, 100};
+    struct ovnha_err err;
+    size_t first = 0;
+
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
+        if (step < starts[i]) {
+            return n > 0;
+        }
+        first = (size_t)(step - starts[i]) * at_once;
+        if (first < n && ovnha_client_wake(address, client + first,
+                                           n - first < at_once ? n - first : at_once,
+                                           &err) != OVNHA_OK) {
+            ovnha_log(LOG_WARNING,
+                      "%s; clients will reconnect when their inactivity probes time out",
+                      err.text);
+            return false;
+        }
+    }
+    return first + at_once < n;
 }

@@ -20,4 +20,9 @@ enum ovnha_result ovnha_client_wake(const char *address,
                                     const struct ovnha_client *client, size_t n,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Wakes each client five times, in batches of `at_once`.  Call it every 100 ms with the
+ * next `step`, from 1, until it returns false. */
+bool ovnha_client_wake_step(const char *address, const struct ovnha_client *client,
+                            size_t n, size_t at_once, int step);
+
 #endif

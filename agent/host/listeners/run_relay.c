@@ -37,9 +37,9 @@
 
 #define TERM_MS 500
 
-/* As from Open vSwitch 3.4 on.  Earlier versions have 10, so that some of the chassis
- * that resume after a role change are turned away, and wait for seconds. */
-#define BACKLOG 64
+/* Room for chassis that are woken faster than they resume.  With much more, clients that
+ * all download the database would wait for each other until their probes expire. */
+#define BACKLOG 128
 
 /* OVN's logrotate script rotates each *.log, and notifies the server behind each *.ctl.
  */

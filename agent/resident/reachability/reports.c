@@ -212,6 +212,16 @@ bool ovnha_reports_has_relay(const struct resident *r, size_t p)
     return relay_state(r, ovnha_peers_at(r, p)->state.node) == OVNHA_RELAY_STATE_READY;
 }
 
+bool ovnha_reachability_peer_has_relay(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_reports_has_relay(r, p)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
 {
     return json_is_true(json_object_get(fresh_report(r, p), "tls-doubt"));

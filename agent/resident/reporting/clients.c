@@ -16,33 +16,9 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
-/* Further clients detect a failover by their own probes. */
-#define CLIENTS_MAX 4000
-
-/* Listing the clients takes the kernel some milliseconds.  The interval is shorter after
- * a failover, because all clients reconnect and another failover may follow. */
-#define LIST_MS         5000
-#define LIST_STIRRED_MS 1000
-
-/* Clients are woken in steps: as many in each as the server can take. */
-#define STEP_MS        100
-#define WOKEN_AT_ONCE  1000
-#define WOKEN_CROWDED  10
-#define WOKEN_RESUMING 50
-
-/* A relay's clients may have other addresses to try, so they do not wait longer for it.
- */
-#define RELAY_STEPS_MAX 150
-
-/* Each client is woken at these steps.  Switches and hosts may learn late where the
- * address is, a client may be unreachable for a moment, and it answers at most twice a
- * second. */
-static const int wake_at[] = {1, 7, 15, 40, 100};
-
-#define N_WAKE_AT (sizeof wake_at / sizeof wake_at[0])
+#define WOKEN_AT_ONCE 1000
 
 /* A server retries its listener within this time.  The periodic checks find any listener
  * that opens later. */
@@ -58,7 +34,7 @@ static void forget_heard(struct resident_clients *clients)
     free(clients->heard);
     clients->heard = NULL;
     clients->n_heard = 0;
-    clients->step = clients->relay_step = 0;
+    clients->step = 0;
 }
 
 static void forget_told(struct resident_clients *clients)
@@ -73,17 +49,12 @@ static void forget_told(struct resident_clients *clients)
 
 static json_t *list_clients(const struct resident *r)
 {
-    const struct resident_clients *clients = &r->reporting->clients;
-    struct ovnha_client *client = malloc(CLIENTS_MAX * sizeof *client);
-    size_t n =
-        client ? ovnha_client_sessions(&r->context->params, client, CLIENTS_MAX) : 0;
+    struct ovnha_client *client = malloc(OVNHA_CLIENTS_MAX * sizeof *client);
+    const size_t n =
+        client ? ovnha_client_sessions(&r->context->params, client, OVNHA_CLIENTS_MAX)
+               : 0;
     json_t *list = json_array();
 
-    /* The role may move again before the relay's clients are woken. */
-    for (size_t k = clients->n_direct;
-         client && !clients->relay_step && k < clients->n_heard && n < CLIENTS_MAX; k++) {
-        client[n++] = clients->heard[k];
-    }
     for (size_t i = 0; i < n; i++) {
         json_array_append_new(list, json_pack("[s,i,i]", client[i].addr, client[i].port,
                                               client[i].server_port));
@@ -118,9 +89,7 @@ static void tell_clients(struct resident *r)
     }
     json_decref(r->reporting->clients.told);
     r->reporting->clients.told = list;
-    if (r->cluster->ops->group_send(r->reporting->clients.group,
-                                    json_pack("{s:O}", "clients", list),
-                                    &err) != OVNHA_OK) {
+    if (ovnha_reporting_send_clients(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s",
                err.text);
     }
@@ -130,40 +99,50 @@ static void tell_clients(struct resident *r)
  * What the others hear.
  */
 
-static bool read_client(json_t *json, struct ovnha_client *client)
+static void take_list(struct resident *r, uint32_t nodeid, json_t *list)
 {
-    const char *addr;
-    int port, server_port;
+    struct resident_clients *clients = &r->reporting->clients;
+    const struct ovnha_relay_ports relays =
+        ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
+    const size_t n = json_array_size(list);
+    json_t *relayed = json_array();
+    struct ovnha_client client;
 
-    if (json_unpack(json, "[s,i,i]", &addr, &port, &server_port) != 0 || port < 1 ||
-        port > UINT16_MAX || server_port < 1 || server_port > UINT16_MAX) {
-        return false;
+    forget_heard(clients);
+    clients->heard = n > 0 ? calloc(n, sizeof *clients->heard) : NULL;
+    for (size_t i = 0; clients->heard && i < n; i++) {
+        if (!ovnha_client_from_json(json_array_get(list, i), &client)) {
+            continue;
+        }
+        if (ovnha_relay_ports_have(&relays, client.server_port)) {
+            json_array_append(relayed, json_array_get(list, i));
+        } else {
+            clients->heard[clients->n_heard++] = client;
+        }
     }
-    *client = (struct ovnha_client){.port = (uint16_t)port,
-                                    .server_port = (uint16_t)server_port};
-    ovnha_text_copy(client->addr, sizeof client->addr, addr);
-    return true;
+    ovnha_relay_clients_hear(r, nodeid, address_of(r), relayed);
+    json_decref(relayed);
+    /* Another node serves at the address by now. */
+    if (!ovnha_client_address_is_here(address_of(r))) {
+        (void)ovnha_client_end_stranded(&r->context->params);
+    }
 }
 
 static void heard(uint32_t nodeid, json_t *message, void *aux)
 {
     struct resident *r = aux;
-    struct resident_clients *clients = &r->reporting->clients;
-    const json_t *list = json_object_get(message, "clients");
-    const size_t n = json_array_size(list);
+    json_t *list = json_object_get(message, "clients");
+    const char *address;
 
-    if (nodeid == clients->group->self || !json_is_array(list)) {
+    if (nodeid == r->reporting->clients.group->self) {
         return;
     }
-    forget_heard(clients);
-    clients->heard = n > 0 ? calloc(n, sizeof *clients->heard) : NULL;
-    for (size_t i = 0; clients->heard && i < n; i++) {
-        clients->n_heard +=
-            read_client(json_array_get(list, i), &clients->heard[clients->n_heard]);
+    if (json_is_array(list)) {
+        take_list(r, nodeid, list);
     }
-    /* Another node serves at the address by now. */
-    if (!ovnha_client_address_is_here(address_of(r))) {
-        (void)ovnha_client_end_stranded(&r->context->params);
+    json_object_foreach(json_object_get(message, "relay-clients"), address, list)
+    {
+        ovnha_relay_clients_hear(r, nodeid, address, list);
     }
 }
 
@@ -178,76 +157,29 @@ static void joined(void *aux)
     struct resident *r = aux;
 
     forget_told(&r->reporting->clients);
+    ovnha_relay_clients_tell_again(r);
 }
 
 /*
  * Waking.
  */
 
-/* Wakes those batches of the clients from `begin` to `end` that are due at `step`.
- * Returns whether any later step has one. */
-static bool wake_range(struct resident *r, size_t begin, size_t end, size_t at_once,
-                       int step)
-{
-    struct resident_clients *clients = &r->reporting->clients;
-    struct ovnha_err err;
-    size_t first = begin;
-
-    for (size_t i = 0; i < N_WAKE_AT && clients->heard; i++) {
-        if (step < wake_at[i]) {
-            return begin < end;
-        }
-        first = begin + (size_t)(step - wake_at[i]) * at_once;
-        if (first < end &&
-            ovnha_client_wake(address_of(r), &clients->heard[first],
-                              end - first < at_once ? end - first : at_once,
-                              &err) != OVNHA_OK) {
-            qb_log(LOG_WARNING,
-                   "%s; clients will reconnect when their inactivity probes time out",
-                   err.text);
-            forget_heard(clients);
-        }
-    }
-    return first + at_once < end;
-}
-
-/* A relay drops new connections while it is behind, and a client then doubles its delay.
- */
-static bool wake_relay_clients(struct resident *r, int step)
-{
-    struct resident_clients *clients = &r->reporting->clients;
-
-    if (!clients->relay_step && clients->n_direct < clients->n_heard) {
-        const enum ovnha_tristate resumed =
-            ovnha_feeders_relay_resumed(r, clients->inactive_at);
-
-        if (resumed == OVNHA_NO && step < RELAY_STEPS_MAX) {
-            return true;
-        }
-        clients->relay_batch = resumed == OVNHA_YES ? WOKEN_RESUMING : WOKEN_CROWDED;
-        qb_log(LOG_INFO, "waking the clients of the relay");
-    }
-    return wake_range(r, clients->n_direct, clients->n_heard, clients->relay_batch,
-                      ++clients->relay_step);
-}
-
 static void wake(void *aux)
 {
     struct resident *r = aux;
     struct resident_clients *clients = &r->reporting->clients;
     const int step = clients->step++;
+    bool more = false;
 
-    /* The service may return, as after a restart in place. */
-    if (!ovnha_resident_may_acknowledge(r) ||
-        !ovnha_client_address_is_here(address_of(r))) {
-        clients->step = clients->relay_step = 0;
-        return;
+    if (clients->n_heard && ovnha_resident_may_acknowledge(r) &&
+        ovnha_client_address_is_here(address_of(r))) {
+        more = ovnha_client_wake_step(address_of(r), clients->heard, clients->n_prompt,
+                                      WOKEN_AT_ONCE, step);
+        more |= ovnha_client_wake_step(address_of(r), clients->heard + clients->n_prompt,
+                                       clients->n_heard - clients->n_prompt,
+                                       WOKEN_CROWDED, step);
     }
-    bool more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
-
-    more |= wake_range(r, clients->n_prompt, clients->n_direct, WOKEN_CROWDED, step);
-    more |= wake_relay_clients(r, step);
-    if (more && clients->heard) {
+    if (more) {
         ovnha_loop_timer_set(clients->timer, STEP_MS);
     } else {
         forget_heard(clients);
@@ -268,23 +200,17 @@ static bool is_crowded(const struct resident *r, uint16_t port)
     return false;
 }
 
-static void sort_by_port(struct resident *r)
+static void put_prompt_clients_first(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
-    const struct ovnha_relay_ports relays =
-        ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
 
-    clients->n_prompt = clients->n_direct = 0;
+    clients->n_prompt = 0;
     for (size_t k = 0; k < clients->n_heard; k++) {
         const struct ovnha_client client = clients->heard[k];
 
-        if (!ovnha_relay_ports_have(&relays, client.server_port)) {
-            const size_t to = is_crowded(r, client.server_port) ? clients->n_direct
-                                                                : clients->n_prompt++;
-
-            clients->heard[k] = clients->heard[clients->n_direct];
-            clients->heard[clients->n_direct++] = clients->heard[to];
-            clients->heard[to] = client;
+        if (!is_crowded(r, client.server_port)) {
+            clients->heard[k] = clients->heard[clients->n_prompt];
+            clients->heard[clients->n_prompt++] = client;
         }
     }
 }
@@ -295,7 +221,7 @@ static void begin_waking(struct resident *r)
            r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
            address_of(r));
     r->reporting->clients.step = 1;
-    sort_by_port(r);
+    put_prompt_clients_first(r);
     ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
 }
 
@@ -449,9 +375,6 @@ void ovnha_resident_keep_clients(struct resident *r)
         memset(clients->crowded, 0, sizeof clients->crowded);
         memset(clients->is_unstalled, 0, sizeof clients->is_unstalled);
         clients->awaited = 0;
-        if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0) {
-            clients->inactive_at = ovnha_now();
-        }
         return;
     }
     if (is_calm(r)) {
@@ -514,6 +437,7 @@ void ovnha_resident_leave_clients(struct resident *r)
     ovnha_admit_all(r);
     forget_heard(&r->reporting->clients);
     forget_told(&r->reporting->clients);
+    ovnha_relay_clients_close(r);
     r->cluster->ops->group_leave(r->reporting->clients.group);
     r->reporting->clients.group = NULL;
     ovnha_loop_timer_close(r->reporting->clients.timer);

@@ -12,6 +12,34 @@
 
 /* Only the files in this directory, and tests, include this header. */
 
+/* Clients are woken in steps: as many in each as the server can take. */
+#define STEP_MS       100
+#define WOKEN_CROWDED 10
+
+/* Listing the clients takes the kernel some milliseconds.  The interval is shorter after
+ * a failover, because all clients reconnect and another failover may follow. */
+#define LIST_MS         5000
+#define LIST_STIRRED_MS 1000
+
+/* Written in relay_clients.c. */
+struct resident_relay_clients {
+    struct relay_address *heard; /* a list */
+    struct ovnha_loop_timer *timer;
+    bool is_waking; /* that timer is set */
+    json_t *told;   /* NULL: the peers lack this node's lists */
+    ovnha_msec listed_at, behind_since;
+    ovnha_msec inactive_at; /* when another node was last seen as the active one */
+};
+
+/* Sends both kinds of lists, because a busy group keeps only the latest message. */
+enum ovnha_result ovnha_reporting_send_clients(struct resident *r, struct ovnha_err *err);
+
+/* Replaces the clients that node `nodeid` had at `address` with those in `list`. */
+void ovnha_relay_clients_hear(struct resident *r, uint32_t nodeid, const char *address,
+                              json_t *list);
+void ovnha_relay_clients_tell_again(struct resident *r);
+void ovnha_relay_clients_close(struct resident *r);
+
 struct resident_clients {
     /* A separate group, because version 0.1.0 takes every message in the main group for a
      * node's state.  NULL: not joined. */
@@ -24,10 +52,6 @@ struct resident_clients {
     struct ovnha_client *heard;   /* the former active node's list */
     int step;                     /* of notifying those clients; 0: not started */
     size_t n_prompt;              /* the first ones, whose ports have a long backlog */
-    size_t n_direct;              /* the rest are a relay's clients */
-    int relay_step;               /* like `step`, for those */
-    size_t relay_batch;           /* how many of them each step notifies */
-    ovnha_msec inactive_at;       /* when another node was last seen as the active one */
     uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose backlog was handled */
     int length[OVNHA_DB_MAX];     /* the backlog that they were given */
     uint32_t privileged_queue[OVNHA_DB_MAX];
@@ -87,6 +111,7 @@ struct resident_changes {
 struct resident_reporting {
     struct resident_changes changes;
     struct resident_clients clients;
+    struct resident_relay_clients relay_clients;
     struct resident_admission admission;
     struct resident_where where;
     struct resident_inquiry inquiry;

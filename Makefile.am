@@ -40,6 +40,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/pods.pcs \
 	crm-examples/rbac.crm \
 	crm-examples/rbac.pcs \
+	crm-examples/relay-addresses.crm \
+	crm-examples/relay-addresses.pcs \
 	crm-examples/relay.crm \
 	crm-examples/relay.pcs \
 	crm-examples/shared-storage.crm \

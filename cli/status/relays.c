@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists the relays, and finds those that have no database. */
+/* Lists the relays and their addresses, and finds those that do not serve. */
 #include "relays.h"
 
 #include <stdio.h>
@@ -8,6 +8,7 @@
 
 #include "cli/view/judge.h"
 #include "cli/view/relay.h"
+#include "cli/view/vip.h"
 
 static bool is_enabled_relay(const struct ovnha_cli_resource *resource)
 {
@@ -65,6 +66,40 @@ struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *o)
                               : (struct ovnha_relay_count){0, 0};
 }
 
+/* The floating address that `resource` gives to `relay`, or NULL. */
+static const char *address_of(const struct ovnha_cli_cluster *cluster,
+                              const struct ovnha_cli_resource *resource,
+                              const struct ovnha_cli_resource *relay)
+{
+    if (strcmp(resource->type, "IPaddr2") != 0 || ovnha_cli_is_vip(cluster, resource)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < cluster->n_colocations; i++) {
+        const struct ovnha_cli_colocation *c = &cluster->colocation[i];
+
+        if (ovnha_cli_is_named(resource, c->resource) &&
+            ovnha_cli_is_named(relay, c->with) && ovnha_cli_score(c->score) > 0) {
+            return ovnha_cli_pairs_get(&resource->params, "ip");
+        }
+    }
+    return NULL;
+}
+
+static void print_addresses(FILE *out, const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_resource *relay)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+        const char *address = address_of(cluster, one, relay);
+
+        if (address && one->n_on > 0) {
+            fprintf(out, "relay ip     %s on %s (%s)\n", address, one->on[0], one->id);
+        } else if (address) {
+            fprintf(out, "relay ip     %s is stopped (%s)\n", address, one->id);
+        }
+    }
+}
+
 void ovnha_print_relays(FILE *out, const struct ovnha_overview *o)
 {
     for (size_t i = 0; may_have_relays(o) && i < o->cluster.n_resources; i++) {
@@ -81,6 +116,7 @@ void ovnha_print_relays(FILE *out, const struct ovnha_overview *o)
             }
         }
         fputc('\n', out);
+        print_addresses(out, &o->cluster, relay);
     }
 }
 
@@ -143,6 +179,22 @@ static void find_stopped(struct ovnha_findings *f,
     }
 }
 
+static void find_stopped_addresses(struct ovnha_findings *f,
+                                   const struct ovnha_cli_cluster *cluster,
+                                   const struct ovnha_cli_resource *relay)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+        const char *address = address_of(cluster, one, relay);
+
+        if (address && one->n_on == 0) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RELAY_ADDRESS_DOWN, "",
+                               "no node has the relay address %s", address);
+            ovnha_advise(f, "to find out why %s is stopped: crm_mon -1 -rfL", one->id);
+        }
+    }
+}
+
 void ovnha_find_lost_relays(struct ovnha_findings *f, const struct ovnha_overview *o)
 {
     for (size_t i = 0; may_have_relays(o) && i < o->cluster.n_resources; i++) {
@@ -158,6 +210,7 @@ void ovnha_find_lost_relays(struct ovnha_findings *f, const struct ovnha_overvie
         } else {
             find_cut_off(f, &o->cluster, relay);
             find_stopped(f, &o->cluster, relay);
+            find_stopped_addresses(f, &o->cluster, relay);
         }
     }
 }

@@ -12,7 +12,7 @@ struct ovnha_relay_count {
 
 struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *overview);
 
-/* Prints a summary line for each enabled relay, with the nodes on which it runs. */
+/* Prints the nodes of each enabled relay, and of its floating addresses. */
 void ovnha_print_relays(FILE *out, const struct ovnha_overview *overview);
 
 void ovnha_find_lost_relays(struct ovnha_findings *findings,

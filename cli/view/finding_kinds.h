@@ -86,6 +86,7 @@ enum ovnha_finding_trait {
     X(RELAYS_LOST, "relays-lost", OVNHA_SHOWS_IMPACT)                                    \
     X(RELAY_CUT_OFF, "relay-cut-off", 0)                                                 \
     X(PROGRAM_REPLACED, "program-replaced", 0)                                           \
+    X(RELAY_ADDRESS_DOWN, "relay-address-down", 0)                                       \
     X(RELAY_STOPPED, "relay-stopped", 0)                                                 \
     X(SET_ASIDE, "set-aside", 0)                                                         \
     X(UNGUARDED_BUNDLE, "unguarded-bundle", 0)                                           \

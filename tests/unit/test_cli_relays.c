@@ -176,6 +176,84 @@ static void the_status_names_the_nodes_of_each_relay(void **state)
     assert_false(status_has("Stopped", NULL, NULL, "relay"));
 }
 
+struct address {
+    const char *type, *ip, *with, *score;
+    bool runs;
+};
+
+static const char address_cib[] =
+    "<cib><configuration><resources>"
+    "<primitive id='ovndb' class='ocf' provider='ovnha' type='ovndb-servers'>"
+    "<instance_attributes id='i'><nvpair id='m' name='master_ip' value='192.0.2.10'/>"
+    "</instance_attributes></primitive><clone id='relays'>"
+    "<primitive id='relay' class='ocf' provider='ovnha' type='ovn-relay'/></clone>"
+    "<primitive id='float' class='ocf' provider='heartbeat' type='%s'>"
+    "<instance_attributes id='j'><nvpair id='ip' name='ip' value='%s'/>"
+    "</instance_attributes></primitive></resources><constraints>"
+    "<rsc_colocation id='c' rsc='float' with-rsc='%s' score='%s'/>"
+    "</constraints></configuration><status/></cib>";
+
+static const char address_mon[] =
+    "<pacemaker-result><summary><current_dc name='a'/></summary>"
+    "<nodes><node name='a' online='true'/></nodes><resources>"
+    "<resource id='relay' active='true' managed='true'><node name='a'/></resource>"
+    "<resource id='float' active='%s' managed='true'><node name='a'/></resource>"
+    "</resources></pacemaker-result>";
+
+/* `lines` follow that of the relay. */
+static void expect_address(struct address one, const char *lines, bool warns)
+{
+    static struct ovnha_findings findings;
+    struct ovnha_overview *overview = calloc(1, sizeof *overview);
+    char cib[2000], mon[1000], *text;
+    struct ovnha_cli_cluster cluster;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+
+    snprintf(cib, sizeof cib, address_cib, one.type, one.ip, one.with, one.score);
+    snprintf(mon, sizeof mon, address_mon, one.runs ? "true" : "false");
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
+                     OVNHA_OK);
+    ovnha_overview_take_cluster(overview, &cluster);
+    ovnha_print_relays(out, overview);
+    fclose(out);
+    assert_string_equal(text + strcspn(text, "\n") + 1, lines);
+    memset(&findings, 0, sizeof findings);
+    ovnha_find_lost_relays(&findings, overview);
+    assert_int_equal(findings.n, warns);
+    if (warns) {
+        assert_int_equal(findings.worst, OVNHA_WARNING);
+        assert_int_equal(findings.finding[0].kind, OVNHA_FINDING_RELAY_ADDRESS_DOWN);
+        assert_non_null(strstr(findings.finding[0].advice, "why float is stopped"));
+    }
+    ovnha_overview_free(overview);
+    free(text);
+}
+
+static void the_status_has_the_addresses_of_a_relay(void **state)
+{
+    (void)state;
+    expect_address((struct address){"IPaddr2", "192.0.2.21", "relays", "INFINITY", true},
+                   "relay ip     192.0.2.21 on a (float)\n", false);
+    expect_address((struct address){"IPaddr2", "192.0.2.21", "relays", "100", false},
+                   "relay ip     192.0.2.21 is stopped (float)\n", true);
+}
+
+static void other_resources_are_not_relay_addresses(void **state)
+{
+    static const struct address others[] = {
+        {"IPaddr2", "192.0.2.10", "relays", "INFINITY", false},
+        {"IPaddr2", "192.0.2.21", "relays", "-INFINITY", false},
+        {"IPaddr2", "192.0.2.21", "ovndb", "INFINITY", false},
+        {"portblock", "192.0.2.21", "relays", "INFINITY", false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        expect_address(others[i], "", false);
+    }
+}
+
 /* Whether the checks of a switchover from a to b find `reason`. */
 static bool finds(enum ovnha_severity severity, const char *client_resume, const char *a,
                   const char *b, const char *reason)
@@ -222,6 +300,8 @@ int main(void)
         cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
         cmocka_unit_test(a_node_with_the_databases_needs_the_relay_of_the_virtual_ip),
         cmocka_unit_test(the_status_names_the_nodes_of_each_relay),
+        cmocka_unit_test(the_status_has_the_addresses_of_a_relay),
+        cmocka_unit_test(other_resources_are_not_relay_addresses),
         cmocka_unit_test(a_switchover_needs_the_relay_of_its_target),
     };
 

@@ -86,7 +86,9 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);
         n[ask(&probe, patience)] = settings->n_dbs;
-        n[REFUSES] = 0; /* that may be another machine */
+        if (patience != OVNHA_PATIENCE_FULL) {
+            n[REFUSES] = 0; /* that may always have been another machine */
+        }
     }
     return n[SERVES] == settings->n_dbs           ? OVNHA_YES
            : n[SERVES] || n[SILENT] || n[REFUSES] ? OVNHA_UNKNOWN

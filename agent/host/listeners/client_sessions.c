@@ -17,6 +17,7 @@
 
 #include "agent/base/log.h"
 #include "libovnha/base/socket_diag.h"
+#include "client_wake.h"
 #include "relay_ports.h"
 
 static unsigned char family_of(const char *address)
@@ -36,6 +37,7 @@ struct search {
     size_t db; /* whose clients are counted */
     struct ovnha_relay_ports relays;
     json_t *lists;
+    const char *address; /* whose sessions are ended */
 };
 
 static bool is_served_port(const struct search *search, uint16_t port)
@@ -104,17 +106,13 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
     return true;
 }
 
-static bool is_at_relay_address(const struct search *search,
-                                const struct ovnha_socket *socket)
-{
-    return ovnha_relay_ports_have(&search->relays, socket->local_port) &&
-           strcmp(socket->local, search->params->settings.master_ip) != 0;
-}
-
 static bool end_at_relay_address(const struct ovnha_socket *socket, void *aux)
 {
-    if (is_at_relay_address(aux, socket)) {
-        end_session(aux, socket);
+    struct search *search = aux;
+
+    if (ovnha_relay_ports_have(&search->relays, socket->local_port) &&
+        strcmp(socket->local, search->address) == 0) {
+        end_session(search, socket);
     }
     return true;
 }
@@ -123,8 +121,15 @@ static bool list_at_relay_address(const struct ovnha_socket *socket, void *aux)
 {
     struct search *search = aux;
 
-    if (is_at_relay_address(search, socket) &&
-        strcmp(socket->local, socket->remote) != 0) {
+    if (strcmp(socket->local, search->params->settings.master_ip) == 0) {
+        return true;
+    }
+    if (strcmp(socket->local, socket->remote) == 0) {
+        if (ovnha_relay_ports_have(&search->relays, socket->remote_port) &&
+            !ovnha_client_address_is_here(socket->local)) {
+            end_session(search, socket);
+        }
+    } else if (ovnha_relay_ports_have(&search->relays, socket->local_port)) {
         if (!json_object_get(search->lists, socket->local)) {
             json_object_set_new(search->lists, socket->local, json_array());
         }
@@ -180,6 +185,24 @@ size_t ovnha_client_count(const struct ovnha_params *params, size_t i)
     return search.n;
 }
 
+static size_t end_sessions(struct search *search, ovnha_diag_take *end)
+{
+    if (ovnha_diag_open(&search->fd, NULL) != OVNHA_OK) {
+        return 0;
+    }
+    look_through(search, end);
+    close(search->fd);
+    return search->n;
+}
+
+size_t ovnha_client_end_stranded(const struct ovnha_params *params)
+{
+    struct search search = {.params = params,
+                            .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
+
+    return end_sessions(&search, end_stranded);
+}
+
 json_t *ovnha_relay_sessions(const struct ovnha_params *params)
 {
     struct search search = {.params = params,
@@ -187,34 +210,23 @@ json_t *ovnha_relay_sessions(const struct ovnha_params *params)
                             .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
 
     if (search.relays.n > 0) {
-        look_through(&search, list_at_relay_address);
+        (void)end_sessions(&search, list_at_relay_address);
     }
     return search.lists;
 }
 
-static size_t end_sessions(const struct ovnha_params *params,
-                           struct ovnha_relay_ports relays, ovnha_diag_take *end)
+size_t ovnha_relay_end_sessions(const struct ovnha_params *params, const char *address)
 {
-    struct search search = {.params = params, .relays = relays};
+    struct search search = {.params = params,
+                            .address = address,
+                            .relays = ovnha_relay_ports_find(params->ovn_rundir)};
 
-    if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
-        return 0;
-    }
-    look_through(&search, end);
-    close(search.fd);
-    return search.n;
+    return end_sessions(&search, end_at_relay_address);
 }
 
-size_t ovnha_client_end_stranded(const struct ovnha_params *params)
+json_t *ovnha_client_to_json(const struct ovnha_client *client)
 {
-    return end_sessions(params, ovnha_relay_ports_find_all(params->ovn_rundir),
-                        end_stranded);
-}
-
-size_t ovnha_relay_end_sessions(const struct ovnha_params *params)
-{
-    return end_sessions(params, ovnha_relay_ports_find(params->ovn_rundir),
-                        end_at_relay_address);
+    return json_pack("[s,i,i]", client->addr, client->port, client->server_port);
 }
 
 bool ovnha_client_from_json(json_t *json, struct ovnha_client *client)

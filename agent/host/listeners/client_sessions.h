@@ -23,7 +23,8 @@ struct ovnha_client {
 /* Further clients detect a failover by their own probes. */
 #define OVNHA_CLIENTS_MAX 4000
 
-/* Parses [ADDR, PORT, SERVER-PORT]. */
+/* As [ADDR, PORT, SERVER-PORT]. */
+json_t *ovnha_client_to_json(const struct ovnha_client *client);
 bool ovnha_client_from_json(json_t *json, struct ovnha_client *client);
 
 /* Those of other hosts with a server or relay here, in the kernel's order; as many as
@@ -46,10 +47,12 @@ uint64_t ovnha_client_accepted(void);
 size_t ovnha_client_end_stranded(const struct ovnha_params *params);
 
 /* The relays' clients at the other addresses of the virtual IP's family, as a new object
- * with a list for each address. */
+ * with a list for each address.  Also ends this host's own stranded sessions with them.
+ */
 json_t *ovnha_relay_sessions(const struct ovnha_params *params);
-/* Disconnects those of the relay with client_resume=yes, and returns their number. */
-size_t ovnha_relay_end_sessions(const struct ovnha_params *params);
+/* Disconnects the clients of the relay with client_resume=yes at `address`, and returns
+ * their number. */
+size_t ovnha_relay_end_sessions(const struct ovnha_params *params, const char *address);
 
 /* New connections that a server has not accepted yet.  ovsdb-server asks the kernel to
  * keep ten (64 from Open vSwitch 3.4 on); of a crowd the others are turned away, and

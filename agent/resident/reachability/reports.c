@@ -212,10 +212,14 @@ bool ovnha_reports_has_relay(const struct resident *r, size_t p)
     return relay_state(r, ovnha_peers_at(r, p)->state.node) == OVNHA_RELAY_STATE_READY;
 }
 
+/* The last report of a lost host must expire before the other relays notice the loss. */
 bool ovnha_reachability_peer_has_relay(const struct resident *r)
 {
+    static const int recent_ms = 2000;
+
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (ovnha_reports_has_relay(r, p)) {
+        if (ovnha_reports_has_relay(r, p) &&
+            ovnha_now() - r->reachability->report[p].heard_at < recent_ms) {
             return true;
         }
     }

@@ -56,9 +56,9 @@ static json_t *list_clients(const struct resident *r)
     json_t *list = json_array();
 
     for (size_t i = 0; i < n; i++) {
-        json_array_append_new(list, json_pack("[s,i,i]", client[i].addr, client[i].port,
-                                              client[i].server_port));
+        json_array_append_new(list, ovnha_client_to_json(&client[i]));
     }
+    ovnha_relay_clients_add_waiting(r, list);
     free(client);
     return list;
 }
@@ -99,29 +99,17 @@ static void tell_clients(struct resident *r)
  * What the others hear.
  */
 
-static void take_list(struct resident *r, uint32_t nodeid, json_t *list)
+static void take_list(struct resident *r, json_t *list)
 {
     struct resident_clients *clients = &r->reporting->clients;
-    const struct ovnha_relay_ports relays =
-        ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
     const size_t n = json_array_size(list);
-    json_t *relayed = json_array();
-    struct ovnha_client client;
 
     forget_heard(clients);
     clients->heard = n > 0 ? calloc(n, sizeof *clients->heard) : NULL;
     for (size_t i = 0; clients->heard && i < n; i++) {
-        if (!ovnha_client_from_json(json_array_get(list, i), &client)) {
-            continue;
-        }
-        if (ovnha_relay_ports_have(&relays, client.server_port)) {
-            json_array_append(relayed, json_array_get(list, i));
-        } else {
-            clients->heard[clients->n_heard++] = client;
-        }
+        clients->n_heard += ovnha_client_from_json(json_array_get(list, i),
+                                                   &clients->heard[clients->n_heard]);
     }
-    ovnha_relay_clients_hear(r, nodeid, address_of(r), relayed);
-    json_decref(relayed);
     /* Another node serves at the address by now. */
     if (!ovnha_client_address_is_here(address_of(r))) {
         (void)ovnha_client_end_stranded(&r->context->params);
@@ -138,7 +126,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         return;
     }
     if (json_is_array(list)) {
-        take_list(r, nodeid, list);
+        take_list(r, list);
     }
     json_object_foreach(json_object_get(message, "relay-clients"), address, list)
     {
@@ -215,8 +203,26 @@ static void put_prompt_clients_first(struct resident *r)
     }
 }
 
+static void pass_on_relay_clients(struct resident *r)
+{
+    struct resident_clients *clients = &r->reporting->clients;
+    const struct ovnha_relay_ports relays =
+        ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
+    json_t *list = json_array();
+
+    for (size_t k = clients->n_heard; k-- > 0;) {
+        if (ovnha_relay_ports_have(&relays, clients->heard[k].server_port)) {
+            json_array_append_new(list, ovnha_client_to_json(&clients->heard[k]));
+            clients->heard[k] = clients->heard[--clients->n_heard];
+        }
+    }
+    ovnha_relay_clients_hear(r, FORMER_ACTIVE, address_of(r), list);
+    json_decref(list);
+}
+
 static void begin_waking(struct resident *r)
 {
+    pass_on_relay_clients(r);
     qb_log(LOG_NOTICE, "notifying %zu client%s that the virtual IP %s has moved",
            r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
            address_of(r));

@@ -34,6 +34,11 @@ struct resident_relay_clients {
 /* Sends both kinds of lists, because a busy group keeps only the latest message. */
 enum ovnha_result ovnha_reporting_send_clients(struct resident *r, struct ovnha_err *err);
 
+/* The node ID for the clients at the virtual IP. */
+#define FORMER_ACTIVE 0
+
+/* Appends those that are not woken yet to `list`, in case the role moves again. */
+void ovnha_relay_clients_add_waiting(const struct resident *r, json_t *list);
 /* Replaces the clients that node `nodeid` had at `address` with those in `list`. */
 void ovnha_relay_clients_hear(struct resident *r, uint32_t nodeid, const char *address,
                               json_t *list);

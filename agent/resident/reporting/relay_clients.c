@@ -13,6 +13,7 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/sync.h"
 
@@ -55,7 +56,7 @@ void ovnha_relay_clients_hear(struct resident *r, uint32_t nodeid, const char *a
            ((*link)->nodeid != nodeid || strcmp((*link)->address, address) != 0)) {
         link = &(*link)->next;
     }
-    if (*link && (*link)->here_since) {
+    if (*link && (*link)->here_since && nodeid != FORMER_ACTIVE) {
         return; /* that node is only losing sessions which have yet to be woken */
     }
     if (*link) {
@@ -76,6 +77,18 @@ void ovnha_relay_clients_hear(struct resident *r, uint32_t nodeid, const char *a
     }
 }
 
+void ovnha_relay_clients_add_waiting(const struct resident *r, json_t *list)
+{
+    for (const struct relay_address *entry = r->reporting->relay_clients.heard; entry;
+         entry = entry->next) {
+        const size_t n = entry->nodeid == FORMER_ACTIVE ? entry->n : 0;
+
+        for (size_t i = (size_t)entry->step * entry->at_once; i < n; i++) {
+            json_array_append_new(list, ovnha_client_to_json(&entry->client[i]));
+        }
+    }
+}
+
 /* A relay drops new connections while it is behind, and a client then doubles its delay.
  * A client of the virtual IP returns to this node, and any other tries its next remote.
  */
@@ -84,7 +97,7 @@ static bool begin_waking(struct resident *r, struct relay_address *entry, bool i
     const enum ovnha_tristate resumed =
         ovnha_feeders_relay_resumed(r, r->reporting->relay_clients.inactive_at);
     const bool is_admitted =
-        strcmp(entry->address, ovnha_instance_settings(r)->master_ip) == 0
+        entry->nodeid == FORMER_ACTIVE
             ? ovnha_resident_may_acknowledge(r) && resumed != OVNHA_NO
             : resumed == OVNHA_UNKNOWN ||
                   strcmp(ovnha_feeders_relay_state(r), "ready") == 0 ||
@@ -170,6 +183,27 @@ static void tell(struct resident *r)
     }
 }
 
+/* A client of the node's own address may have no other remote. */
+static size_t send_away(struct resident *r)
+{
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), ovnha_instance_node(r));
+    const char *address;
+    json_t *list;
+    size_t n = 0;
+
+    json_object_foreach(r->reporting->relay_clients.told, address, list)
+    {
+        bool is_own = false;
+
+        for (size_t i = 0; node && i < node->n_links; i++) {
+            is_own |= strcmp(node->link[i].addr, address) == 0;
+        }
+        n += is_own ? 0 : ovnha_relay_end_sessions(&r->context->params, address);
+    }
+    return n;
+}
+
 /* A busy relay keeps its clients, which would only make the next one busy. */
 static void send_away_if_behind(struct resident *r)
 {
@@ -180,7 +214,7 @@ static void send_away_if_behind(struct resident *r)
 
     if (ovnha_resident_lasts(&r->reporting->relay_clients.behind_since, is_behind,
                              BEHIND_MS)) {
-        const size_t n = ovnha_relay_end_sessions(&r->context->params);
+        const size_t n = send_away(r);
 
         r->reporting->relay_clients.behind_since = 0;
         if (n > 0) {

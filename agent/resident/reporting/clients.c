@@ -47,7 +47,7 @@ static void forget_told(struct resident_clients *clients)
  * What the active tells.
  */
 
-static json_t *list_clients(const struct resident *r)
+static json_t *list_clients(struct resident *r)
 {
     struct ovnha_client *client = malloc(OVNHA_CLIENTS_MAX * sizeof *client);
     const size_t n =
@@ -59,6 +59,7 @@ static json_t *list_clients(const struct resident *r)
         json_array_append_new(list, ovnha_client_to_json(&client[i]));
     }
     ovnha_relay_clients_add_waiting(r, list);
+    r->reporting->clients.some_wait = json_array_size(list) > n;
     free(client);
     return list;
 }
@@ -68,6 +69,7 @@ static void tell_clients(struct resident *r)
     const uint64_t accepted = ovnha_client_accepted();
     /* A client that has disconnected since may stay on the list. */
     const bool nobody_came = r->reporting->clients.told && accepted &&
+                             !r->reporting->clients.some_wait &&
                              accepted == r->reporting->clients.accepted;
     json_t *list =
         nobody_came ? json_incref(r->reporting->clients.told) : list_clients(r);
@@ -99,7 +101,7 @@ static void tell_clients(struct resident *r)
  * What the others hear.
  */
 
-static void take_list(struct resident *r, json_t *list)
+static void take_list(struct resident *r, json_t *list, bool some_wait)
 {
     struct resident_clients *clients = &r->reporting->clients;
     const size_t n = json_array_size(list);
@@ -110,9 +112,10 @@ static void take_list(struct resident *r, json_t *list)
         clients->n_heard += ovnha_client_from_json(json_array_get(list, i),
                                                    &clients->heard[clients->n_heard]);
     }
-    /* Another node serves at the address by now. */
+    /* Another node serves at the address by now.  With IPv6, ending a session resets its
+     * client, which must not come before the relay there is current. */
     if (!ovnha_client_address_is_here(address_of(r))) {
-        (void)ovnha_client_end_stranded(&r->context->params);
+        (void)ovnha_client_end_stranded(&r->context->params, !some_wait);
     }
 }
 
@@ -126,7 +129,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         return;
     }
     if (json_is_array(list)) {
-        take_list(r, list);
+        take_list(r, list, json_is_true(json_object_get(message, "waiting")));
     }
     json_object_foreach(json_object_get(message, "relay-clients"), address, list)
     {

@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <errno.h>
 #include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
@@ -188,6 +190,25 @@ static void a_client_that_the_first_list_lacks_is_told(void **state)
     assert_int_equal(n_lists_told, 1);
     n_sessions = 2;
     pass_some_seconds();
+    assert_int_equal(n_lists_told, 2);
+}
+
+static void a_demoted_node_tells_the_latest_clients_of_its_relay(void **state)
+{
+    char directory[] = "/tmp/ovnha-clients-XXXXXX", path[64];
+
+    (void)state;
+    r->core->context.params.ovn_rundir = mkdtemp(directory);
+    snprintf(path, sizeof path, "%s/relay-a.port", directory);
+    assert_int_equal(symlink("tcp:16642", path), 0);
+    n_sessions = 1;
+    ovnha_resident_keep_clients(r);
+    n_sessions = 2;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    assert_false(ovnha_resident_may_acknowledge(r));
+    ovnha_resident_keep_clients(r);
+    ovnha_resident_keep_clients(r);
+    assert_int_equal(unlink(path) || rmdir(directory), 0);
     assert_int_equal(n_lists_told, 2);
 }
 
@@ -412,6 +433,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_client_that_the_first_list_lacks_is_told),
+        TEST(a_demoted_node_tells_the_latest_clients_of_its_relay),
         TEST(nobody_is_listed_while_nobody_comes),
         TEST(the_privileged_port_gets_a_long_queue),
         TEST(a_large_southbound_admits_a_few_clients_at_a_time),

@@ -16,6 +16,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 #include "libovnha/base/json_member.h"
 
 #define WOKEN_AT_ONCE 1000
@@ -378,6 +379,13 @@ void ovnha_resident_keep_clients(struct resident *r)
     struct resident_clients *clients = &r->reporting->clients;
 
     if (!ovnha_resident_may_acknowledge(r)) {
+        /* A relay keeps the clients that have come since the last list.  Those of a
+         * server have seen their sessions end, if the address is still here. */
+        if (clients->told && !ovnha_resident_serving_peer(r) &&
+            ovnha_client_address_is_here(address_of(r)) &&
+            ovnha_relay_ports_find_all(r->context->params.ovn_rundir).n > 0) {
+            tell_clients(r);
+        }
         ovnha_admit_all(r);
         forget_told(clients);
         memset(clients->queue, 0, sizeof clients->queue);

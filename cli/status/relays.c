@@ -168,8 +168,8 @@ static void find_stopped(struct ovnha_findings *f,
     for (size_t k = 0; k < cluster->n_nodes; k++) {
         const struct ovnha_cli_node *node = &cluster->node[k];
 
-        if (ovnha_cli_is_relay_at_virtual_ip(relay) && ovnha_cli_role_runs(node->role) &&
-            !ovnha_cli_runs_on(relay, node->name)) {
+        if (ovnha_cli_is_relay_at_virtual_ip(relay) && node->online &&
+            ovnha_cli_role_runs(node->role) && !ovnha_cli_runs_on(relay, node->name)) {
             ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RELAY_STOPPED, node->name,
                                "the relay %s is not running on %s, which cannot serve "
                                "chassis at the virtual IP",

@@ -48,7 +48,7 @@ def rows(path):
         if not block.startswith("|"):
             continue
         head, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines())
-        systems = [name.removesuffix(" ovnha").replace("Asynchronous", "ovnha") for name in head[1:]]
+        systems = ["ovnha" if name in ("Asynchronous", "One address", "Floating addresses") else name for name in head[1:]]
         for label, *cells in body:
             if not label.startswith("Minimum number of nodes"):
                 yield label, {(system, cell.split(" (")[0]) for system, cell in zip(systems, cells) if cell[:1].isdigit()}
@@ -95,7 +95,7 @@ is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 reset_tree
 rm -rf "$results"/{cloud,feeder,chassis,direct,resume,load}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
+is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
 cp -R "$results/modes" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
@@ -155,8 +155,6 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 large-site start-1000 change_ms 300
 1 large-site cloud_switchover-1000 flow_ms 900
 1 large-site cloud_switchover-1000 chassis_lost 0
-1 large-site-earlier start-1000 change_ms 300
-1 large-site-earlier cloud_switchover-1000 flow_ms 1200
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
 "$SOURCE/bench/scale_report" "$work/cloud" >"$work/report"
@@ -174,7 +172,6 @@ CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
 Recommended order | - | 900 ms (800 ms to 2.50 s) | 9,000
 Switchover: connections lost | 0 | 200
-Switchover: first new flow | 0.75 x
 ROWS
 is "the operator's page has one table, for the largest cloud" "$(grep -o '^| [0-9,]* ports | Asynchronous' "$summary")" \
 	"| 10,000 ports | Asynchronous"
@@ -204,6 +201,9 @@ tr ' ' '\t' >"$work/resume/samples.tsv" <<'SAMPLES'
 1 large-site-resume cloud_poweroff-10000 chassis_pause_longest_ms 9500
 1 large-site-resume cloud_poweroff-10000 flow_ms 8000
 1 raft-5s cloud_poweroff-10000 flow_ms 10000
+1 large-site-resume cloud_sb_crash-10000 flow_ms 2000
+1 large-site-floating cloud_sb_crash-10000 flow_ms 4000
+1 raft-5s cloud_sb_crash-10000 flow_ms 8000
 1 raft-5s start-10000 change_ms 3000
 1 raft-5s cloud_poweroff-10000 chassis_pause_longest_ms 19000
 SAMPLES
@@ -211,11 +211,13 @@ ok "a run with chassis that resume is published" "$generate" --resume "$work/res
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Host loss: time without updates, last client | 9.50 s | 19.00 s
-Host loss: first new flow / Raft | at most 0.75 x | 0.80 x **missed**
-Host loss: clients that resume / all | at least 0.95 x | 0.90 x **missed**
-Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.50 x
-Host loss: time without updates / Raft | at most 1 x | 0.50 x
+Host loss: time without updates, last client | 9.50 s | - | 19.00 s
+Host loss: first new flow / Raft | at most 0.75 x | 0.80 x **missed** | -
+Host loss: clients that resume / all | at least 0.95 x | 0.90 x **missed** | -
+Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.50 x | -
+Host loss: the same / 4 s | at most 1 x | 1.12 x **missed** | -
+Southbound crash: first new flow / Raft | at most 1 x | 0.25 x | 0.50 x
+Host loss: time without updates / Raft | at most 1 x | 0.50 x | -
 ROWS
 
 reset_tree

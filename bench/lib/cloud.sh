@@ -7,7 +7,9 @@
 #                      a clean exit of the Southbound leader.  Put it first, because only the first
 #                      reload of a replica shows how much its memory grows.
 #   cloud_crash        the active Northbound server gets SIGKILL
+#   cloud_sb_crash     the active Southbound server, or the leader, gets SIGKILL
 #   cloud_poweroff     the active host, or that of the Southbound leader, loses power
+#   cloud_replica_loss   the host of a replica loses power; only for ovnha
 #   cloud_switchover_stream, cloud_crash_stream, cloud_poweroff_stream
 #                      the same while a client creates ports
 #   cloud_chassis      chassis-like clients connect, to the relays if the system has any; the events
@@ -40,8 +42,6 @@ start_cloud() {
 	create || give_up "cannot configure the system"
 	await active
 	! has_relays || await relays_serve # Their first load would slow down the changes.
-	# In 0.4.0, a relay that starts before the databases has a failed monitor.
-	[[ $system != large-site-earlier ]] || configure "crm_resource --cleanup -r ovn-relay-clone" >&2
 	calm_down
 	[[ $system != raft-5s* ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
@@ -159,6 +159,7 @@ sample_replicas() { # SINCE-NS JOINS-BEFORE
 	ours)
 		await_quietly have_joined $(($2 + replicas))
 		await_quietly test -e "$observed/flow"
+		await_chassis # Reading the logs would delay them.
 		await_quietly read_replica_times "$1" "$replicas"
 		sample_lines "$scratch/replicas"
 		;;
@@ -237,8 +238,9 @@ event_cloud_chassis() {
 	promotions=$(count_promotions)
 	at=$("$MEASURE" now)
 	case $system in
-	large-site | large-site-earlier) begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
+	large-site) begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
 	large-site-resume) begin_crowd "$VIP" $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
+	large-site-floating) begin_crowd "$RELAY_IPS" $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
 	*) begin_crowd "$(remotes)" 6642 -p "$CHASSIS_PROBE_MS" ;;
 	esac
 	await_quietly crowd_has "$at" served
@@ -303,11 +305,12 @@ observe() { # COMMAND HOST [OPTION OF observe...]
 	"$1" "$2"
 	echo "$at" >"$observed/event.new"
 	mv "$observed/event.new" "$observed/event"
-	sample_replicas "$at" "$joins"
+	[[ $event == cloud_replica_loss ]] || sample_replicas "$at" "$joins"
 	await_quietly test -e "$observed/flow"
 	await_chassis
 	end_observing
 	sample_chassis "$at" "${promotions-}"
+	[[ $event != cloud_replica_loss ]] || return 0
 	keep_timeline "$at" "$2"
 	sample_reported
 }
@@ -369,6 +372,13 @@ event_cloud_crash() {
 	recover repair "$former"
 }
 
+event_cloud_sb_crash() {
+	local former
+	if [[ $family == raft ]]; then former=$(answer raft_leader sb); else former=$(answer active); fi
+	observe kill_southbound "$former"
+	recover repair "$former"
+}
+
 boot_and_repair() { # HOST
 	power_on "$1"
 	repair "$1"
@@ -386,6 +396,17 @@ event_cloud_poweroff() {
 	fi
 	observe power_off "$former"
 	recover boot_and_repair "$former"
+}
+
+# With floating addresses, the replica that has the most chassis.
+event_cloud_replica_loss() {
+	local host lost
+	await relays_serve
+	lost=$(for host in $(hosts | grep -vx "$(answer active)"); do
+		echo "$(on "$host" ss -Htn state established sport = :$RELAY_PORT | wc -l) $host"
+	done | sort -n | awk 'END { print $2 }')
+	observe power_off "$lost"
+	recover boot_and_repair "$lost"
 }
 
 event_cloud_switchover_stream() { event_cloud_switchover; }

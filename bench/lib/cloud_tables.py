@@ -14,8 +14,10 @@ from .samples import Samples, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
-RESUMING = {"large-site-resume": "ovnha", "raft-5s": "Raft"}
+LAYOUTS = {"large-site-resume": "One address", "large-site-floating": "Floating addresses"}
+RESUMING = {**LAYOUTS, "raft-5s": "Raft"}
 EVENTS = {"cloud_switchover": "Switchover", "cloud_crash": "Northbound crash", "cloud_poweroff": "Host loss"}
+ROLE_CHANGES = {"cloud_switchover": "Switchover", "cloud_sb_crash": "Southbound crash", "cloud_poweroff": "Host loss"}
 LOADS = {"": "", "_stream": ", with new ports"}
 METRICS = {"pause_longest_ms": "longest pause of Southbound", "pause_sum_ms": "sum of the pauses",
            "flow_ms": "first new flow", "first_in_sync_ms": "first replica in sync",
@@ -88,35 +90,23 @@ def chassis_table(samples: Samples, ports: int) -> str:
         *(cells for cells in recovery if set(cells[1:]) != {"-"})])
 
 
-def release_table(samples: Samples) -> str:
-    """The relays without client_resume, relative to those of a release in the same run."""
-    ports = max(sizes(samples, {"large-site-earlier": ""}), default=0)
-    rows = [("All clients connect at once: until the median one is served", "cloud_chassis", "served_median_ms"),
-            ("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
-            *((f"{EVENTS[event]}: {what}", event, metric) for event in ("cloud_switchover", "cloud_poweroff")
-              for metric, what in (("chassis_pause_longest_ms", "time without updates, last client"),
-                                   ("flow_ms", "first new flow"))),
-            *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
-    return measured_table([f"{ports:,} ports", "Relative to the release"], [
-        [label, ratio(samples, "large-site", "large-site-earlier", f"{event}-{ports}", metric)]
-        for label, event, metric in rows])
-
-
 def resume_table(samples: Samples, ports: int) -> str:
     metrics = {"chassis_lost": "clients that lose their connection", "chassis_resumed": "clients that resume",
-               "chassis_served_bytes": "bytes that the median one receives",
+               "chassis_retries": "their failed attempts", "chassis_served_bytes": "bytes that the median one receives",
                "chassis_pause_median_ms": "time without updates, median client",
                "chassis_pause_longest_ms": "time without updates, last client",
                "pause_longest_ms": "longest pause of Southbound", "flow_ms": "first new flow"}
     rows = [("One change", "start", "change_ms"),
             ("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
-            *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items()
-              if event != "cloud_crash" or metric == "flow_ms"),
+            *((f"{name}: {what}", event, metric) for event, name in ROLE_CHANGES.items() for metric, what in metrics.items()),
+            *((f"Loss of a replica: {what}", "cloud_replica_loss", metric) for metric, what in metrics.items()
+              if metric.startswith("chassis_")),
+            ("Northbound crash: first new flow", "cloud_crash", "flow_ms"),
             ("Switchover while flows change: first new flow", "cloud_switchover_stream", "flow_ms"),
             *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
 
     def cell(system: str, event: str, metric: str) -> str:
-        values = samples.values(system, f"{event}-{ports}", metric)
+        values = samples.every_value(system, f"{event}-{ports}", metric)
         if metric == "chassis_resumed" and not values and samples.values(system, f"{event}-{ports}", "chassis_served"):
             return "0"
         return spread_of(values, metric)
@@ -126,7 +116,7 @@ def resume_table(samples: Samples, ports: int) -> str:
 
 
 def resume_sizes(samples: Samples) -> list[int]:
-    return sizes(samples, {"large-site-resume": ""})
+    return sizes(samples, LAYOUTS)
 
 
 def resume_tables(samples: Samples) -> str:
@@ -239,35 +229,44 @@ def targets_table(samples: Samples) -> str:
                            *(SYSTEMS[one.system] + LOADS[one.load] for one in columns)], rows)
 
 
-def resume_targets(samples: Samples) -> str:
-    ports = max(resume_sizes(samples), default=0)
-
-    def value(event: str, metric: str, system: str = "large-site-resume") -> float | None:
+def layout_targets(samples: Samples, layout: str, ports: int) -> list[list[str]]:
+    def value(event: str, metric: str, system: str = layout) -> float | None:
         return samples.median(system, f"{event}-{ports}", metric)
 
     def against_raft(event: str, metric: str) -> float | None:
         return quotient(value(event, metric), value(event, metric, "raft-5s"))
 
-    def in_changes(event: str, less: float | None = 0) -> float | None:
+    def last_pause(event: str, less: float | None = 0) -> float | None:
         pause = value(event, "chassis_pause_longest_ms")
-        return quotient(pause and pause - (less or 0), value("start", "change_ms"))
+        return pause and pause - (less or 0)
 
+    change = value("start", "change_ms")
+    after_promotion = last_pause("cloud_poweroff", value("cloud_poweroff", "pause_longest_ms"))
     rows = [target("Host loss: first new flow / Raft", 0.75, [against_raft("cloud_poweroff", "flow_ms")]),
             target("Switchover: first new flow / Raft", 0.5, [against_raft("cloud_switchover", "flow_ms")]),
+            target("Southbound crash: first new flow / Raft", 1, [against_raft("cloud_sb_crash", "flow_ms")]),
             target("Switchover while flows change: first new flow / Raft", 1,
                    [against_raft("cloud_switchover_stream", "flow_ms")])]
-    for event in "cloud_switchover", "cloud_poweroff":
-        rows += [target(f"{EVENTS[event]}: clients that resume / all", 0.95, [
+    for event, name in ROLE_CHANGES.items():
+        rows += [target(f"{name}: clients that resume / all", 0.95, [
                      quotient(value(event, "chassis_resumed") or 0, value(event, "chassis_served"))], at_least=True),
-                 target(f"{EVENTS[event]}: their bytes / Raft", 1.2, [against_raft(event, "chassis_served_bytes")]),
-                 target(f"{EVENTS[event]}: time without updates / Raft", 1,
+                 target(f"{name}: their bytes / Raft", 1.2, [against_raft(event, "chassis_served_bytes")]),
+                 target(f"{name}: time without updates / Raft", 1,
                         [against_raft(event, "chassis_pause_longest_ms")])]
-    rows += [target("Switchover: time without updates / one change", 2, [in_changes("cloud_switchover")]),
+    rows += [target("Switchover: time without updates / one change", 2, [quotient(last_pause("cloud_switchover"), change)]),
              target("Host loss: time without updates, less the pause of Southbound / one change", 2,
-                    [in_changes("cloud_poweroff", value("cloud_poweroff", "pause_longest_ms"))]),
+                    [quotient(after_promotion, change)]),
+             target("Host loss: the same / 4 s", 1, [quotient(after_promotion, 4000)]),
              target("Feeder: peak memory / 64 MB", 1,
                     [quotient(value("cloud_switchover", "feeder_peak_kib"), FEEDER_LIMIT_KIB)])]
-    return measured_table([f"Ratio at {ports:,} ports", "Target", "Result"], [row for row in rows if row[2] != "-"])
+    return rows
+
+
+def resume_targets(samples: Samples) -> str:
+    ports = max(resume_sizes(samples), default=0)
+    rows = ([*first, second[2]] for first, second in zip(*(layout_targets(samples, one, ports) for one in LAYOUTS)))
+    return measured_table([f"Ratio at {ports:,} ports", "Target", *LAYOUTS.values()],
+                          [row for row in rows if set(row[2:]) != {"-"}])
 
 
 def for_each_size(samples: Samples, make: Callable[[Samples, int], str], systems: dict[str, str]) -> str:
@@ -280,4 +279,4 @@ def cloud_tables(samples: Samples) -> dict[str, str]:
 
 
 def chassis_tables(samples: Samples) -> dict[str, str]:
-    return {"chassis": for_each_size(samples, chassis_table, SITES), "release": release_table(samples)}
+    return {"chassis": for_each_size(samples, chassis_table, SITES)}

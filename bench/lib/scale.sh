@@ -92,7 +92,7 @@ begin_crowd() { # ADDRESSES PORT [OPTION...]
 # All of them are served, and have been since then, or updated; what else is to be said of the time
 # since then is kept, for they may not all be so a moment later.
 crowd_has() { # FROM-NS SINCE
-	"$BENCH/crowd_times" "$crowd" "$1" --all "$CLIENTS" --by "$2" >"$crowd.times"
+	nice -n 19 "$BENCH/crowd_times" "$crowd" "$1" --all "$CLIENTS" --by "$2" >"$crowd.times"
 }
 
 sample_crowd() { # of the last look

@@ -22,10 +22,12 @@ BENCH=$SOURCE/bench
 
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
+# shellcheck disable=SC2034 # for cloud.sh
+RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 # The order constraint of the README; create_resource has the others.
 ORDER=${BENCH_ORDER:-vip-between}
 
-# NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-earlier],
+# NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
 # earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
@@ -33,8 +35,8 @@ choose_system() { # NAME
 	case $1 in
 	ours | ours-unguarded | ours-unordered | synchronous | strict | bundle) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
-	large-site | large-site-direct | large-site-resume) family=ours ;;
-	earlier | large-site-earlier)
+	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
+	earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
@@ -101,8 +103,12 @@ ours_create() {
 # The shipped example, and for comparison the same without client_resume or without its relays.
 create_large_site() {
 	example large-site.pcs
-	[[ $system == large-site-resume ]] || on node1 sed -i 's/ client_resume=yes//' /root/large-site.pcs
+	[[ $system == large-site-@(resume|floating) ]] || on node1 sed -i 's/ client_resume=yes//' /root/large-site.pcs
 	on node1 sh /root/large-site.pcs </dev/null >&2 || return
+	if [[ $system == large-site-floating ]]; then
+		example relay-addresses.pcs
+		on node1 sh /root/relay-addresses.pcs </dev/null >&2 || return
+	fi
 	[[ $system != large-site-direct ]] || configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2
 }
 

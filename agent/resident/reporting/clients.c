@@ -172,7 +172,7 @@ static void wake(void *aux)
                                        WOKEN_CROWDED, step);
     }
     if (more) {
-        ovnha_loop_timer_set(clients->timer, STEP_MS);
+        ovnha_loop_timer_set(clients->timer, WAKE_STEP_MS);
     } else {
         forget_heard(clients);
     }
@@ -232,7 +232,7 @@ static void begin_waking(struct resident *r)
            address_of(r));
     r->reporting->clients.step = 1;
     put_prompt_clients_first(r);
-    ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
+    ovnha_loop_timer_set(r->reporting->clients.timer, WAKE_STEP_MS);
 }
 
 /*

@@ -13,7 +13,7 @@
 /* Only the files in this directory, and tests, include this header. */
 
 /* Clients are woken in steps: as many in each as the server can take. */
-#define STEP_MS       100
+#define WAKE_STEP_MS  100
 #define WOKEN_CROWDED 10
 
 /* Listing the clients takes the kernel some milliseconds.  The interval is shorter after

@@ -141,7 +141,7 @@ static void wake(void *aux)
         }
     }
     if (self->is_waking) {
-        ovnha_loop_timer_set(self->timer, STEP_MS);
+        ovnha_loop_timer_set(self->timer, WAKE_STEP_MS);
     }
 }
 

@@ -44,7 +44,7 @@ is "no two tests have one name" \
 
 # What autotools made of the rest.
 generated() {
-	grep -vxE 'aclocal\.m4|configure|Makefile\.in|build-aux/.*|m4/.*'
+	grep -vxE 'aclocal\.m4|config\.h\.in|configure|Makefile\.in|build-aux/.*|m4/.*'
 }
 
 released() { # every file of ours in the release

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "cli/base/text_codes.h"
 #include "cli/view/bundle.h"
 
 /* Without --force, crm_resource cleans up the whole bundle. */
@@ -73,4 +74,36 @@ int ovnha_cli_clean_up(struct ovnha_cli_work *work,
 
     return ovnha_cli_in_bundle(cluster) ? clean_up_bundle(work, cluster, node)
                                         : ovnha_cli_tell_pacemaker(work, argv);
+}
+
+static bool has_only_schema_conflicts(const struct ovnha_cli_cluster *cluster,
+                                      const char *node)
+{
+    size_t n_failures = 0, n_conflicts = 0;
+
+    for (size_t i = 0; i < cluster->n_failures; i++) {
+        const struct ovnha_cli_failure *failure = &cluster->failure[i];
+
+        if (strcmp(failure->node, node) == 0 &&
+            strcmp(failure->resource, cluster->db->id) == 0) {
+            n_failures++;
+            n_conflicts += ovnha_exit_is_schema_conflict(failure->reason);
+        }
+    }
+    return n_failures > 0 && n_conflicts == n_failures;
+}
+
+/* Neither an offline node nor the guest node of a stopped container can be cleaned up. */
+int ovnha_cli_clean_up_schema_conflict(struct ovnha_cli_work *work,
+                                       const struct ovnha_cli_cluster *cluster,
+                                       const char *node)
+{
+    const struct ovnha_cli_node *seen = ovnha_cli_cluster_node(cluster, node);
+
+    if (!seen || !seen->online || ovnha_cli_role_runs(seen->role) ||
+        ovnha_cli_in_bundle(cluster) || !has_only_schema_conflicts(cluster, node)) {
+        return EXIT_OK;
+    }
+    ovnha_cli_tell(work, "clearing the earlier report that %s cannot replicate", node);
+    return ovnha_cli_clean_up(work, cluster, node);
 }

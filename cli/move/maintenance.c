@@ -12,6 +12,7 @@
 #include "cli/view/judge_preference.h"
 #include "cli/base/progress.h"
 #include "cli/view/judge_synchronous.h"
+#include "cleanup.h"
 #include "mover.h"
 
 #define LOOK_MS      300
@@ -178,7 +179,8 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
                                      : "not in standby");
         return EXIT_OK;
     }
-    const int set = set_standby(work, node->name, false);
+    const int cleaned = ovnha_cli_clean_up_schema_conflict(work, cluster, node->name);
+    const int set = cleaned == EXIT_OK ? set_standby(work, node->name, false) : cleaned;
 
     if (set != EXIT_OK) {
         return set;

@@ -16,6 +16,7 @@
 #include "cli/base/stamp.h"
 #include "cli/view/relay.h"
 #include "cli/view/takeover.h"
+#include "cleanup.h"
 #include "constraint.h"
 #include "mover.h"
 #include "restart_values.h"
@@ -244,6 +245,7 @@ static int stop_and_release(struct ovnha_restart_turn *turn,
     if (code == EXIT_OK) {
         turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
                                                 turn->node, turn->awaited);
+        code = ovnha_cli_clean_up_schema_conflict(restart->work, stopped, turn->node);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
         code = ovnha_restart_write_values(

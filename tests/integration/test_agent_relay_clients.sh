@@ -70,6 +70,7 @@ new_client_waits() { # NAME FAULT REPAIR
 cut_off() { ctl 1 sb ovsdb-server/remove-remote "$SOURCE"; }
 connect() { ctl 1 sb ovsdb-server/add-remote "$SOURCE"; }
 stop_feeder() { kill -STOP "$(pid_in feeder)"; }
+hang_feeder() { stop_feeder && sleep 11; } # two of the relay's default probe intervals
 monitor_quickly() { expect 1 monitor 0 OCF_RESKEY_CRM_meta_timeout=4000; }
 
 has_unread_input() { # SELECTOR...: of a socket
@@ -184,7 +185,8 @@ for kind; do
 	else
 		late_reply_proves_nothing
 		feeder_crashes
-		new_client_waits hung stop_feeder monitor_quickly
+		new_client_waits hung hang_feeder monitor_quickly
+		is "$kind: the relay does not probe its feeder" "$(grep -c 'source: no response' /var/log/ovn/relay-sb.log)" 0
 	fi
 	write_is_canceled
 	schema_changes

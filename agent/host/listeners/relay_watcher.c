@@ -286,7 +286,10 @@ static void run_rounds(struct watcher *watcher, struct jsonrpc_socket *session,
     }
 }
 
-/* As for an IDL, a schema change cancels the monitor and leaves the session open. */
+/* As for an IDL, a schema change cancels the monitor and leaves the session open.
+ *
+ * From Open vSwitch 3.2 on, a relay probes its feeder.  If downloads keep it busy, that
+ * probe expires before it reads the reply, and it reloads and loses its clients. */
 static void run_session(struct watcher *watcher, struct jsonrpc_socket *session)
 {
     const struct ovnha_relay *relay = &watcher->relay;
@@ -296,6 +299,10 @@ static void run_session(struct watcher *watcher, struct jsonrpc_socket *session)
         succeeds(watcher, session, "monitor",
                  json_pack("[s,n,{}]", relay->params.database->schema)) &&
         jsonrpc_connect_unix(relay->control, slice(), &control, NULL) == OVNHA_OK) {
+        if (relay->params.resync == OVNHA_RELAY_RESUMES) {
+            json_decref(ask(watcher, &control,
+                            "ovsdb-server/set-relay-source-probe-interval", "0"));
+        }
         run_rounds(watcher, session, &control);
         jsonrpc_close(&control);
     }

@@ -48,7 +48,7 @@ def rows(path):
         if not block.startswith("|"):
             continue
         head, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines())
-        systems = ["ovnha" if name in ("Asynchronous", "One address", "Floating addresses") else name for name in head[1:]]
+        systems = ["ovnha" if name in ("Asynchronous", "Floating addresses") else name for name in head[1:]]
         for label, *cells in body:
             if not label.startswith("Minimum number of nodes"):
                 yield label, {(system, cell.split(" (")[0]) for system, cell in zip(systems, cells) if cell[:1].isdigit()}

@@ -57,6 +57,7 @@ unit_tests = \
 	tests/unit/test_guard_config \
 	tests/unit/test_hands_off \
 	tests/unit/test_helper_client \
+	tests/unit/test_role_probe \
 	tests/unit/test_http \
 	tests/unit/test_json_stream \
 	tests/unit/test_log_line \

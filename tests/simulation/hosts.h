@@ -190,6 +190,7 @@ const struct model_server *find_listener(const char *method);
  */
 extern unsigned n_unanswered_probes;
 #define PROBE_TIMEOUT_MS 1200
+extern int probe_held_ms; /* for which the probes of a task have held connections */
 
 void begin_helper(struct host *host);
 void kill_helper(struct host *host);

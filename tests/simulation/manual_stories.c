@@ -13,6 +13,7 @@
 #define ACTION_MS 5000
 
 unsigned n_unanswered_probes;
+int probe_held_ms;
 
 static const struct host *find_host(const char *method)
 {
@@ -39,7 +40,7 @@ const struct model_server *find_listener(const char *method)
 enum ovnha_listener ovnha_listener_probe(const char *method, int connect_ms, int hold_ms)
 {
     (void)connect_ms;
-    (void)hold_ms;
+    probe_held_ms += find_listener(method) ? hold_ms : 0;
     if (!find_host(method)) {
         n_unanswered_probes++;
         return OVNHA_LISTENER_UNREACHABLE;

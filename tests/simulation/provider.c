@@ -594,8 +594,9 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     }
     const unsigned before = n_unanswered_probes;
 
+    probe_held_ms = 0;
     work(fds[1], aux);
-    const int ms = n_unanswered_probes > before ? PROBE_TIMEOUT_MS : 1;
+    const int ms = probe_held_ms + (n_unanswered_probes > before ? PROBE_TIMEOUT_MS : 1);
 
     n_unanswered_probes = before;
     alarm(0); /* the time limit of a task */

@@ -47,10 +47,10 @@ static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience
                : sign;
 }
 
-enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
-                                              const struct ovnha_facts *local,
-                                              const struct ovnha_repl_state *record,
-                                              enum ovnha_patience patience)
+struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *context,
+                                                const struct ovnha_facts *local,
+                                                const struct ovnha_repl_state *record,
+                                                enum ovnha_patience patience)
 {
     const struct ovnha_settings *settings = &local->settings;
     const bool is_patient = patience != OVNHA_PATIENCE_NONE;
@@ -90,9 +90,12 @@ enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *contex
             n[REFUSES] = 0; /* that may always have been another machine */
         }
     }
-    return n[SERVES] == settings->n_dbs           ? OVNHA_YES
-           : n[SERVES] || n[SILENT] || n[REFUSES] ? OVNHA_UNKNOWN
-                                                  : OVNHA_NO;
+    const bool responds = n[SERVES] || n[REFUSES];
+
+    return (struct ovnha_role_probe){.answers = n[SERVES] == settings->n_dbs ? OVNHA_YES
+                                                : responds || n[SILENT] ? OVNHA_UNKNOWN
+                                                                        : OVNHA_NO,
+                                     .responds = responds};
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

@@ -11,12 +11,18 @@ enum ovnha_patience {
     OVNHA_PATIENCE_FULL, /* the same, with longer time limits */
 };
 
-/* OVNHA_YES if all servers of the recorded active node answer, and OVNHA_UNKNOWN if one
- * may still accept writes.  Blocks. */
-enum ovnha_tristate ovnha_active_node_answers(const struct ovnha_context *context,
-                                              const struct ovnha_facts *local,
-                                              const struct ovnha_repl_state *record,
-                                              enum ovnha_patience patience);
+struct ovnha_role_probe {
+    /* OVNHA_YES if all servers answer, and OVNHA_UNKNOWN if one may still accept writes.
+     */
+    enum ovnha_tristate answers;
+    bool responds; /* at least one answers or refuses, so it does not hang */
+};
+
+/* Asks the servers of the recorded active node.  Blocks. */
+struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *context,
+                                                const struct ovnha_facts *local,
+                                                const struct ovnha_repl_state *record,
+                                                enum ovnha_patience patience);
 
 /* Has Pacemaker probe this instance if it is unmanaged and no instance is promoted;
  * otherwise OVNHA_ERR_UNAVAILABLE. */

@@ -45,7 +45,7 @@ static enum ovnha_result probe(const struct ovnha_task_call *call)
         : is_overdue(active_peer(r))    ? OVNHA_PATIENCE_NONE
                                         : OVNHA_PATIENCE_SOME;
 
-    *(enum ovnha_tristate *)call->data = ovnha_active_node_answers(
+    *(struct ovnha_role_probe *)call->data = ovnha_probe_active_node(
         r->context, ovnha_instance_facts(r), ovnha_sync_record(r), patience);
     return OVNHA_OK;
 }
@@ -55,19 +55,25 @@ static void take_probe(void *aux)
     struct resident *r = aux;
     struct resident_holder *self = &r->pacemaker->holder;
     struct ovnha_task_outcome outcome;
-    enum ovnha_tristate answers;
+    struct ovnha_role_probe found;
 
-    if (ovnha_task_take(&self->probe, &outcome, &answers) && outcome.result == OVNHA_OK) {
-        self->facts.answers = answers;
-        self->alive_at = answers != OVNHA_NO ? self->probe_due - PROBE_EVERY_MS : 0;
+    if (ovnha_task_take(&self->probe, &outcome, &found) && outcome.result == OVNHA_OK) {
+        self->facts.answers = found.answers;
+        if (found.answers == OVNHA_NO) {
+            self->alive_at = 0;
+        } else if (found.responds || !self->alive_at) {
+            self->alive_at = self->probe_due - PROBE_EVERY_MS;
+        }
         ovnha_resident_wake(r);
     }
 }
 
 static void keep_probing(struct resident *r)
 {
-    static const struct ovnha_task_class task = {
-        .name = "ovnha-holder", .run = probe, .data_size = sizeof(enum ovnha_tristate)};
+    static const struct ovnha_task_class task = {.name = "ovnha-holder",
+                                                 .run = probe,
+                                                 .data_size =
+                                                     sizeof(struct ovnha_role_probe)};
     struct resident_holder *self = &r->pacemaker->holder;
 
     if (!ovnha_holder_needs_probe(&self->facts)) {

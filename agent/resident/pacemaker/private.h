@@ -73,7 +73,9 @@ struct resident_holder {
     ovnha_msec cib_due; /* 0: only after a change of the version */
     struct ovnha_task probe;
     ovnha_msec probe_due;
-    ovnha_msec alive_at; /* the start of the last probe, or 0 if that found no server */
+    /* The start of the last probe with a response, or else of the first with an open
+     * port; 0 if there is no server. */
+    ovnha_msec alive_at;
 };
 
 struct resident_score {

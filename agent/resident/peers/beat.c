@@ -33,9 +33,6 @@
 
 #define BEAT_MS 1000
 
-/* A probe of the active node shows nothing about the time after that. */
-#define PROBED_MS 2800
-
 /* A replica that keeps up can appear to be one beat behind. */
 #define SLOW_MS (2 * BEAT_MS)
 
@@ -229,17 +226,18 @@ static void count_own_beat(struct resident *r)
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
     const ovnha_msec untracked_at = ovnha_pacemaker_holder_untracked_at(r);
+    const bool is_tracked = active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
+                            (active->beat.serves || active->beat.measures);
     const bool active_is_serving =
-        !(active && active->beat.gated) &&
-        ((active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
-          (active->beat.serves || active->beat.measures)) ||
-         (untracked_at && !ovnha_deadline_passed(untracked_at + PROBED_MS, ovnha_now())));
+        !(active && active->beat.gated) && (is_tracked || untracked_at);
+    /* A probe of the active node shows nothing about the time after it began. */
+    const ovnha_msec unproven = is_tracked ? 0 : ovnha_now() - untracked_at;
 
     ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
                            ovnha_instance_node(r), ovnha_instance_attachment(r),
                            active_is_serving);
-    if ((active || untracked_at) &&
-        (active ? active->beat.lag_ms : 0) >=
+    if (active_is_serving &&
+        (active ? active->beat.lag_ms : 0) - unproven >=
             ovnha_resident_stall_limit(r) -
                 (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
         withdraw(r, r->peers->beat.withdrawal.attachment,

@@ -108,14 +108,16 @@ static bool listens(const struct ovnha_context *context)
 static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    char patience[32];
+    char patience[32], *reply = NULL;
 
     snprintf(patience, sizeof patience, "%d " OVNHA_EXIT_KEEPS_FEEDERS,
              ovnha_deadline_left(deadline, ovnha_now()) / 100 * EXIT_PERCENT);
     const enum ovnha_result result =
-        await_and_ask(context, "ovnha/exit", patience, NULL, deadline, err);
+        await_and_ask(context, "ovnha/exit", patience, &reply, deadline, err);
+    const bool votes = reply && strcmp(reply, OVNHA_DAEMON_VOTES) == 0;
 
-    if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
+    free(reply);
+    if (votes || (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE)) {
         return result;
     }
     while (listens(context) || ovnha_helper_lock_is_held(context)) {
@@ -268,8 +270,15 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
                              ovnha_deadline_part(deadline, ovnha_now(), HUNG_PERCENT), err);
     }
     const bool is_wrong = result == OVNHA_OK && !is_right(context, version);
+    const bool votes = is_wrong && strcmp(version, OVNHA_DAEMON_VOTES) == 0;
 
     free(version);
+    if (votes) {
+        if (strcmp(context->invocation->action, "start") == 0) {
+            (void)!ovnha_helper_stop(context, deadline, NULL);
+        }
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "the instance has stopped");
+    }
     if (!is_wrong && result != OVNHA_ERR_TIMEOUT) {
         return result;
     }

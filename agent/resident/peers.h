@@ -168,6 +168,10 @@ bool ovnha_resident_is_there(const struct resident *r, const char *node);
 const struct resident_peer *ovnha_resident_serving_peer(const struct resident *r);
 /* A node that asks the active node of the current generation to hand over, or NULL. */
 const char *ovnha_peers_find_claimant(const struct resident *r);
+/* Whether an in-sync peer runs, but fewer than half of the voters would without this
+ * node.
+ */
+bool ovnha_peers_need_vote(const struct resident *r);
 
 /* The nodes that may have an instance, and those that are known to be off. */
 

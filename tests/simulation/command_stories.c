@@ -279,6 +279,22 @@ static void stopped_replicas_do_not_replace_an_untracked_node(void **state)
     assert_false(somebody_serves());
 }
 
+/* Each probe takes seconds, while Northbound accepts writes. */
+static void disconnected_replicas_do_not_replace_a_busy_untracked_node(void **state)
+{
+    (void)state;
+    start_without_cluster_on_active();
+    silence_server(active, 1, true, 40000);
+    pass(5000);
+    kill_server(others[0], 0);
+    kill_server(others[1], 0);
+    pass(20000);
+    assert_true(others[0]->helper->peers->beat.withdrawn[0]);
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+}
+
 /* No daemon would make its servers read-only when they continue. */
 static void hung_node_without_a_cluster_keeps_the_role(void **state)
 {
@@ -393,6 +409,38 @@ static void stop_does_not_repeat_a_failed_demote(void **state)
     is_in_maintenance = active->lacks_processes = false;
 }
 
+/* The second standby arrives at each moment of the first one's switchover. */
+static void last_node_serves_after_two_standbys(void **state)
+{
+    (void)state;
+    for (int gap = 0; gap < 1000; gap += 50) {
+        end_hosts();
+        begin(3, (unsigned)gap);
+        active = start(others);
+        toggle_standby(active);
+        pass(gap);
+        toggle_standby(others[0]);
+        pass(15000);
+        assert_ptr_equal(the_active(), others[1]);
+        assert_int_equal(others[1]->helper->sync->record.voters.n, 1);
+        assert_true(!active->helper && !others[0]->helper);
+        assert_recovers();
+    }
+}
+
+static void stopped_daemon_ends_without_a_promotion(void **state)
+{
+    (void)state;
+    active = start(others);
+    toggle_ban(others[1]);
+    toggle_standby(active);
+    pass(100);
+    toggle_standby(others[0]);
+    pass(70000);
+    assert_true(!active->helper && !others[0]->helper);
+    assert_recovers();
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(active_node_hands_over_to_a_claim),
     STORY(probe_beside_a_promotion_fails_nothing),
@@ -400,6 +448,7 @@ static const struct CMUnitTest stories[] = {
     STORY(node_in_maintenance_keeps_the_role),
     STORY(node_without_a_cluster_keeps_the_role),
     STORY(stopped_replicas_do_not_replace_an_untracked_node),
+    STORY(disconnected_replicas_do_not_replace_a_busy_untracked_node),
     STORY(hung_node_without_a_cluster_keeps_the_role),
     STORY(maintenance_window_reaches_the_replicas),
     STORY(node_in_maintenance_fails_over_when_lost),
@@ -408,6 +457,8 @@ static const struct CMUnitTest stories[] = {
     STORY(unpromoted_monitor_demotes_only_a_managed_instance),
     STORY(replicas_follow_without_a_notification),
     STORY(stop_does_not_repeat_a_failed_demote),
+    STORY(last_node_serves_after_two_standbys),
+    STORY(stopped_daemon_ends_without_a_promotion),
 };
 
 const struct stories command_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -53,9 +53,9 @@ static bool has_parameters(const char *expected)
 static void say_version(struct resident *r, struct ovnha_request *request,
                         const char *parameters)
 {
-    (void)r;
-    ovnha_request_reply(request, has_parameters(parameters) ? PACKAGE_VERSION
-                                                            : PACKAGE_VERSION
+    ovnha_request_reply(request, r->core->exit.votes_until    ? OVNHA_DAEMON_VOTES
+                                 : has_parameters(parameters) ? PACKAGE_VERSION
+                                                              : PACKAGE_VERSION
                                      " with other parameters");
 }
 

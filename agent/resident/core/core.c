@@ -27,7 +27,7 @@ bool ovnha_core_is_woken(const struct resident *r)
 
 bool ovnha_core_is_exiting(const struct resident *r)
 {
-    return r->core->exit.request != NULL;
+    return r->core->exit.request || r->core->exit.votes_until;
 }
 
 bool ovnha_core_is_leaving(const struct resident *r)

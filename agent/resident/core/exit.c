@@ -7,6 +7,7 @@
 #include <ovnha/condition.h>
 #include <ovnha/stall.h>
 
+#include "agent/base/helper_client.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -20,6 +21,12 @@
 
 /* Enough for a delayed restart of the active node's daemon, or for its next monitor. */
 #define RETURN_MS 20000
+
+/* Pacemaker promotes only after all stops.  If that promotion needs this node's vote, the
+ * daemon outlives the stop by at most VOTE_MS.  The stop first waits PEERS_MS for the
+ * others to stop too. */
+#define VOTE_MS  60000
+#define PEERS_MS 1000
 
 /* Whether the record still has to do with this node. */
 static bool is_named(const struct resident *r)
@@ -110,12 +117,24 @@ static void end_if_lost(struct resident *r)
 
 void ovnha_resident_check_exit(struct resident *r)
 {
+    struct resident_exit *exit = &r->core->exit;
+    /* In a bundle, the container ends with the stop. */
+    const bool is_needed = exit->leaving && ovnha_pacemaker_is_stopping(r) &&
+                           !r->context->invocation->proxied && ovnha_peers_need_vote(r);
+    const bool votes = is_needed && !exit->votes_until && !ovnha_resident_serving_peer(r);
+
     end_if_lost(r);
+    if (exit->votes_until && !exit->request &&
+        (!(is_needed || is_being_struck_out(r)) ||
+         ovnha_deadline_passed(exit->votes_until, ovnha_now()))) {
+        qb_loop_stop(r->loop);
+    }
     await_active_daemon(r);
     /* A score that arrives after the stop's own would outlive it. */
     if (r->core->exit.request && !ovnha_pacemaker_is_publishing(r) && !is_restarting(r) &&
-        (!is_being_struck_out(r) ||
-         ovnha_deadline_passed(r->core->exit.at, ovnha_now()))) {
+        (votes ? ovnha_deadline_passed(exit->at - GOODBYE_MS + PEERS_MS, ovnha_now())
+               : exit->votes_until || !is_being_struck_out(r) ||
+                     ovnha_deadline_passed(exit->at, ovnha_now()))) {
         if (!r->core->exit.keeps_feeders) {
             ovnha_feeders_release(r);
         }
@@ -128,8 +147,14 @@ void ovnha_resident_check_exit(struct resident *r)
             ovnha_final_state_save(r);
         }
         say_goodbye(r);
-        ovnha_resident_reply(&r->core->exit.request, "");
-        qb_loop_stop(r->loop);
+        if (votes) {
+            qb_log(LOG_NOTICE, "the instance has stopped; the daemon stays to vote on "
+                               "the next promotion");
+            exit->votes_until = ovnha_deadline_after(ovnha_now(), VOTE_MS);
+        } else {
+            qb_loop_stop(r->loop);
+        }
+        ovnha_resident_reply(&exit->request, votes ? OVNHA_DAEMON_VOTES : "");
     }
 }
 

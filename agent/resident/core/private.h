@@ -10,11 +10,12 @@
 struct resident_exit {
     bool keeps_feeders; /* the agent that asks for it supports them */
     struct ovnha_request
-        *request;     /* answered when the record no longer needs this node */
-    ovnha_msec at;    /* the deadline for that */
-    ovnha_msec limit; /* up to which that deadline can be extended */
-    bool leaving;     /* the servers had stopped when the request arrived */
-    bool stopped;     /* they had stopped when it was answered */
+        *request;           /* answered when the record no longer needs this node */
+    ovnha_msec at;          /* the deadline for that */
+    ovnha_msec limit;       /* up to which that deadline can be extended */
+    bool leaving;           /* the servers had stopped when the request arrived */
+    bool stopped;           /* they had stopped when it was answered */
+    ovnha_msec votes_until; /* set if the daemon outlives that answer */
 };
 
 struct resident_core {

@@ -8,8 +8,11 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/sync.h"
+#include "libovnha/protocol/majority.h"
 
 struct resident_peers *ovnha_peers_create(void)
 {
@@ -146,4 +149,35 @@ const char *ovnha_peers_find_claimant(const struct resident *r)
         }
     }
     return NULL;
+}
+
+static bool is_running(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && peer->state.present && !peer->state.leaves;
+}
+
+static bool needs_vote(const struct resident *r, const struct ovnha_voters *voters)
+{
+    struct ovnha_tally tally = {.members = voters->n};
+    bool has_successor = false;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const char *node = voters->voter[i].node;
+
+        if (is_running(r, node)) {
+            tally.with++;
+            has_successor |= ovnha_repl_is_current(ovnha_sync_record(r), node);
+        }
+    }
+    return has_successor && ovnha_tally_is_hopeless(&tally) &&
+           ovnha_voters_find(voters, ovnha_instance_node(r));
+}
+
+bool ovnha_peers_need_vote(const struct resident *r)
+{
+    return ovnha_resident_quorum(r) == OVNHA_YES &&
+           (needs_vote(r, &ovnha_sync_record(r)->voters) ||
+            needs_vote(r, &ovnha_sync_record(r)->before));
 }

@@ -108,10 +108,14 @@ static bool listens(const struct ovnha_context *context)
 static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    char patience[32], *reply = NULL;
+    /* In a bundle, the container ends with the stop. */
+    const bool may_vote =
+        strcmp(context->invocation->action, "stop") == 0 && !context->invocation->proxied;
+    char patience[48], *reply = NULL;
 
-    snprintf(patience, sizeof patience, "%d " OVNHA_EXIT_KEEPS_FEEDERS,
-             ovnha_deadline_left(deadline, ovnha_now()) / 100 * EXIT_PERCENT);
+    snprintf(patience, sizeof patience, "%d " OVNHA_EXIT_KEEPS_FEEDERS "%s",
+             ovnha_deadline_left(deadline, ovnha_now()) / 100 * EXIT_PERCENT,
+             may_vote ? " " OVNHA_DAEMON_VOTES : "");
     const enum ovnha_result result =
         await_and_ask(context, "ovnha/exit", patience, &reply, deadline, err);
     const bool votes = reply && strcmp(reply, OVNHA_DAEMON_VOTES) == 0;

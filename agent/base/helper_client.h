@@ -47,8 +47,8 @@ enum ovnha_result ovnha_helper_run(const struct ovnha_spawn *spawn, ovnha_msec d
 /* A word in the argument of ovnha/exit, which versions without feeders do not send. */
 #define OVNHA_EXIT_KEEPS_FEEDERS "keep-feeders"
 
-/* The reply to ovnha/exit and ovnha/version of a daemon that outlives its instance to vote.
- * It exits by itself, or at the next ovnha/exit. */
+/* A word in that argument which lets the daemon outlive its instance to vote.  If it does,
+ * this is its reply, also to ovnha/version. */
 #define OVNHA_DAEMON_VOTES "votes"
 
 #endif

@@ -575,7 +575,7 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
         here->world.memory.guarded = OVNHA_YES;
     }
     if (step->kind == OVNHA_STEP_STOP_HELPER && here->helper) {
-        here->command(ovnha_request_new(NULL, NULL), "ovnha/exit", "", here->helper);
+        here->command(ovnha_request_new(NULL, NULL), "ovnha/exit", "votes", here->helper);
     }
     if (step->kind == OVNHA_STEP_START_SERVER && !is_up(here, step->db)) {
         here->pid[step->db] = ++last_pid;

@@ -93,6 +93,7 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
 static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
     r->core->exit.keeps_feeders = patience && strstr(patience, OVNHA_EXIT_KEEPS_FEEDERS);
+    r->core->exit.may_vote = patience && strstr(patience, OVNHA_DAEMON_VOTES);
     ovnha_resident_begin_exit(r, request, patience ? strtol(patience, NULL, 10) : 0);
     ovnha_resident_wake(r);
 }

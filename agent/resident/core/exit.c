@@ -118,10 +118,9 @@ static void end_if_lost(struct resident *r)
 void ovnha_resident_check_exit(struct resident *r)
 {
     struct resident_exit *exit = &r->core->exit;
-    /* In a bundle, the container ends with the stop. */
-    const bool is_needed = exit->leaving && ovnha_pacemaker_is_stopping(r) &&
-                           !r->context->invocation->proxied && ovnha_peers_need_vote(r);
-    const bool votes = is_needed && !exit->votes_until && !ovnha_resident_serving_peer(r);
+    const bool is_needed = exit->leaving && exit->may_vote && ovnha_peers_need_vote(r);
+    const bool votes = is_needed && !ovnha_resident_serving_peer(r) &&
+                       !ovnha_pacemaker_holder_untracked_at(r);
 
     end_if_lost(r);
     if (exit->votes_until && !exit->request &&
@@ -150,6 +149,7 @@ void ovnha_resident_check_exit(struct resident *r)
         if (votes) {
             qb_log(LOG_NOTICE, "the instance has stopped; the daemon stays to vote on "
                                "the next promotion");
+            ovnha_core_release_databases(r);
             exit->votes_until = ovnha_deadline_after(ovnha_now(), VOTE_MS);
         } else {
             qb_loop_stop(r->loop);

@@ -164,12 +164,16 @@ void ovnha_resident_turn(struct resident *r)
         return;
     }
     look(r);
-    keep_servers(r);
+    if (!r->core->exit.votes_until) {
+        keep_servers(r);
+    }
     learn_of_others(r);
     const bool busy = keep_record(r);
 
     answer(r);
-    tidy_up(r);
+    if (!r->core->exit.votes_until) {
+        tidy_up(r);
+    }
     if (!r->core->woken) {
         ovnha_loop_timer_set(r->core->timer, until_next_look(r, busy));
     }

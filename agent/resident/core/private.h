@@ -9,6 +9,7 @@
 
 struct resident_exit {
     bool keeps_feeders; /* the agent that asks for it supports them */
+    bool may_vote;      /* it does not wait for a daemon that stays to vote */
     struct ovnha_request
         *request;           /* answered when the record no longer needs this node */
     ovnha_msec at;          /* the deadline for that */
@@ -34,6 +35,9 @@ struct resident_core {
  * The caller keeps ownership of `loop`. */
 struct resident *ovnha_resident_allocate(qb_loop_t *loop);
 void ovnha_resident_deallocate(struct resident *r);
+
+/* Ends the children that have a database file open.  It can be repeated. */
+void ovnha_core_release_databases(struct resident *r);
 
 const char *ovnha_resident_phase_to_str(enum resident_phase phase);
 /* `patience_ms` is 0 if the caller has no time limit. */

@@ -83,16 +83,13 @@ static void tear_down(struct resident *r)
 {
     ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
     ovnha_role_history_destroy(r);
-    ovnha_resident_leave_aside(r);
     ovnha_pacemaker_stop_attributes(r);
     ovnha_resident_release_job(r);
     ovnha_roles_stop(r);
     ovnha_synchronous_stop(r);
     ovnha_resident_release_northd(r);
-    ovnha_feeders_close(r);
-    ovnha_feeder_answers_free(r);
     ovnha_resident_end_where(r);
-    ovnha_verify_free(r);
+    ovnha_core_release_databases(r);
     ovnha_divergence_free(r);
     ovnha_control_server_close(r->core->server);
     ovnha_resident_forget_inquiry(r);
@@ -102,7 +99,6 @@ static void tear_down(struct resident *r)
     ovnha_resident_forget_nodes(r);
     ovnha_membership_stop_placement(r);
     r->cluster->ops->close(&r->core->cluster);
-    ovnha_storage_stop(r);
     ovnha_loop_timer_close(r->core->timer);
     if (r->core->lock >= 0) {
         close(r->core->lock);

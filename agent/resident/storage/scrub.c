@@ -41,11 +41,16 @@ struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context)
     return scrub;
 }
 
-void ovnha_scrub_destroy(struct ovnha_scrub *scrub)
+void ovnha_scrub_stop(struct ovnha_scrub *scrub)
 {
     for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
         ovnha_task_abandon(&scrub->file[i].task);
     }
+}
+
+void ovnha_scrub_destroy(struct ovnha_scrub *scrub)
+{
+    ovnha_scrub_stop(scrub);
     free(scrub);
 }
 

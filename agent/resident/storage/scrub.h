@@ -12,6 +12,7 @@ struct ovnha_scrub;
 /* 'context' must outlive the result.  Returns NULL if out of memory. */
 struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context);
 void ovnha_scrub_destroy(struct ovnha_scrub *scrub);
+void ovnha_scrub_stop(struct ovnha_scrub *scrub);
 
 /* Collects the result of a pass over the file of database 'i', and starts the next one
  * if it is due and 'may_start'.  Does not block. */

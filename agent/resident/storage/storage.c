@@ -117,8 +117,8 @@ void ovnha_storage_stop(struct resident *r)
     struct resident_storage *storage = r->storage;
 
     ovnha_file_sync_stop(storage->files.sync);
-    ovnha_scrub_destroy(storage->files.scrub);
-    storage->files.scrub = NULL;
+    storage->files.sync = NULL;
+    ovnha_scrub_stop(storage->files.scrub);
     ovnha_task_abandon(&storage->files.compactor.task);
 }
 

@@ -3,6 +3,7 @@
  * The simulated Pacemaker sends no notification before a promotion. */
 #include "stories.h"
 
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers/private.h"
 
 static struct host *active, *others[2];
@@ -441,6 +442,21 @@ static void stopped_daemon_ends_without_a_promotion(void **state)
     assert_recovers();
 }
 
+/* Each notification has it published again.  An active node that gives way would
+ * otherwise take its score back in the middle of the move. */
+static void repeated_score_stays_offered(void **state)
+{
+    (void)state;
+    active = start(others);
+    here = others[0];
+    ovnha_resident_publish_anew(here->helper);
+    ovnha_resident_tell(here->helper);
+    for (int ms = 0; ms < 100; ms++) {
+        pass(1);
+        assert_true(ovnha_resident_peer(active->helper, others[0]->name)->offered);
+    }
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(active_node_hands_over_to_a_claim),
     STORY(probe_beside_a_promotion_fails_nothing),
@@ -457,6 +473,7 @@ static const struct CMUnitTest stories[] = {
     STORY(unpromoted_monitor_demotes_only_a_managed_instance),
     STORY(replicas_follow_without_a_notification),
     STORY(stop_does_not_repeat_a_failed_demote),
+    STORY(repeated_score_stays_offered),
     STORY(last_node_serves_after_two_standbys),
     STORY(stopped_daemon_ends_without_a_promotion),
 };

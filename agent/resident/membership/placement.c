@@ -83,7 +83,6 @@ static void take_answer(struct resident *r)
         placement->live = answer;
         placement->live.known = outcome.result == OVNHA_OK;
         placement->barred = outcome.result == OVNHA_OK &&
-                            ovnha_pacemaker_score_known(r) &&
                             ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
                             ovnha_placement_barred(&answer, ovnha_instance_node(r));
     }

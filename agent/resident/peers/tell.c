@@ -36,8 +36,7 @@ void ovnha_resident_tell(struct resident *r)
         ovnha_resident_tails_to_json(ovnha_roles_tails(r)), "completed",
         ovnha_roles_completed(r), "version", PACKAGE_VERSION, "unreadable",
         ovnha_sync_unreadable(r), "member", ovnha_membership_voter_id(r), "leaving",
-        ovnha_core_is_leaving(r), "offered",
-        ovnha_pacemaker_score_known(r) && ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER,
+        ovnha_core_is_leaving(r), "offered", ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER,
         "unwritable", *ovnha_resident_write_trouble(r) != '\0', "kept-power",
         ovnha_sync_has_kept_power(r), "ranks-lagging", true);
 

@@ -437,8 +437,54 @@ static void stopped_daemon_ends_without_a_promotion(void **state)
     toggle_standby(active);
     pass(100);
     toggle_standby(others[0]);
-    pass(70000);
+    pass(5000);
+    struct host *voter = active->helper ? active : others[0];
+    json_t *judged = ask_helper(voter, "ovnha/judge", "");
+
+    assert_string_equal(json_string_value(json_object_get(judged, "reason")),
+                        "its instance is stopped");
+    json_decref(judged);
+    pass(65000);
     assert_true(!active->helper && !others[0]->helper);
+    assert_recovers();
+}
+
+static void vote_outlasts_a_reload_of_the_successor(void **state)
+{
+    (void)state;
+    active = start(others);
+    toggle_ban(others[1]);
+    toggle_standby(active);
+    pass(100);
+    toggle_standby(others[0]);
+    pass(5000);
+    put_off_monitors();
+    kill_helper(others[1]);
+    pass(1500);
+    begin_helper(others[1]);
+    toggle_ban(others[1]);
+    pass(90000);
+    assert_ptr_equal(the_active(), others[1]);
+    assert_recovers();
+}
+
+static void demote_does_not_wait_for_a_stopped_voter(void **state)
+{
+    (void)state;
+    has_fencing = false;
+    active = start(others);
+    cut_off(others[0]);
+    pass(5000);
+    toggle_ban(others[1]); /* the simulated stop does not wait for the daemon */
+    toggle_standby(active);
+    pass(3000);
+    toggle_ban(others[1]);
+    pass(5000);
+    assert_ptr_equal(the_active(), others[1]);
+    assert_non_null(active->helper);
+    toggle_ban(others[1]);
+    pass(3000);
+    assert_false(somebody_serves());
     assert_recovers();
 }
 
@@ -474,6 +520,8 @@ static const struct CMUnitTest stories[] = {
     STORY(replicas_follow_without_a_notification),
     STORY(stop_does_not_repeat_a_failed_demote),
     STORY(repeated_score_stays_offered),
+    STORY(vote_outlasts_a_reload_of_the_successor),
+    STORY(demote_does_not_wait_for_a_stopped_voter),
     STORY(last_node_serves_after_two_standbys),
     STORY(stopped_daemon_ends_without_a_promotion),
 };

@@ -151,13 +151,7 @@ const char *ovnha_peers_find_claimant(const struct resident *r)
     return NULL;
 }
 
-static bool is_running(const struct resident *r, const char *node)
-{
-    const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
-    return peer && peer->state.present && !peer->state.leaves;
-}
-
+/* A successor's daemon is absent for a moment when a reload replaces it. */
 static bool needs_vote(const struct resident *r, const struct ovnha_voters *voters)
 {
     struct ovnha_tally tally = {.members = voters->n};
@@ -165,13 +159,15 @@ static bool needs_vote(const struct resident *r, const struct ovnha_voters *vote
 
     for (size_t i = 0; i < voters->n; i++) {
         const char *node = voters->voter[i].node;
+        const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
-        if (is_running(r, node)) {
-            tally.with++;
+        if (peer && !peer->state.leaves &&
+            ovnha_resident_is_cluster_member(r, peer->nodeid)) {
+            tally.with += peer->state.present;
             has_successor |= ovnha_repl_is_current(ovnha_sync_record(r), node);
         }
     }
-    return has_successor && ovnha_tally_is_hopeless(&tally) &&
+    return has_successor && voters->n > 2 && ovnha_tally_is_hopeless(&tally) &&
            ovnha_voters_find(voters, ovnha_instance_node(r));
 }
 

@@ -168,7 +168,8 @@ static bool some_may_yet_join(const struct resident *r)
     bool present = false, joining = false, current = false;
 
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        present = present || ovnha_peers_at(r, i)->state.present;
+        present = present || (ovnha_peers_at(r, i)->state.present &&
+                              !ovnha_peers_at(r, i)->state.leaves);
         current = current || ovnha_repl_is_current(ovnha_sync_record(r),
                                                    ovnha_peers_at(r, i)->state.node);
         joining = joining || is_joining(r, &ovnha_peers_at(r, i)->state);

@@ -173,6 +173,9 @@ void ovnha_resident_judge(struct resident *r)
         ovnha_takeover_amend_verdict(r, &verdict)) {
         r->sync->reason = OVNHA_REASON_AWAITS_NODES;
     }
+    if (ovnha_core_is_leaving(r) && r->sync->reason == OVNHA_REASON_DATABASES_UNREADABLE) {
+        ovnha_text_copy(verdict.reason, sizeof verdict.reason, "its instance is stopped");
+    }
     ovnha_resident_note_awaited(r, &verdict);
     ovnha_instance_judged(r, &verdict);
 }

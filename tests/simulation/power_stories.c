@@ -227,6 +227,31 @@ static void a_rebooted_host_does_not_wait_after_a_clean_stop(void **state)
     assert_ptr_equal(the_active(), active);
 }
 
+static void a_rebooted_host_records_the_handover_of_a_clean_stop(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 2);
+    const struct ovnha_repl_state before = active->helper->sync->record;
+
+    active->managed.is_standby = survivor->managed.is_standby = true;
+    pass(SHORT_MS);
+    power_off(active);
+    power_off(survivor);
+    power_on(survivor);
+    survivor->managed.is_banned = true;
+    power_on(active);
+    active->managed.is_banned = true;
+    pass(SHORT_MS);
+    /* As if the other report had arrived before this node had to wait for it. */
+    active->helper->sync->complete_in[0] = '\0';
+    active->managed.is_banned = false;
+    assert_all_is_well();
+    const char *complete =
+        json_string_value(json_object_get(active->copy[0].keys, "ovnha-ovndb-complete"));
+
+    assert_true(complete && strstr(complete, before.generation.uuid));
+}
+
 static void a_rebooted_host_does_not_wait_for_replaced_files(void **state)
 {
     (void)state;
@@ -414,6 +439,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_rebooted_host_continues_after_accept_loss),
     STORY(a_rebooted_host_waits_for_a_banned_node_if_synchronous),
     STORY(a_rebooted_host_does_not_wait_after_a_clean_stop),
+    STORY(a_rebooted_host_records_the_handover_of_a_clean_stop),
     STORY(a_rebooted_host_does_not_wait_for_replaced_files),
     STORY(a_reverted_active_host_is_not_promoted),
     STORY(a_reverted_replica_waits_for_a_banned_node),

@@ -164,7 +164,7 @@ void ovnha_resident_judge(struct resident *r)
     ovnha_sync_time_power_wait(r);
     ovnha_sync_update_judgement(r);
     r->sync->reason = ovnha_promotion_decide(&r->sync->judgement, &verdict);
-    if (verdict.candidacy == OVNHA_MUST_WAIT) {
+    if (verdict.candidacy != OVNHA_MAY_NOT) {
         ovnha_sync_check_completeness(r);
     }
     r->sync->needs_restart = has_mismatch(r);

@@ -336,6 +336,11 @@ static void manage_host(struct host *host)
         call(host, "stop");
     } else if (managed->role == ROLE_STOPPED && !is_to_stop && !host->helper) {
         call(host, "start");
+    } else if (managed->role == ROLE_STOPPED && !is_to_stop &&
+               ovnha_core_has_stopped(host->helper)) {
+        /* A start first ends a daemon that has stayed to vote. */
+        here = host;
+        host->command(ovnha_request_new(NULL, NULL), "ovnha/exit", "", host->helper);
     } else if (managed->role == ROLE_STARTED && managed->notify_of[0]) {
         call(host, "notify");
     } else if (managed->role != ROLE_STOPPED && managed->is_to_reload) {

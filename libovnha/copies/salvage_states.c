@@ -164,7 +164,7 @@ static bool is_new(const struct salvage *s, const struct ovnha_inherited *inheri
  * had the inherited content.
  *
  * Replication merges transactions, so either side may lack contents of the other.  The
- * number of steps proves nothing: somebody may have written to the promoted node. */
+ * number of steps proves nothing: a client may have written to the promoted node. */
 static bool was_behind(const struct salvage *s, const struct ovnha_inherited *inherited,
                        uint32_t match)
 {

@@ -75,3 +75,12 @@ void ovnha_resident_deallocate(struct resident *r)
     destroy_modules(r);
     free(r);
 }
+
+void ovnha_core_release_databases(struct resident *r)
+{
+    ovnha_resident_leave_aside(r);
+    ovnha_feeders_close(r);
+    ovnha_feeder_answers_free(r);
+    ovnha_verify_free(r);
+    ovnha_storage_stop(r);
+}

@@ -4,10 +4,6 @@
 
 #include <stdlib.h>
 
-#include "agent/resident/instance.h"
-#include "agent/resident/reporting.h"
-#include "agent/resident/storage.h"
-
 struct resident_core *ovnha_core_create(void)
 {
     struct resident_core *core = calloc(1, sizeof *core);
@@ -22,15 +18,6 @@ struct resident_core *ovnha_core_create(void)
 void ovnha_core_destroy(struct resident_core *core)
 {
     free(core);
-}
-
-void ovnha_core_release_databases(struct resident *r)
-{
-    ovnha_resident_leave_aside(r);
-    ovnha_feeders_close(r);
-    ovnha_feeder_answers_free(r);
-    ovnha_verify_free(r);
-    ovnha_storage_stop(r);
 }
 
 bool ovnha_core_is_woken(const struct resident *r)

@@ -114,14 +114,17 @@ tr ' ' '\t' >"$work/known" <<'SAMPLES'
 1 bundle stall failed 1
 SAMPLES
 grep -vFf <(cut -f2-4 "$work/known") "$results/modes/samples.tsv" | cat - "$work/known" >"$work/modes/samples.tsv"
-ok "a run with known values for the modes is published" "$generate" --modes "$work/modes"
+cp -R "$results/failover" "$work/failover"
+grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/failover/samples.tsv"
+ok "runs with known values for the modes are published" "$generate" --modes "$work/modes" --failover "$work/failover"
 ok "with its own commit" grep -q '^| ovnha commit | [0-9a-f]* | abc1234 |$' "$page"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.20 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.50 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
 ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x |' "$page"
 ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
-ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | 800 | 0 (0 to 2) |' "$page"
+ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 0 (0 to 2) | 900 |' "$page"
+ok "and a bundle's loss" grep -qF '| Acknowledged writes lost | 900 | 800 |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored run generates the same page" "$generate" --check
 sed -i '/\tbundle\t/d' "$work/modes/samples.tsv"

@@ -471,7 +471,7 @@ CLEANFILES += tests/lib/ovnha_cluster.so
 tests/lib/ovnha_cluster.so: agent/ovnha_cluster.la
 	$(AM_V_GEN)$(MKDIR_P) tests/lib && cp agent/.libs/ovnha_cluster.so $@
 
-# The example of doc/monitoring.md, with no more than programs of others have.
+# The example of doc/development/README.md, with no more than programs of others have.
 script_tools += doc/watch
 doc_watch_LDFLAGS = $(AM_LDFLAGS)
 doc_watch_LDADD = libovnha/libovnha.la

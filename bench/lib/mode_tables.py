@@ -70,8 +70,8 @@ def gate_table(samples: Samples) -> str:
         [label, cell(samples, "synchronous", "gate", metric)] for label, metric in rows.items()])
 
 
-def stall_table(samples: Samples) -> str:
-    systems = ("ours", "bundle", "synchronous", "stock", "raft", "raft-fast")
+def stall_table(samples: Samples,
+                systems: Sequence[str] = ("ours", "bundle", "synchronous", "stock", "raft", "raft-fast")) -> str:
     rows = {"Acknowledged writes lost": "lost", "Pause in writes": "outage_ms"}
     return measured_table(head_of("Measurement", systems), [
         [label, *(cell(samples, system, "stall", metric) for system in systems)] for label, metric in rows.items()])

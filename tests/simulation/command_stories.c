@@ -503,6 +503,20 @@ static void repeated_score_stays_offered(void **state)
     }
 }
 
+/* In maintenance, Pacemaker can be stopped for hours while Corosync runs. */
+static void refused_score_is_repeated_with_pauses(void **state)
+{
+    (void)state;
+    active = start(others);
+    active->n_scores_to_refuse = 100;
+    ovnha_resident_publish_anew(active->helper);
+    pass(5000);
+    assert_in_range(active->n_scores_to_refuse, 70, 97);
+    active->n_scores_to_refuse = 0;
+    pass(2000);
+    assert_true(ovnha_pacemaker_score_known(active->helper));
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(active_node_hands_over_to_a_claim),
     STORY(probe_beside_a_promotion_fails_nothing),
@@ -522,6 +536,7 @@ static const struct CMUnitTest stories[] = {
     STORY(repeated_score_stays_offered),
     STORY(vote_outlasts_a_reload_of_the_successor),
     STORY(demote_does_not_wait_for_a_stopped_voter),
+    STORY(refused_score_is_repeated_with_pauses),
     STORY(last_node_serves_after_two_standbys),
     STORY(stopped_daemon_ends_without_a_promotion),
 };

@@ -137,8 +137,9 @@ struct host {
     struct modelled_gate gate; /* of the first database */
     bool cannot_check_gate, cannot_start_gate, cannot_flush;
     const char *probe_violation, *probe_error; /* of the ordering probe, or NULL */
-    const char *obstacle;  /* what a check before the start of its gate finds */
-    int task_ms;           /* added to the duration of each task, such as a flush */
+    const char *obstacle; /* what a check before the start of its gate finds */
+    int task_ms;          /* added to the duration of each task, such as a flush */
+    int n_scores_to_refuse;
     int write_ms;          /* what a state file needs; flushes stall if it is not 0 */
     int flush_ms;          /* what the last flushes that ended have taken */
     int confirm_ms;        /* how long it takes to confirm, as a replica */

@@ -634,7 +634,10 @@ static enum ovnha_result finish_score(const struct ovnha_provider *p,
                                       struct ovnha_err *err)
 {
     (void)p;
-    (void)err;
+    if (here->n_scores_to_refuse > 0) {
+        here->n_scores_to_refuse--;
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "Pacemaker is stopped");
+    }
     return OVNHA_OK;
 }
 

@@ -53,11 +53,11 @@ static int32_t was_published(int32_t fd, int32_t events, void *aux)
     if (r->pacemaker->score.known) {
         r->pacemaker->score.published = r->pacemaker->score.pending;
         ovnha_resident_tell(r);
+        ovnha_resident_wake(r);
     } else {
         r->pacemaker->score.published = OVNHA_SCORE_NEVER;
         qb_log(LOG_WARNING, "%s", err.text);
     }
-    ovnha_resident_wake(r);
     return 0;
 }
 

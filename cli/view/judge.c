@@ -197,10 +197,11 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
                      name, name);
         if ((node->maintenance || cluster->maintenance_mode || !cluster->db->managed) &&
             node->role == OVNHA_CLI_PROMOTED) {
-            ovnha_advise(
-                f,
-                "fencing would lose its last writes, so before you end its maintenance: pcs cluster start %s",
-                name);
+            ovnha_advise(f, "%sbefore you end its maintenance: pcs cluster start %s",
+                         ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF
+                             ? ""
+                             : "fencing could lose its last writes, so ",
+                         name);
         }
     } else if (node->standby_onfail) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name,

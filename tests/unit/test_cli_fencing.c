@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Failed fencing is reported only while it is in effect. */
+/* Findings mention fencing, and its failures, only while they are in effect. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -54,11 +54,44 @@ static void test_other_failures_are_not(void **state)
            "success\" delegate=\"node\" completed=\"2027-01-01 03:50:47", waits);
 }
 
+/* The next step for an active node that has left the cluster during its maintenance. */
+static void expect_advice(bool has_fencing, const char *text)
+{
+    static struct ovnha_findings findings;
+    const struct ovnha_cli_node node = {
+        .name = "node3", .maintenance = true, .role = OVNHA_CLI_PROMOTED};
+    char *mon = pacemaker_text("unfenced", "crm_mon"),
+         *cib = pacemaker_text("unfenced", "cib");
+    char *property = strstr(cib, "\"stonith-enabled\" value=\"true\"");
+    struct ovnha_cli_cluster cluster;
+
+    assert_non_null(property);
+    if (!has_fencing) {
+        (void)mempcpy(strstr(property, "true"), "off\" ", strlen("true\""));
+    }
+    memset(&findings, 0, sizeof findings);
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, &cluster, NULL), OVNHA_OK);
+    assert_true(ovnha_find_absence(&findings, OVNHA_WARNING, &cluster, &node));
+    assert_string_equal(ovnha_finding_next(&findings.finding[0]).text, text);
+    ovnha_cli_cluster_free(&cluster);
+    free(mon);
+    free(cib);
+}
+
+static void test_loss_is_named_only_with_fencing(void **state)
+{
+    (void)state;
+    expect_advice(false, "before you end its maintenance: pcs cluster start node3");
+    expect_advice(true, "fencing could lose its last writes, so before you end its "
+                        "maintenance: pcs cluster start node3");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_failures_are_counted),
         cmocka_unit_test(test_other_failures_are_not),
+        cmocka_unit_test(test_loss_is_named_only_with_fencing),
     };
 
     return cmocka_run_group_tests_name("cli_fencing", tests, NULL, NULL);

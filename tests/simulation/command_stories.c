@@ -444,6 +444,10 @@ static void stopped_daemon_ends_without_a_promotion(void **state)
     assert_string_equal(json_string_value(json_object_get(judged, "reason")),
                         "its instance is stopped");
     json_decref(judged);
+    assert_null(ask_helper(voter, "ovnha/operate",
+                           "{\"action\":\"promote\",\"deadline\":0,\"environment\":{}}"));
+    assert_null(ask_helper(voter, "ovnha/object-to-loss", ""));
+    assert_non_null(voter->helper);
     pass(65000);
     assert_true(!active->helper && !others[0]->helper);
     assert_recovers();

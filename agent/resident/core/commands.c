@@ -105,9 +105,10 @@ static const struct {
     void (*run_with)(struct resident *r, struct ovnha_request *request,
                      const char *argument);
     bool needs_no_corosync;
+    bool needs_no_instance; /* implied by needs_no_corosync */
 } commands[] = {
-    {"ovnha/judge", .run = judge},
-    {"ovnha/status", .run = say_status},
+    {"ovnha/judge", .run = judge, .needs_no_instance = true},
+    {"ovnha/status", .run = say_status, .needs_no_instance = true},
     {"ovnha/object-to-loss", .run = ovnha_resident_object_to_loss},
     {"ovnha/accept-loss", .run = ovnha_resident_accept_loss},
     {"ovnha/note-restore", .run = ovnha_role_history_note_restore},
@@ -115,7 +116,7 @@ static const struct {
     {"ovnha/renew-open", .run = complete_restore},
     {"ovnha/needs-demote", .run = ovnha_pacemaker_say_demote_need},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},
-    {"ovnha/where", .run_with = ovnha_resident_say_where},
+    {"ovnha/where", .run_with = ovnha_resident_say_where, .needs_no_instance = true},
     {"ovnha/prepare", .run_with = prepare},
     {"ovnha/verify", .run_with = ovnha_verify_request},
     /* Without corosync the helper stays until its copy is read-only.  It answers these,
@@ -145,6 +146,10 @@ void ovnha_resident_command(struct ovnha_request *request, const char *method,
                                  : "Corosync has stopped, so the daemon is exiting");
     } else if (i == n) {
         ovnha_request_refuse(request, "unknown command");
+    } else if (r->core->exit.votes_until && !commands[i].needs_no_instance &&
+               !commands[i].needs_no_corosync) {
+        ovnha_request_refuse(request, "the instance on this node has stopped: run this "
+                                      "command on a node with a running instance");
     } else if (commands[i].run) {
         commands[i].run(r, request);
     } else {

@@ -238,8 +238,7 @@ static void test_listed_at_relay(void **state)
     assert_int_equal(ovnha_relay_port_announce(path, port, NULL), OVNHA_OK);
     assert_int_equal(ovnha_client_sessions(&other, client, 5), 1);
     assert_int_equal(ovnha_relay_ports_find(directory).n, 0);
-    assert_int_equal(ovnha_client_end_stranded(&other, false), 0);
-    assert_int_equal(ovnha_client_end_stranded(&other, true), 1);
+    assert_int_equal(ovnha_client_end_stranded(&other), 1);
     assert_int_equal(read_error(c.server), ECONNABORTED);
     end(&c);
     unlink(path);
@@ -312,12 +311,12 @@ static void test_stranded(void **state)
     (void)state;
     require_sock_destroy();
     make(&own, vip, vip);
-    assert_int_equal(ovnha_client_end_stranded(&params, true), 1);
+    assert_int_equal(ovnha_client_end_stranded(&params), 1);
     assert_int_equal(read_error(own.client), ECONNABORTED);
     end(&own);
 
     make(&other, vip, CLIENT);
-    assert_int_equal(ovnha_client_end_stranded(&params, true), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
     end(&other);
 }
 
@@ -351,11 +350,11 @@ static void test_missing_sock_destroy_is_logged_once(void **state)
     ovnha_log_begin(&invocation, count_line);
     make(&own, vip, vip);
     destroy_errnum = ENOENT; /* the client has just closed its socket */
-    assert_int_equal(ovnha_client_end_stranded(&params, true), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
     assert_int_equal(n_logged, 0);
     destroy_errnum = EOPNOTSUPP;
-    assert_int_equal(ovnha_client_end_stranded(&params, true), 0);
-    assert_int_equal(ovnha_client_end_stranded(&params, true), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
     destroy_errnum = 0;
     end(&own);
     ovnha_log_begin(&invocation, NULL);

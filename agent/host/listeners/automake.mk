@@ -30,6 +30,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/readiness_check.h \
 	agent/host/listeners/relay_feeder.c \
 	agent/host/listeners/relay_feeder.h \
+	agent/host/listeners/relay_mute.c \
+	agent/host/listeners/relay_mute.h \
 	agent/host/listeners/relay_ports.c \
 	agent/host/listeners/relay_ports.h \
 	agent/host/listeners/relay_progress.c \

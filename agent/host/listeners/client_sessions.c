@@ -36,7 +36,6 @@ struct search {
     int fd;    /* to end what is found */
     size_t db; /* whose clients are counted */
     struct ovnha_relay_ports relays;
-    bool with_relays;
     json_t *lists;
     const char *address; /* whose sessions are ended */
 };
@@ -101,8 +100,7 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
     if (strcmp(socket->local, address) == 0 &&
         ((strcmp(socket->remote, address) == 0 &&
           is_served_port(search, socket->remote_port)) ||
-         (search->with_relays &&
-          ovnha_relay_ports_have(&search->relays, socket->local_port)))) {
+         ovnha_relay_ports_have(&search->relays, socket->local_port))) {
         end_session(search, socket);
     }
     return true;
@@ -197,10 +195,9 @@ static size_t end_sessions(struct search *search, ovnha_diag_take *end)
     return search->n;
 }
 
-size_t ovnha_client_end_stranded(const struct ovnha_params *params, bool with_relays)
+size_t ovnha_client_end_stranded(const struct ovnha_params *params)
 {
     struct search search = {.params = params,
-                            .with_relays = with_relays,
                             .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
 
     return end_sessions(&search, end_stranded);

@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
+#include "agent/host/listeners/relay_mute.h"
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
@@ -48,7 +49,7 @@ static void forget_told(struct resident_clients *clients)
  * What the active tells.
  */
 
-static json_t *list_clients(struct resident *r)
+static json_t *list_clients(const struct resident *r)
 {
     struct ovnha_client *client = malloc(OVNHA_CLIENTS_MAX * sizeof *client);
     const size_t n =
@@ -60,7 +61,6 @@ static json_t *list_clients(struct resident *r)
         json_array_append_new(list, ovnha_client_to_json(&client[i]));
     }
     ovnha_relay_clients_add_waiting(r, list);
-    r->reporting->clients.some_wait = json_array_size(list) > n;
     free(client);
     return list;
 }
@@ -70,7 +70,6 @@ static void tell_clients(struct resident *r)
     const uint64_t accepted = ovnha_client_accepted();
     /* A client that has disconnected since may stay on the list. */
     const bool nobody_came = r->reporting->clients.told && accepted &&
-                             !r->reporting->clients.some_wait &&
                              accepted == r->reporting->clients.accepted;
     json_t *list =
         nobody_came ? json_incref(r->reporting->clients.told) : list_clients(r);
@@ -102,7 +101,30 @@ static void tell_clients(struct resident *r)
  * What the others hear.
  */
 
-static void take_list(struct resident *r, json_t *list, bool some_wait)
+/* A client does not notice the end of such a session, so this node wakes it if the role
+ * returns.  A later list of another node replaces this one. */
+static void mute_stranded(struct resident *r)
+{
+    struct resident_clients *clients = &r->reporting->clients;
+    const bool is_stranded = clients->group && !ovnha_resident_may_acknowledge(r) &&
+                             !ovnha_client_address_is_here(address_of(r));
+    const enum ovnha_tristate before = clients->stranded;
+
+    clients->stranded = is_stranded ? OVNHA_YES : OVNHA_NO;
+    if (clients->stranded == before ||
+        ovnha_relay_ports_find_all(r->context->params.ovn_rundir).n == 0) {
+        return;
+    }
+    if (is_stranded) {
+        json_t *list = list_clients(r);
+
+        ovnha_relay_clients_hear(r, FORMER_ACTIVE, address_of(r), list);
+        json_decref(list);
+    }
+    ovnha_relay_mute(&r->context->params, is_stranded);
+}
+
+static void take_list(struct resident *r, json_t *list)
 {
     struct resident_clients *clients = &r->reporting->clients;
     const size_t n = json_array_size(list);
@@ -113,10 +135,10 @@ static void take_list(struct resident *r, json_t *list, bool some_wait)
         clients->n_heard += ovnha_client_from_json(json_array_get(list, i),
                                                    &clients->heard[clients->n_heard]);
     }
-    /* Another node serves at the address by now.  With IPv6, ending a session resets its
-     * client, which must not come before the relay there is current. */
+    /* Another node serves at the address by now. */
     if (!ovnha_client_address_is_here(address_of(r))) {
-        (void)ovnha_client_end_stranded(&r->context->params, !some_wait);
+        mute_stranded(r); /* or ending them would reset the clients */
+        (void)ovnha_client_end_stranded(&r->context->params);
     }
 }
 
@@ -130,7 +152,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         return;
     }
     if (json_is_array(list)) {
-        take_list(r, list, json_is_true(json_object_get(message, "waiting")));
+        take_list(r, list);
     }
     json_object_foreach(json_object_get(message, "relay-clients"), address, list)
     {
@@ -378,6 +400,7 @@ void ovnha_resident_keep_clients(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
 
+    mute_stranded(r);
     if (!ovnha_resident_may_acknowledge(r)) {
         /* A relay keeps the clients that have come since the last list.  Those of a
          * server have seen their sessions end, if the address is still here. */

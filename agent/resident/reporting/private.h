@@ -53,7 +53,7 @@ struct resident_clients {
     json_t *told; /* the list that this node sent; NULL: the peers lack it */
     ovnha_msec listed_at;
     uint64_t accepted; /* the kernel's count for that list (client_sessions.h) */
-    bool some_wait;    /* that list has relay clients that are not woken yet */
+    enum ovnha_tristate stranded; /* neither the role nor the virtual IP is here */
     size_t n_heard;
     struct ovnha_client *heard;   /* the former active node's list */
     int step;                     /* of notifying those clients; 0: not started */

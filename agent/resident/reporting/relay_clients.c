@@ -149,11 +149,11 @@ enum ovnha_result ovnha_reporting_send_clients(struct resident *r, struct ovnha_
 {
     const struct resident_reporting *self = r->reporting;
 
-    return r->cluster->ops->group_send(
-        self->clients.group,
-        json_pack("{s:b,s:O*,s:O*}", "waiting", self->clients.some_wait, "clients",
-                  self->clients.told, "relay-clients", self->relay_clients.told),
-        err);
+    return r->cluster->ops->group_send(self->clients.group,
+                                       json_pack("{s:O*,s:O*}", "clients",
+                                                 self->clients.told, "relay-clients",
+                                                 self->relay_clients.told),
+                                       err);
 }
 
 void ovnha_relay_clients_tell_again(struct resident *r)

@@ -190,8 +190,18 @@ PLAN
 ends "things left behind" 1 1 "sleep 98765" "ovnha-sandbox-x" "/tmp."
 ok "they are removed" test -z "$(pgrep -f 'sleep 9876[5]')"
 
+# A misspelled tag would protect nothing.
+is "cluster tests use the known tags, and only those" \
+	"$(grep -rhoP '\b(ok|refused|is|prints|fail|ok_within \S+) "\[\K[a-z-]+(?=\] )' \
+		"$OVNHA_SRCDIR"/tests/{cluster,field,upgrade,integration} | sort -u | xargs)" \
+	"data-loss incomplete outage split-brain"
+
 # --- a suite that continues ---------------------------------------------------------------------
 
+if ! command -v git >/dev/null; then
+	skip "a suite that continues" "git is not installed"
+	finish
+fi
 mkdir -p clone/{tests/field,doc}
 for name in plain reads calls; do echo "echo $name >>$work/ran; $good" >"clone/tests/field/test-$name"; done
 touch clone/product.c clone/doc/page.md
@@ -249,11 +259,5 @@ is "a late fix repeats the affected, the failed and the new tests" \
 summarize
 ends "its summary" 6 0 "suite: 3 tests ran at" "not repeated after a change"
 is "a later run repeats the others" "$(resume)" "calls lint plain"
-
-# A misspelled tag would protect nothing.
-is "cluster tests use the known tags, and only those" \
-	"$(grep -rhoP '\b(ok|refused|is|prints|fail|ok_within \S+) "\[\K[a-z-]+(?=\] )' \
-		"$OVNHA_SRCDIR"/tests/{cluster,field,upgrade,integration} | sort -u | xargs)" \
-	"data-loss incomplete outage split-brain"
 
 finish

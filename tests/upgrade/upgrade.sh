@@ -182,6 +182,25 @@ all_agree_after_review() {
 	all_tell_the_same
 }
 
+# Before 0.3.0, a daemon can start several ovnha-sync children.  They race, and can report a file as
+# replaced.  A new child judges the file again, so a true report returns.
+restart_old_sync_once() { # HOST
+	local marker=$scratch/sync-restarted.$1
+	[[ ! -e $marker && $(ovnha "$1" --version) == "ovnha 0."[12].0 ]] || return 0
+	answers '*not the file that was here*' on "$1" \
+		ovs-appctl -T 5 -t "/run/ovnha/$RESOURCE/helper.ctl" ovnha/judge >/dev/null || return 0
+	touch "$marker"
+	on "$1" pkill -KILL -x ovnha-sync
+	sleep 5 # the warning is absent until the new child has read the file
+}
+
+all_agree() {
+	local host
+	all_tell_the_same && return
+	for host in $(hosts); do restart_old_sync_once "$host"; done
+	return 1
+}
+
 # --- steps ------------------------------------------------------------------------------------
 
 begin() { # DESCRIPTION
@@ -206,7 +225,7 @@ is_synchronous() { # DESCRIPTION
 is_well() { # DESCRIPTION
 	ok "[outage] $1: writes are acknowledged" writer_goes_on
 	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
-	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_tell_the_same
+	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_agree
 	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
 	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change
 	ok_within "$LIMIT" "$1: records have the format that all understand" records_have_their_format

@@ -13,6 +13,7 @@
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/program_check.h"
 #include "agent/host/listeners/relay_feeder.h"
+#include "agent/host/listeners/relay_mute.h"
 #include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/relay_watcher.h"
 #include "agent/host/listeners/run_relay.h"
@@ -289,6 +290,7 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
     if (ovnha_relay_watcher_stop(&relay, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay's watcher: %s", err.text);
     }
+    ovnha_relay_unmute(relay.pidfile);
     if (ovnha_service_stop(&service, relay.deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay: %s", err.text);
     }

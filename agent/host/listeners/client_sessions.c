@@ -18,6 +18,7 @@
 #include "agent/base/log.h"
 #include "libovnha/base/socket_diag.h"
 #include "client_wake.h"
+#include "relay_mute.h"
 #include "relay_ports.h"
 
 static unsigned char family_of(const char *address)
@@ -97,7 +98,7 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
     struct search *search = aux;
     const char *address = search->params->settings.master_ip;
 
-    if (strcmp(socket->local, address) == 0 &&
+    if (strcmp(socket->local, address) == 0 && !ovnha_relay_is_muted(socket) &&
         ((strcmp(socket->remote, address) == 0 &&
           is_served_port(search, socket->remote_port)) ||
          ovnha_relay_ports_have(&search->relays, socket->local_port))) {

@@ -41,7 +41,7 @@ uint64_t ovnha_client_accepted(void);
 
 /* End those of this host's own programs with an address that is elsewhere by now: they
  * began while it was here, and have it at both ends, so that no packet from outside can
- * end them.  Also ends the sessions that a relay still has there: if the address
+ * end them.  Also ends the unmuted sessions that a relay still has there: if the address
  * returned, they could keep a client with the same port from being woken.  How many; none
  * where the kernel cannot do that. */
 size_t ovnha_client_end_stranded(const struct ovnha_params *params);

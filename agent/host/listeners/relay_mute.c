@@ -3,11 +3,11 @@
 #include "relay_mute.h"
 
 #include <arpa/inet.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "libovnha/base/glob_prefix.h"
-#include "libovnha/base/socket_diag.h"
 #include "libovnha/ovsdb/file_lock.h"
 #include "relay_ports.h"
 
@@ -15,7 +15,7 @@
 enum { UNBOUND = 0, LOOPBACK = 1 };
 
 static bool is_session(int fd, const struct in6_addr *address,
-                       const struct ovnha_relay_ports *ports)
+                       const struct ovnha_relay_ports *ports, struct sockaddr_in6 *peer)
 {
     struct sockaddr_in6 end = {0};
     socklen_t size = sizeof end;
@@ -23,7 +23,22 @@ static bool is_session(int fd, const struct in6_addr *address,
     return getsockname(fd, (struct sockaddr *)&end, &size) == 0 &&
            end.sin6_family == AF_INET6 && IN6_ARE_ADDR_EQUAL(&end.sin6_addr, address) &&
            ovnha_relay_ports_have(ports, ntohs(end.sin6_port)) &&
-           getpeername(fd, (struct sockaddr *)&end, &size) == 0;
+           getpeername(fd, (struct sockaddr *)peer, &size) == 0;
+}
+
+static bool is_listed(const struct sockaddr_in6 *peer, const struct ovnha_client *client,
+                      size_t n)
+{
+    char address[INET6_ADDRSTRLEN] = "";
+
+    inet_ntop(AF_INET6, &peer->sin6_addr, address, sizeof address);
+    for (size_t i = 0; i < n; i++) {
+        if (client[i].port == ntohs(peer->sin6_port) &&
+            strcmp(client[i].addr, address) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A socket that is bound to another interface, such as a VRF, stays there. */
@@ -38,7 +53,8 @@ static void bind_to(int fd, int interface)
     }
 }
 
-void ovnha_relay_mute(const struct ovnha_params *params, bool is_muted)
+void ovnha_relay_mute(const struct ovnha_params *params,
+                      const struct ovnha_client *client, size_t n)
 {
     const struct ovnha_relay_ports ports = ovnha_relay_ports_find_all(params->ovn_rundir);
     struct in6_addr address;
@@ -52,7 +68,7 @@ void ovnha_relay_mute(const struct ovnha_params *params, bool is_muted)
 
     if (raw >= 0) {
         close(raw);
-    } else if (is_muted) {
+    } else if (n > 0) {
         return;
     }
     ovnha_glob_prefix(params->ovn_rundir, "/relay-*.pid", 0, &pidfiles);
@@ -62,11 +78,30 @@ void ovnha_relay_mute(const struct ovnha_params *params, bool is_muted)
 
         for (int fd; (fd = ovnha_socket_walk_borrow(&walk, OVNHA_ANY_SOCKET)) >= 0;
              close(fd)) {
-            if (is_session(fd, &address, &ports)) {
-                bind_to(fd, is_muted ? LOOPBACK : UNBOUND);
+            struct sockaddr_in6 peer = {0};
+
+            if (is_session(fd, &address, &ports, &peer)) {
+                bind_to(fd, is_listed(&peer, client, n) ? LOOPBACK : UNBOUND);
             }
         }
         ovnha_socket_walk_end(&walk);
     }
     globfree(&pidfiles);
+}
+
+void ovnha_relay_unmute(const char *pidfile)
+{
+    struct ovnha_socket_walk walk =
+        ovnha_socket_walk_begin(ovnha_pidfile_holder(pidfile));
+
+    for (int fd; (fd = ovnha_socket_walk_borrow(&walk, OVNHA_ANY_SOCKET)) >= 0;
+         close(fd)) {
+        bind_to(fd, UNBOUND);
+    }
+    ovnha_socket_walk_end(&walk);
+}
+
+bool ovnha_relay_is_muted(const struct ovnha_socket *session)
+{
+    return session->message->id.idiag_if == LOOPBACK;
 }

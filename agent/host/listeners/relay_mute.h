@@ -2,13 +2,21 @@
 #ifndef OVNHA_AGENT_HOST_RELAY_MUTE_H
 #define OVNHA_AGENT_HOST_RELAY_MUTE_H
 
-#include "agent/base/params.h"
+#include "client_sessions.h"
+#include "libovnha/base/socket_diag.h"
 
 /* Unlike IPv4, IPv6 keeps sending from an address that has left the host.  A client would
  * then get updates from its former relay, and reconnect before the next one has them.
  *
- * Stops or resumes all output of the relays' sessions at the virtual IP.  Does nothing
- * for IPv4, or without access to the relays' sockets. */
-void ovnha_relay_mute(const struct ovnha_params *params, bool is_muted);
+ * Stops the relays' output from the virtual IP to these clients, and resumes it to all
+ * others.  A client does not notice the end of a muted session, so it must be woken.
+ * Does nothing for IPv4, or without access to the relays' sockets. */
+void ovnha_relay_mute(const struct ovnha_params *params,
+                      const struct ovnha_client *client, size_t n);
+
+/* Resumes all output of one relay.  That is impossible once it has closed its sockets. */
+void ovnha_relay_unmute(const char *pidfile);
+
+bool ovnha_relay_is_muted(const struct ovnha_socket *session);
 
 #endif

@@ -18,6 +18,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
 #define WOKEN_AT_ONCE 1000
@@ -101,27 +102,46 @@ static void tell_clients(struct resident *r)
  * What the others hear.
  */
 
-/* A client does not notice the end of such a session, so this node wakes it if the role
+static bool has_relay(const struct resident *r)
+{
+    return ovnha_relay_ports_find_all(r->context->params.ovn_rundir).n > 0;
+}
+
+static void set_muted(struct resident *r, enum ovnha_tristate muted)
+{
+    const struct ovnha_params *params = &r->context->params;
+
+    if (r->reporting->clients.muted != muted && has_relay(r)) {
+        struct ovnha_client *client =
+            muted == OVNHA_YES ? malloc(OVNHA_CLIENTS_MAX * sizeof *client) : NULL;
+        const size_t n =
+            client ? ovnha_client_sessions(params, client, OVNHA_CLIENTS_MAX) : 0;
+
+        ovnha_relay_mute(params, client, n);
+        free(client);
+    }
+    r->reporting->clients.muted = muted;
+}
+
+/* A client may not notice the end of such a session, so this node wakes it if the role
  * returns.  A later list of another node replaces this one. */
-static void mute_stranded(struct resident *r)
+static void track_stranded(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
+    const char *active = ovnha_sync_record(r)->active;
+    const bool has_successor = active[0] && strcmp(active, ovnha_instance_node(r)) != 0;
     const bool is_stranded = clients->group && !ovnha_resident_may_acknowledge(r) &&
                              !ovnha_client_address_is_here(address_of(r));
-    const enum ovnha_tristate before = clients->stranded;
 
-    clients->stranded = is_stranded ? OVNHA_YES : OVNHA_NO;
-    if (clients->stranded == before ||
-        ovnha_relay_ports_find_all(r->context->params.ovn_rundir).n == 0) {
-        return;
-    }
-    if (is_stranded) {
+    if (is_stranded && !clients->is_stranded && has_relay(r)) {
         json_t *list = list_clients(r);
 
         ovnha_relay_clients_hear(r, FORMER_ACTIVE, address_of(r), list);
         json_decref(list);
     }
-    ovnha_relay_mute(&r->context->params, is_stranded);
+    clients->is_stranded = is_stranded;
+    /* Without a successor, the relay gets no updates, and no node wakes its clients. */
+    set_muted(r, is_stranded && has_successor ? OVNHA_YES : OVNHA_NO);
 }
 
 static void take_list(struct resident *r, json_t *list)
@@ -135,9 +155,11 @@ static void take_list(struct resident *r, json_t *list)
         clients->n_heard += ovnha_client_from_json(json_array_get(list, i),
                                                    &clients->heard[clients->n_heard]);
     }
-    /* Another node serves at the address by now. */
+    /* Another node serves at the address by now, and wakes the clients that it lists.
+     * With IPv6, the end of their sessions resets the others. */
     if (!ovnha_client_address_is_here(address_of(r))) {
-        mute_stranded(r); /* or ending them would reset the clients */
+        ovnha_relay_mute(&r->context->params, clients->heard, clients->n_heard);
+        clients->muted = OVNHA_YES;
         (void)ovnha_client_end_stranded(&r->context->params);
     }
 }
@@ -400,13 +422,12 @@ void ovnha_resident_keep_clients(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
 
-    mute_stranded(r);
+    track_stranded(r);
     if (!ovnha_resident_may_acknowledge(r)) {
         /* A relay keeps the clients that have come since the last list.  Those of a
          * server have seen their sessions end, if the address is still here. */
         if (clients->told && !ovnha_resident_serving_peer(r) &&
-            ovnha_client_address_is_here(address_of(r)) &&
-            ovnha_relay_ports_find_all(r->context->params.ovn_rundir).n > 0) {
+            ovnha_client_address_is_here(address_of(r)) && has_relay(r)) {
             tell_clients(r);
         }
         ovnha_admit_all(r);
@@ -474,6 +495,9 @@ void ovnha_resident_join_clients(struct resident *r)
 
 void ovnha_resident_leave_clients(struct resident *r)
 {
+    if (r->reporting->clients.muted == OVNHA_YES) {
+        set_muted(r, OVNHA_NO);
+    }
     ovnha_admit_all(r);
     forget_heard(&r->reporting->clients);
     forget_told(&r->reporting->clients);

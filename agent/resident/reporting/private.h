@@ -52,8 +52,9 @@ struct resident_clients {
     struct ovnha_loop_timer *timer; /* for the next step of notifications */
     json_t *told; /* the list that this node sent; NULL: the peers lack it */
     ovnha_msec listed_at;
-    uint64_t accepted; /* the kernel's count for that list (client_sessions.h) */
-    enum ovnha_tristate stranded; /* neither the role nor the virtual IP is here */
+    uint64_t accepted;         /* the kernel's count for that list (client_sessions.h) */
+    bool is_stranded;          /* neither the role nor the virtual IP is here */
+    enum ovnha_tristate muted; /* the relays' sessions at the virtual IP */
     size_t n_heard;
     struct ovnha_client *heard;   /* the former active node's list */
     int step;                     /* of notifying those clients; 0: not started */

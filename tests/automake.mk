@@ -26,6 +26,7 @@ unit_tests = \
 	tests/unit/test_cli_fencing \
 	tests/unit/test_cli_relays \
 	tests/unit/test_cli_synchronous \
+	tests/unit/test_cli_versions \
 	tests/unit/test_cluster \
 	tests/unit/test_compaction \
 	tests/unit/test_condition \
@@ -216,6 +217,7 @@ tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_versions_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_feeder_kept_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_feeder_ledger_LDADD = $(feeder_libs) $(CMOCKA_LIBS)

@@ -39,10 +39,19 @@ static struct ovnha_cli_resource *find_resource(struct ovnha_cli_cluster *cluste
 
 static void read_nodes(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
+    const char *known_set = NULL;
+
     for (const xmlNode *node = ovnha_xml_child(section, "node"); node;
          node = ovnha_xml_next(node)) {
         const char *container = ovnha_xml_get(node, "id_as_resource");
+        const char *feature_set = ovnha_xml_get(node, "feature_set");
 
+        /* Pacemaker can fail to record a node's feature set at startup.  crm_mon then
+         * prints "<3.15.1" and sets mixed_version, so compare only the known sets. */
+        if (feature_set[0] && feature_set[0] != '<') {
+            cluster->mixed_version |= known_set && strcmp(known_set, feature_set) != 0;
+            known_set = feature_set;
+        }
         /* The container of a bundle runs nothing but the bundle's own: its resource is
          * not configured by itself.  A virtual machine's is, and that is a node as
          * others. */
@@ -386,7 +395,6 @@ void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster)
     cluster->dc = ovnha_xml_get(dc, "name");
     cluster->version = ovnha_xml_get(dc, "version");
     cluster->quorate = is_true(dc, "with_quorum");
-    cluster->mixed_version = is_true(dc, "mixed_version");
     /* By its rules some of the configuration may not be in force now; of a file, nobody
      * knows. */
     cluster->maintenance_mode =

@@ -1107,13 +1107,12 @@ doctor() { # HOST ARGUMENT...
 	on "$host" "$PREFIX/sbin/ovnha" doctor "$@" || (($? <= 2))
 }
 
-# Exactly these checks find something, but for what depends on the machine that this runs on, and on
-# chance: Pacemaker 2.1 may lose which version a node has while it starts, and calls them mixed then.
+# Exactly these checks find something, but for what depends on the machine that this runs on.
 doctor_finds() { # HOST CHECK...
 	local host=$1 found
 	shift
 	found=$(doctor "$host" --json | python3 -c 'import json, sys
-print(*sorted({one["check"] for one in json.load(sys.stdin)["findings"] if one["severity"] != "info"} - {"clock", "disk", "northd-standby", "pacemaker-versions"}))') || return
+print(*sorted({one["check"] for one in json.load(sys.stdin)["findings"] if one["severity"] != "info"} - {"clock", "disk", "northd-standby"}))') || return
 	[[ $found == "$(printf '%s\n' "$@" | sort | xargs)" ]] || { echo "found: $found"; return 1; }
 }
 

@@ -201,6 +201,18 @@ all_agree() {
 	return 1
 }
 
+# Pacemaker 2.1 can fail to record a node's feature set at startup.  Versions before 1.1.0 then warn of
+# different Pacemaker versions, and ask for confirmation.
+restore_feature_sets() {
+	local host version
+	answers '*mixed_version="false"*' on "$(observer)" crm_mon --output-as=xml && return
+	for host in $(hosts); do
+		version=$(on "$host" pacemakerd --features | grep -oP 'Supporting v\K[0-9.]+') || return
+		on "$host" attrd_updater --name '#feature-set' --update "$version"
+	done
+	return 1
+}
+
 # --- steps ------------------------------------------------------------------------------------
 
 begin() { # DESCRIPTION
@@ -236,6 +248,7 @@ is_well() { # DESCRIPTION
 in_maintenance() { # DESCRIPTION HOST released|present [without-record]
 	local peer
 	peer=$(peer_of "$2")
+	ok_within "$LIMIT" "$1: Pacemaker knows each node's version" restore_feature_sets
 	begin "$1"
 	ok "$1: maintenance on" ovnha "$peer" maintenance on "$2"
 	ok "[outage] $1: writes are acknowledged without it" writer_goes_on

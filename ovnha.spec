@@ -7,7 +7,7 @@
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
 Name:           ovnha
-Version:        1.1.0
+Version:        1.2.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -130,6 +130,9 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
+* Sat Jan 02 2027 ovnha maintainers <maintainers@ovnha.example> - 1.2.0-1
+- New version: see CHANGELOG.
+
 * Fri Jan 01 2027 ovnha maintainers <maintainers@ovnha.example> - 1.1.0-1
 - New version: see CHANGELOG.
 

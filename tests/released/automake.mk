@@ -79,6 +79,11 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/1.0.0/policy/reload-broken.case \
 	tests/released/1.0.0/symbols \
 	tests/released/1.0.0/wire \
+	tests/released/1.1.0/daemon-messages \
+	tests/released/1.1.0/feeder-messages \
+	tests/released/1.1.0/host \
+	tests/released/1.1.0/interface \
+	tests/released/1.1.0/wire \
 	tests/released/README.md \
 	tests/released/daemon-messages \
 	tests/released/host \

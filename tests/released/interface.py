@@ -115,6 +115,10 @@ def print_strings():
             print("attribute", name)
     if b"tls-trouble\0" in open(agent, "rb").read():
         print("attribute tls-trouble")
+    inside = open(os.path.join(os.path.dirname(agent), "ovn-relay"), "rb").read()
+    for name in "degraded", "no-database", "replaced":
+        if name.encode() + b"\0" in inside:
+            print("attribute", name)
     # A compiler keeps a text that ends another one there.
     for text in set(re.findall(rb"[a-z-]+(?=\0)", open(ovnha, "rb").read())):
         for start in range(len(text)):

@@ -28,6 +28,7 @@
 #include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/server_log.h"
 #include "agent/host/operation/mixed_guard.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/database/served.h"
@@ -37,6 +38,7 @@
 #include "agent/state/role_change.h"
 #include "agent/state/writer.h"
 #include "libovnha/rules/mixed_guard_rule.h"
+#include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_files.h"
 #include "tests/lib/resident_state.h"
 
@@ -557,6 +559,133 @@ static void test_loaded_certificate(void **state)
     assert_string_equal(written, released);
 }
 
+/*
+ * Files that 1.1.0 added or changed.  test_released_host.sh has its salvage results, and
+ * test_released_feeder.c its kept hashes.
+ */
+
+static void test_final_barrier(void **state)
+{
+    static const char barrier[] = "545b1121-8588-4c3b-87e4-f2efa4999be5";
+    struct resident *r = ovnha_resident_allocate(NULL);
+    json_t *released = json_load_file(path_of(DURABLE "/final.json"), 0, NULL);
+    struct ovnha_tails tails = {.known = false};
+
+    (void)state;
+    install(r, DURABLE "/final.json", OVNHA_STATE_FINAL_STATE);
+    assert_int_equal(
+        ovnha_record_file_read(path_of(DURABLE "/record.json"), &r->sync->record, NULL),
+        OVNHA_OK);
+    ovnha_final_state_load(r);
+    /* Until the servers have answered, this depends on "has-barrier". */
+    assert_string_equal(ovnha_final_state_barrier(r), barrier);
+
+    assert_true(ovnha_resident_tails_read(json_object_get(released, "tails"), &tails));
+    json_t *written = ovnha_resident_tails_to_json(&tails);
+
+    assert_has_all(json_object_get(released, "tails"), written, "tails");
+    json_decref(written);
+    json_decref(released);
+    ovnha_resident_tails_clear(&tails);
+    ovnha_resident_deallocate(r);
+}
+
+static void test_logged_divergence(void **state)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+
+    test_divergence(state);
+    serve_both(&r->instance->facts.settings);
+    install(r, DURABLE "/diverged", OVNHA_STATE_DIVERGED);
+    ovnha_divergence_load(r);
+    assert_true(ovnha_divergence_needs_reload(r, 0));
+    assert_false(ovnha_divergence_needs_reload(r, 1));
+    ovnha_divergence_free(r);
+    ovnha_resident_deallocate(r);
+}
+
+#define VIOLATION "T|1|ovsdb_error|ERR|unexpected ovsdb error: consistency violation\n"
+
+/* The position names the log by its inode, which must be replaced by that of this log. */
+static bool reads_violation_at(long offset)
+{
+    struct ovnha_context *context = context_with(RUNTIME "/nb-log.position");
+    char path[OVNHA_PATH_SIZE], released[80], text[160], table[OVNHA_LOGGED_TABLE_SIZE];
+    struct ovnha_server_log log = {0};
+    struct stat status;
+
+    context->params.ovn_logdir = directory;
+    snprintf(path, sizeof path, "%s/ovsdb-server-nb.log", directory);
+    FILE *file = fopen(path, "we");
+
+    assert_non_null(file);
+    fprintf(file, "%*s" VIOLATION, (int)offset, "\n");
+    assert_int_equal(fclose(file), 0);
+    assert_int_equal(stat(path, &status), 0);
+
+    ovnha_context_db_path(context, OVNHA_STATE_LOG_POSITION, 0, path);
+    assert_int_equal(ovnha_text_file_read(path, released, sizeof released, NULL),
+                     OVNHA_OK);
+    snprintf(text, sizeof text, "%.*s %llu%s", (int)strcspn(released, " "), released,
+             (unsigned long long)status.st_ino, strrchr(released, ' '));
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_LOG_POSITION, path, text, NULL),
+                     OVNHA_OK);
+    const bool is_read = ovnha_server_log_read(context, 0, 596, &log, table);
+
+    assert_int_equal(close(log.fd), 0);
+    return is_read;
+}
+
+static void test_log_position(void **state)
+{
+    static const long position = 9705;
+
+    (void)state;
+    assert_true(reads_violation_at(position));
+    assert_false(reads_violation_at(position - (long)strlen(VIOLATION)));
+}
+
+/* The last value that the Northbound file gives to the root row's key. */
+static const char *read_inherited(void)
+{
+    static const char key[] = "\"ovnha-ovndb" OVNHA_INHERITED_SUFFIX "\",\"";
+    static char text[32768];
+    char *value = text;
+
+    assert_int_equal(
+        ovnha_text_file_read(path_of("var/lib/ovn/ovnnb_db.db"), text, sizeof text, NULL),
+        OVNHA_OK);
+    for (char *at = strstr(text, key); at; at = strstr(value, key)) {
+        value = at + strlen(key);
+    }
+    value[strcspn(value, "\"")] = '\0';
+    return value;
+}
+
+static void test_inherited_generations(void **state)
+{
+    static struct ovnha_inheritance list;
+    const char *released = read_inherited();
+
+    (void)state;
+    ovnha_inheritance_parse(released, &list);
+    assert_int_equal(list.n, 7);
+    assert_int_equal(list.entry[0].end, OVNHA_END_OPEN);
+    assert_string_equal(list.entry[0].author, "ca4eba7207232f14");
+    assert_int_equal(list.entry[0].position, 504975);
+    assert_ptr_equal(
+        ovnha_inheritance_find(&list, "165c5cc4-bb19-4872-9b22-a790ff062675"),
+        &list.entry[1]);
+    assert_int_equal(list.entry[1].end, OVNHA_END_ALL);
+    assert_int_equal(list.entry[4].end, OVNHA_END_HASHED);
+    assert_int_equal(list.entry[4].states.n, 16);
+    assert_int_equal(list.entry[4].states.n_older, 8);
+    char *written = ovnha_inheritance_format(&list);
+
+    assert_string_equal(written, released);
+    free(written);
+}
+
 #define TEST(version, path, name)                                                        \
     {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
@@ -591,6 +720,11 @@ int main(void)
         TEST("1.0.0", "1.0.0/host", test_reached_ports),
         TEST("1.0.0", "1.0.0/host", test_used_ports),
         TEST("1.0.0", "1.0.0/host", test_loaded_certificate),
+        TEST("1.1.0", "1.1.0/host", test_record),
+        TEST("1.1.0", "1.1.0/host", test_final_barrier),
+        TEST("1.1.0", "1.1.0/host", test_logged_divergence),
+        TEST("1.1.0", "1.1.0/host", test_log_position),
+        TEST("1.1.0", "1.1.0/host", test_inherited_generations),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -266,4 +266,32 @@ ok "$version: ... and can be restored" ovnha restore --yes "$diverged"
 is "$version: ... with its rows" "$(nbctl 1 --bare --columns=name list Load_Balancer)" diverged
 stop_server
 
+version=1.1.0
+lost=nb-c764bf5f-20270102T054344Z doubted=nb-e77b3222-20270102T054404Z
+install_host "$released/1.1.0/host"
+ln -s /var/lib/ovn "$durable/databases"
+start_server
+check_databases
+supply_judgement
+
+verdict() { # NAME
+	json_of changes 'j["in_doubt"], *(r["row"]["name"] for r in j["rows"])' salvage "$1"
+}
+
+# The active node lost a write twice.  The second time it had compacted its file.
+is "$version: the list tells lost changes from changes in doubt" \
+	"$(json_of salvage '*sorted("%s:%s" % (c["name"], c["in_doubt"]) for c in j["copies"])' salvage)" \
+	"$lost:False $doubted:True"
+is "$version: ... and so do the reports" "$(verdict "$lost"), $(verdict "$doubted")" "False only-on-node3, True in-doubt"
+for name in "$lost" "$doubted"; do
+	ok "$version: the stored report of $name is not replaced" \
+		cmp {"$durable","$released/1.1.0/host/var/lib/ovnha/ovndb"}/aside/"$name".lost.json
+done
+
+# The promoted node had received "deleted-after-failover" before a client deleted it.
+rm "$durable"/aside/*.lost.json
+is "$version: without the reports, the inherited contents give the same result" \
+	"$(verdict "$lost"), $(verdict "$doubted")" "False only-on-node3, True in-doubt"
+stop_server
+
 finish

@@ -12,6 +12,7 @@
 
 #include <cmocka.h>
 
+#include "agent/host/listeners/client_sessions.h"
 #include "agent/state/role_change.h"
 #include "libovnha/base/json_member.h"
 #include "tests/lib/neighbours.h"
@@ -133,6 +134,7 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     assert_flag(peer->impediments & OVNHA_IS_NOT_READY, state, "not-ready");
     assert_text(peer->drained.barrier, json_object_get(state, "drained"), "barrier");
     assert_flag(peer->state.has_failed_disk, state, "state-failed");
+    assert_text(peer->report.final_barrier, state, "final-barrier");
     assert_int_equal(peer->votes,
                      json_is_true(json_object_get(state, "votes")) ||
                          !json_is_true(json_object_get(state, "unwritable")));
@@ -169,6 +171,38 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
                      json_is_true(json_object_get(beat, "serves")) ||
                          json_is_true(json_object_get(beat, "forgotten-role")));
     assert_flag(read->changes_ports, beat, "changes-ports");
+    assert_number(read->claim, beat, "claim");
+    assert_flag(read->is_unmanaged, beat, "unmanaged");
+    assert_flag(read->has_rival, beat, "rival");
+}
+
+/* The daemon remembers a key when later heartbeats omit it. */
+static void check_relay_key(uint32_t nodeid, const json_t *keys)
+{
+    const char *key = "";
+
+    for (size_t k = 0; k < HASHES_MAX; k++) {
+        if (r->instance->hashes[0][k].nodeid == nodeid) {
+            key = r->instance->hashes[0][k].key;
+        }
+    }
+    if (keys) {
+        assert_true(key[0]);
+        assert_text(key, keys, "sb");
+    }
+}
+
+static void check_clients(const json_t *list)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        struct ovnha_client client;
+
+        assert_true(ovnha_client_from_json(json_array_get(list, i), &client));
+        json_t *written = ovnha_client_to_json(&client);
+
+        assert_true(json_equal(written, json_array_get(list, i)));
+        json_decref(written);
+    }
 }
 
 static void check_reach(size_t p, const json_t *reach)
@@ -217,6 +251,19 @@ static void replay_beat(uint32_t nodeid, json_t *message)
     callbacks->message(nodeid, message, r);
     check_beat(&r->peers->peer[p].beat, beat);
     check_reach(p, json_object_get(beat, "reach"));
+    check_relay_key(nodeid, json_object_get(beat, "relay-keys"));
+}
+
+static void replay_clients(json_t *message)
+{
+    const char *address;
+    json_t *list;
+
+    check_clients(json_object_get(message, "clients"));
+    json_object_foreach(json_object_get(message, "relay-clients"), address, list)
+    {
+        check_clients(list);
+    }
 }
 
 static void replay_ask(uint32_t nodeid, json_t *message)
@@ -240,6 +287,8 @@ static void replay_line(const char *line)
         assert_true(ovnha_role_change_parse(news, &change));
     } else if (json_object_get(message, "ask")) {
         replay_ask(nodeid, message);
+    } else if (json_object_get(message, "relay-clients")) {
+        replay_clients(message);
     } else if (json_object_get(message, "beat")) {
         replay_beat(nodeid, message);
     } else {
@@ -322,6 +371,13 @@ static void messages_of_1_0_0(void **state)
     replay("1.0.0");
 }
 
+static void messages_of_1_1_0(void **state)
+{
+    (void)state;
+    r->instance->facts.settings.db[0].database = ovnha_database_find("sb");
+    replay("1.1.0");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -329,6 +385,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
         TEST(messages_of_0_4_0), TEST(messages_of_0_5_0), TEST(messages_of_1_0_0),
+        TEST(messages_of_1_1_0),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

@@ -753,6 +753,19 @@ static void test_host_of_1_0_0(void **state)
     replay_host(test_forecast, state);
 }
 
+static void test_container_of_1_1_0(void **state)
+{
+    (void)state;
+    release = "1.1.0";
+    replay_container();
+}
+
+static void test_host_of_1_1_0(void **state)
+{
+    release = "1.1.0";
+    replay_host(test_cib_version, state);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(void)
@@ -775,6 +788,8 @@ int main(void)
         TEST(test_released_host),
         TEST(test_container_of_1_0_0),
         TEST(test_host_of_1_0_0),
+        TEST(test_container_of_1_1_0),
+        TEST(test_host_of_1_1_0),
     };
 
     setenv("PATH", "/nonexistent", 1); /* no attrd_updater */

@@ -231,7 +231,8 @@ neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_st
 tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(neighbours)
 tests_unit_test_resident_handover_SOURCES = tests/unit/test_resident_handover.c $(neighbours)
 tests_unit_test_resident_placement_SOURCES = tests/unit/test_resident_placement.c $(neighbours)
-tests_unit_test_resident_policy_SOURCES = tests/unit/test_resident_policy.c $(neighbours)
+tests_unit_test_resident_policy_SOURCES = tests/unit/test_resident_policy.c tests/lib/view_reader.c $(neighbours)
+tests_unit_test_resident_record_SOURCES = tests/unit/test_resident_record.c tests/lib/view_reader.c
 tests_unit_test_resident_ports_SOURCES = tests/unit/test_resident_ports.c $(neighbours)
 tests_unit_test_resident_readiness_SOURCES = tests/unit/test_resident_readiness.c $(neighbours)
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
@@ -315,6 +316,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/stories.h \
 	tests/simulation/synchronous_stories.c \
 	tests/simulation/test_simulation.c \
+	tests/simulation/view.c \
 	tests/simulation/volume_stories.c
 # Every parser, with damaged texts.
 fuzz_tests = \

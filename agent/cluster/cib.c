@@ -31,7 +31,7 @@
 #define PROBE_MS  2000
 #define SILENT_MS 5000
 
-#define NAME_SIZE (OVNHA_NODE_SIZE + 32)
+#define NAME_SIZE (OVNHA_NODE_SIZE + 64)
 
 /* The parts of the CIB that the reader needs.  They leave out the operation history, which
  * is most of a large CIB, unless a rule needs an attribute of the root element. */
@@ -39,9 +39,6 @@
 #define CONFIGURATION                                                                    \
     "/cib[" TESTS_DC "] | /cib[not(" TESTS_DC ")]/configuration"                         \
     " | /cib[not(" TESTS_DC ")]/status/node_state/transient_attributes"
-#define PROPERTIES                                                                       \
-    "/cib/configuration[crm_config//@id-ref]"                                            \
-    " | /cib/configuration/crm_config[not(.//@id-ref)]"
 #define UNDATED_ROOT "/cib[not(configuration//date_expression)]"
 
 struct ovnha_cib {
@@ -49,6 +46,8 @@ struct ovnha_cib {
     cib_t *connection; /* NULL: not signed on */
     bool doubtful;     /* a call over it has failed, or was not answered in time */
     ovnha_msec silent_until;
+    struct ovnha_config config; /* as last read */
+    bool is_snapshot;
 };
 
 struct ovnha_cib *ovnha_cib_new(const char *resource)
@@ -86,9 +85,29 @@ static enum ovnha_result connect_to(cib_t **connection, struct ovnha_err *err)
                       pcmk_strerror(rc));
 }
 
+/* Frees the result of a query and its document.  Pacemaker 3 deprecates free_xml() with no
+ * successor, but xmlFreeDoc() alone would leak the data that it attaches to each node. */
+static void free_result(xmlNode *result)
+{
+#if HAVE_DECL_FREE_XML
+    free_xml(result);
+#else
+    xmlFreeDoc(result ? result->doc : NULL);
+#endif
+}
+
+static void close_config(struct ovnha_cib *cib)
+{
+    xmlNode *found = (xmlNode *)cib->config.root;
+
+    ovnha_config_close(&cib->config);
+    free_result(found);
+}
+
 void ovnha_cib_free(struct ovnha_cib *cib)
 {
     if (cib) {
+        close_config(cib);
         disconnect(&cib->connection);
         free(cib);
     }
@@ -173,22 +192,11 @@ static enum ovnha_result answer(struct ovnha_cib *cib, int rc, const char *doing
                       "cannot %s %s in the CIB: %s", doing, what, pcmk_strerror(rc));
 }
 
-/* Frees the result of a query and its document.  Pacemaker 3 deprecates free_xml() with no
- * successor, but xmlFreeDoc() alone would leak the data that it attaches to each node. */
-static void free_result(xmlNode *result)
-{
-#if HAVE_DECL_FREE_XML
-    free_xml(result);
-#else
-    xmlFreeDoc(result ? result->doc : NULL);
-#endif
-}
-
 /* `what` is the path's meaning, for people.  A query without a host is answered locally. */
 static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const char *path,
                                xmlNode **found, struct ovnha_err *err)
 {
-    const int depth = strcmp(path, UNDATED_ROOT) == 0 ? cib_no_children : 0;
+    const int depth = strcmp(path, UNDATED_ROOT) == 0 || strstr(path, "node_state[@") ? cib_no_children : 0;
     enum ovnha_result result = sign_on(cib, err);
     int rc;
 
@@ -212,7 +220,7 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
     enum ovnha_result result;
 
     memset(record, 0, sizeof *record);
-    snprintf(path, sizeof path, "//nvpair[@id='ovnha-%s-record']", cib->resource);
+    snprintf(path, sizeof path, "/cib/configuration//nvpair[@id='ovnha-%s-record']", cib->resource);
     result = query(cib, "the replication state", path, &found, err);
     if (result == OVNHA_OK && found) {
         result = ovnha_repl_parse(ovnha_xml_get(found, "value"), record, err);
@@ -221,29 +229,33 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
     return result;
 }
 
-/* Queries `path`, and evaluates it at the current time.  Whatever the result, the caller
- * calls close_config().  After a failure, `config` is empty. */
-static enum ovnha_result open_config(struct ovnha_cib *cib, const char *what,
-                                     const char *path, struct ovnha_config *config,
+/* Evaluates the configuration at the current time.  After a failure, it is empty. */
+static enum ovnha_result read_config(struct ovnha_cib *cib, const char *what,
                                      struct ovnha_err *err)
 {
     xmlNode *found = NULL;
-    const enum ovnha_result result = query(cib, what, path, &found, err);
+
+    if (cib->is_snapshot) {
+        return OVNHA_OK;
+    }
+    const enum ovnha_result result = query(cib, what, CONFIGURATION, &found, err);
 
     if (result != OVNHA_OK) {
         free_result(found);
         found = NULL;
     }
-    ovnha_config_open(config, found, time(NULL));
+    close_config(cib);
+    ovnha_config_open(&cib->config, found, time(NULL));
     return result;
 }
 
-static void close_config(struct ovnha_config *config)
+enum ovnha_result ovnha_cib_take_snapshot(struct ovnha_cib *cib, struct ovnha_err *err)
 {
-    xmlNode *found = (xmlNode *)config->root;
+    cib->is_snapshot = false;
+    const enum ovnha_result result = read_config(cib, "the configuration", err);
 
-    ovnha_config_close(config);
-    free_result(found);
+    cib->is_snapshot = result == OVNHA_OK;
+    return result;
 }
 
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
@@ -261,12 +273,10 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
         free_result(root);
         return read;
     }
-    struct ovnha_config config;
-    const enum ovnha_result result = open_config(cib, name, PROPERTIES, &config, err);
-    const char *text = ovnha_config_property(&config, name);
+    const enum ovnha_result result = read_config(cib, name, err);
+    const char *text = ovnha_config_property(&cib->config, name);
 
     snprintf(value, size, "%s", text ? text : "");
-    close_config(&config);
     return result;
 }
 
@@ -274,43 +284,30 @@ enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
                                       const char *name, char *value, size_t size,
                                       struct ovnha_err *err)
 {
-    char path[3 * NAME_SIZE];
-    xmlNode *found = NULL;
+    const enum ovnha_result result = read_config(cib, "a node attribute", err);
+    const char *text = ovnha_config_attribute(&cib->config, node, name);
 
-    snprintf(path, sizeof path,
-             "//node_state[@uname='%s']/transient_attributes//nvpair[@name='ovnha-%s-%s']",
-             node, cib->resource, name);
-    const enum ovnha_result result = query(cib, "a node attribute", path, &found, err);
-
-    snprintf(value, size, "%s", found ? ovnha_xml_get(found, "value") : "");
-    free_result(found);
+    snprintf(value, size, "%s", text ? text : "");
     return result;
 }
 
 enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
                                        bool *managed, struct ovnha_err *err)
 {
-    struct ovnha_config config;
     const enum ovnha_result result =
-        open_config(cib, "whether the resource is managed", CONFIGURATION, &config, err);
+        read_config(cib, "whether the resource is managed", err);
 
     if (result == OVNHA_OK) {
-        *managed = ovnha_managed_in_cib(&config, cib->resource, node);
+        *managed = ovnha_managed_in_cib(&cib->config, cib->resource, node);
     }
-    close_config(&config);
     return result;
 }
 
 json_t *ovnha_cib_bans(struct ovnha_cib *cib)
 {
-    struct ovnha_config config;
-    struct ovnha_err err;
-
-    (void)open_config(cib, "the constraints", CONFIGURATION, &config, &err);
-    json_t *bans = ovnha_bans_read(&config, cib->resource);
-
-    close_config(&config);
-    return bans;
+    return read_config(cib, "the constraints", NULL) == OVNHA_OK
+               ? ovnha_bans_read(&cib->config, cib->resource)
+               : NULL;
 }
 
 /* Asked for as a whole: of several matches only some versions of libcib say what is
@@ -395,21 +392,15 @@ static bool says_no(const xmlNode *state, const char *name)
            strcmp(value, "offline") == 0;
 }
 
-static enum ovnha_result read_fencing(struct ovnha_cib *cib, bool *is_enabled,
-                                      struct ovnha_err *err)
+static bool is_fencing_enabled(const struct ovnha_config *config)
 {
-    struct ovnha_config config;
-    const enum ovnha_result result =
-        open_config(cib, "fencing-enabled", PROPERTIES, &config, err);
     const char *text =
-        ovnha_config_knows_fencing_names(ovnha_config_property(&config, "dc-version"))
-            ? ovnha_config_property(&config, "fencing-enabled")
+        ovnha_config_knows_fencing_names(ovnha_config_property(config, "dc-version"))
+            ? ovnha_config_property(config, "fencing-enabled")
             : NULL;
 
-    *is_enabled = ovnha_boolean_or(
-        text ? text : ovnha_config_property(&config, "stonith-enabled"), true);
-    close_config(&config);
-    return result;
+    return ovnha_boolean_or(text ? text : ovnha_config_property(config, "stonith-enabled"),
+                            true);
 }
 
 enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
@@ -417,11 +408,10 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 {
     char path[NAME_SIZE];
     xmlNode *state = NULL;
-    bool has_fencing;
-    enum ovnha_result result = read_fencing(cib, &has_fencing, err);
+    enum ovnha_result result = read_config(cib, "fencing-enabled", err);
 
     *off = *went = false;
-    snprintf(path, sizeof path, "//node_state[@uname='%s']", node);
+    snprintf(path, sizeof path, "/cib/status/node_state[@uname='%s']", node);
     result =
         result == OVNHA_OK ? query(cib, "the node's state", path, &state, err) : result;
     if (result != OVNHA_OK) {
@@ -431,7 +421,7 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 
     /* "down" is written when a node has been fenced, or said that it goes. */
     *went = unseen && state && ovnha_xml_attribute_is(state, "expected", "down");
-    *off = *went || (unseen && !has_fencing);
+    *off = *went || (unseen && !is_fencing_enabled(&cib->config));
     free_result(state);
     return OVNHA_OK;
 }

@@ -28,11 +28,16 @@ enum ovnha_result ovnha_cib_probe(struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *record,
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The configuration and the node attributes are read for each call, unless there is a
+ * snapshot of them.  It lasts until the next one. */
+enum ovnha_result ovnha_cib_take_snapshot(struct ovnha_cib *cib,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* A cluster property's text at the current time; "" when it is not set. */
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The transient attribute ovnha-RESOURCE-`name` of `node`, or "". */
+/* The attribute `name` of `node`, or "". */
 enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
                                       const char *name, char *value, size_t size,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
@@ -46,8 +51,8 @@ enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
 /* What Pacemaker calls the nodes, by their ids: {ID: NAME}.  NULL after a failure. */
 json_t *ovnha_cib_names(struct ovnha_cib *cib, struct ovnha_err *err);
 
-/* The nodes that constraints bar from being promoted, as of ovnha_bans_read(); empty,
- * too, when the CIB does not say. */
+/* The nodes that constraints bar from being promoted, as of ovnha_bans_read(); NULL
+ * after a failure. */
 json_t *ovnha_cib_bans(struct ovnha_cib *cib);
 
 /* Write the configuration to `file`, without the state of the cluster and without what

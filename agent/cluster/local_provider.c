@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cib.h"
@@ -174,11 +175,23 @@ static enum ovnha_result local_swap_record(const struct ovnha_provider *p,
     return ovnha_cib_swap(local_of(p)->cib, old, fresh, err);
 }
 
+static enum ovnha_result local_take_snapshot(const struct ovnha_provider *p,
+                                             struct ovnha_err *err)
+{
+    return ovnha_cib_take_snapshot(local_of(p)->cib, err);
+}
+
 static enum ovnha_result local_get_property(const struct ovnha_provider *p,
                                             const char *name, char *value, size_t size,
                                             struct ovnha_err *err)
 {
-    return ovnha_cib_property(local_of(p)->cib, name, value, size, err);
+    char score[OVNHA_NODE_SIZE + 16];
+
+    snprintf(score, sizeof score, OVNHA_SCORE_ATTRIBUTE, resource_of(p));
+    return strcmp(name, OVNHA_CIB_SCORE) == 0
+               ? ovnha_cib_attribute(local_of(p)->cib, p->context->invocation->node,
+                                     score, value, size, err)
+               : ovnha_cib_property(local_of(p)->cib, name, value, size, err);
 }
 
 static enum ovnha_result local_is_managed(const struct ovnha_provider *p,
@@ -204,8 +217,11 @@ static enum ovnha_result local_get_ended(const struct ovnha_provider *p, const c
                                          char generation[OVNHA_UUID_SIZE],
                                          struct ovnha_err *err)
 {
-    return ovnha_cib_attribute(local_of(p)->cib, node, OVNHA_ATTRIBUTE_ENDED, generation,
-                               OVNHA_UUID_SIZE, err);
+    char name[OVNHA_NODE_SIZE + 16];
+
+    snprintf(name, sizeof name, "ovnha-%s-" OVNHA_ATTRIBUTE_ENDED, resource_of(p));
+    return ovnha_cib_attribute(local_of(p)->cib, node, name, generation, OVNHA_UUID_SIZE,
+                               err);
 }
 
 static uint64_t local_saved_version(const struct ovnha_provider *p)
@@ -292,6 +308,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
 
     .read_record = local_read_record,
     .swap_record = local_swap_record,
+    .take_snapshot = local_take_snapshot,
     .get_property = local_get_property,
     .is_managed = local_is_managed,
     .get_bans = local_get_bans,

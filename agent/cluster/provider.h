@@ -55,6 +55,9 @@ typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t
  * accepts writes.  It is set only if the daemon cannot say so itself. */
 #define OVNHA_ATTRIBUTE_ENDED "ended"
 
+/* Reads like a cluster property: the promotion score of this host in the CIB. */
+#define OVNHA_CIB_SCORE "#score"
+
 /* What follows from a lost connection. */
 enum ovnha_outage {
     OVNHA_OUTAGE_FINAL,   /* treat it as the loss of Corosync */
@@ -143,6 +146,10 @@ struct ovnha_provider_class {
                                      const struct ovnha_repl_state *old,
                                      const struct ovnha_repl_state *fresh,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Reads the configuration and the node attributes.  Until the next call, they answer
+     * all questions about properties, management, bans and attributes. */
+    enum ovnha_result (*take_snapshot)(const struct ovnha_provider *p,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
     /* A cluster property, or "" if it is not set. */
     enum ovnha_result (*get_property)(const struct ovnha_provider *p, const char *name,
                                       char *value, size_t size,
@@ -151,8 +158,8 @@ struct ovnha_provider_class {
      * Leaves *managed unchanged on failure. */
     enum ovnha_result (*is_managed)(const struct ovnha_provider *p, const char *node,
                                     bool *managed, struct ovnha_err *err) OVNHA_MUST_USE;
-    /* The nodes that must not be promoted, as a new object {NODE: CONSTRAINT-ID}, which
-     * is empty on failure. */
+    /* The nodes that must not be promoted, as a new object {NODE: CONSTRAINT-ID}; NULL
+     * on failure. */
     json_t *(*get_bans)(const struct ovnha_provider *p);
     /* *went: the node was fenced or has shut down cleanly.  *off: that, or it is absent
      * and fencing is disabled. */

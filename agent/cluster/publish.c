@@ -30,9 +30,7 @@ enum ovnha_result ovnha_publish_score(const struct ovnha_context *context, int s
 {
     char name[OVNHA_NODE_SIZE + 16], text[16];
 
-    /* As pcmk_promotion_score_name() has it; the OCF programs do not load libcrmcommon.
-     */
-    snprintf(name, sizeof name, "master-%s", context->invocation->resource);
+    snprintf(name, sizeof name, OVNHA_SCORE_ATTRIBUTE, context->invocation->resource);
     ovnha_score_format(score, text);
     return update(context, name, text, deadline, err);
 }

@@ -4,8 +4,11 @@
 
 #include "agent/base/context.h"
 
+/* As in pcmk_promotion_score_name(); the resource agents do not load libcrmcommon. */
+#define OVNHA_SCORE_ATTRIBUTE "master-%s"
+
 /* Set the promotion score.  attrd has no public API for updates, so this runs
- * attrd_updater; the attribute's name is Pacemaker's (pcmk_promotion_score_name). */
+ * attrd_updater. */
 enum ovnha_result ovnha_publish_score(const struct ovnha_context *context, int score,
                                       ovnha_msec deadline,
                                       struct ovnha_err *err) OVNHA_MUST_USE;

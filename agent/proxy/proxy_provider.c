@@ -15,7 +15,7 @@
 #include "remote_events.h"
 #include "requests.h"
 
-/* A call blocks the daemon's loop, so calls are suspended after a timeout. */
+/* Calls are suspended after a timeout. */
 #define CALL_MS   5000
 #define SILENT_MS 5000
 
@@ -256,6 +256,16 @@ static enum ovnha_result remote_swap_record(const struct ovnha_provider *p,
     return conclude(result, reply, true, err);
 }
 
+/* The proxies of earlier releases refuse this, and read the CIB for each request. */
+static enum ovnha_result remote_take_snapshot(const struct ovnha_provider *p,
+                                              struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result = call(p, "take-snapshot", NULL, &reply, err);
+
+    return conclude(result == OVNHA_ERR_REFUSED ? OVNHA_OK : result, reply, true, err);
+}
+
 static enum ovnha_result remote_get_property(const struct ovnha_provider *p,
                                              const char *name, char *value, size_t size,
                                              struct ovnha_err *err)
@@ -315,15 +325,13 @@ static enum ovnha_result remote_is_managed(const struct ovnha_provider *p,
 static json_t *remote_get_bans(const struct ovnha_provider *p)
 {
     const struct ovnha_invocation *invocation = p->context->invocation;
-    json_t *reply, *bans = json_object();
+    json_t *reply;
 
-    if (call(p, "get-bans", NULL, &reply, NULL) == OVNHA_OK) {
-        json_object_update(bans, json_object_get(reply, "bans"));
-    }
-    json_decref(reply);
-
+    (void)call(p, "get-bans", NULL, &reply, NULL);
+    json_t *bans = json_incref(json_object_get(reply, "bans"));
     json_t *own = json_object_get(bans, invocation->guest);
 
+    json_decref(reply);
     if (own) {
         json_object_set(bans, invocation->node, own);
         json_object_del(bans, invocation->guest);
@@ -463,6 +471,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
 
     .read_record = remote_read_record,
     .swap_record = remote_swap_record,
+    .take_snapshot = remote_take_snapshot,
     .get_property = remote_get_property,
     .is_managed = remote_is_managed,
     .get_bans = remote_get_bans,

@@ -93,6 +93,11 @@ static enum ovnha_result swap_record(struct call *call)
     return call->cluster->ops->swap_record(call->cluster, &old, &fresh, &call->err);
 }
 
+static enum ovnha_result take_snapshot(struct call *call)
+{
+    return call->cluster->ops->take_snapshot(call->cluster, &call->err);
+}
+
 static enum ovnha_result get_property(struct call *call)
 {
     const char *name = get_text(call, "name");
@@ -100,7 +105,7 @@ static enum ovnha_result get_property(struct call *call)
 
     if (!name ||
         (strcmp(name, "no-quorum-policy") != 0 && strcmp(name, "OVN_REPL_INFO") != 0 &&
-         strcmp(name, OVNHA_CIB_VERSION) != 0)) {
+         strcmp(name, OVNHA_CIB_VERSION) != 0 && strcmp(name, OVNHA_CIB_SCORE) != 0)) {
         return invalid(call, "name");
     }
     const enum ovnha_result result = call->cluster->ops->get_property(
@@ -129,7 +134,9 @@ static enum ovnha_result get_bans(struct call *call)
 {
     call->values =
         json_pack("{s:o}", "bans", call->cluster->ops->get_bans(call->cluster));
-    return OVNHA_OK;
+    return call->values ? OVNHA_OK
+                        : ovnha_fail(&call->err, OVNHA_ERR_LOST,
+                                     "cannot read the constraints in the CIB");
 }
 
 static enum ovnha_result node_is_off(struct call *call)
@@ -224,6 +231,7 @@ static const struct {
     {"look-up-nodes", look_up_nodes},
     {"read-record", read_record},
     {"swap-record", swap_record},
+    {"take-snapshot", take_snapshot},
     {"get-property", get_property},
     {"is-managed", is_managed},
     {"get-bans", get_bans},

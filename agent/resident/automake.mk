@@ -46,8 +46,8 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/membership/identity.c \
 	agent/resident/membership/membership.c \
 	agent/resident/membership/nodes.c \
+	agent/resident/membership/outage.h \
 	agent/resident/membership/placement.c \
-	agent/resident/membership/policy.c \
 	agent/resident/membership/private.h \
 	agent/resident/pacemaker.h \
 	agent/resident/pacemaker/attributes.c \
@@ -66,13 +66,13 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \
-	agent/resident/peers/own_stream.c \
 	agent/resident/peers/failures.c \
 	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/lag.c \
 	agent/resident/peers/listeners.c \
 	agent/resident/peers/members.c \
+	agent/resident/peers/own_stream.c \
 	agent/resident/peers/peer.c \
 	agent/resident/peers/peers.c \
 	agent/resident/peers/periods.c \
@@ -171,7 +171,13 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/takeover/facts.c \
 	agent/resident/takeover/forecast.c \
 	agent/resident/takeover/private.h \
-	agent/resident/takeover/takeover.c
+	agent/resident/takeover/takeover.c \
+	agent/resident/view.h \
+	agent/resident/view/private.h \
+	agent/resident/view/questions.c \
+	agent/resident/view/read.c \
+	agent/resident/view/reader.c \
+	agent/resident/view/view.c
 
 pkglibexec_PROGRAMS = agent/ovnha-helper
 agent_ovnha_helper_SOURCES = agent/resident/helper_main.c

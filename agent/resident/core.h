@@ -80,6 +80,8 @@ bool ovnha_resident_can_vote(const struct resident *r);
 /* Whether there was an event recently. */
 bool ovnha_resident_is_stirred(const struct resident *r);
 /* Schedules one turn of the loop as soon as possible. */
+void ovnha_resident_hasten(struct resident *r);
+/* The same after an event, which also makes the following turns more frequent. */
 void ovnha_resident_wake(struct resident *r);
 /* Call on every turn.  Returns whether `is_so` has held for `ms`; *since is when it
  * began to, or 0. */

@@ -25,12 +25,8 @@ enum ovnha_tristate ovnha_membership_quorate(const struct resident *r);
 bool ovnha_membership_lacks_corosync(const struct resident *r);
 /* Whether Corosync has reported its members. */
 bool ovnha_membership_is_known(const struct resident *r);
-/* The cluster configuration when it was last read. */
-bool ovnha_membership_is_unmanaged(const struct resident *r);
-const char *ovnha_membership_no_quorum_policy(const struct resident *r);
-const char *ovnha_membership_former_active(const struct resident *r);
-/* Whether this node is unmanaged, but Pacemaker manages an in-sync replica. */
-bool ovnha_membership_has_rival(const struct resident *r);
+/* When that or the quorum last changed. */
+ovnha_msec ovnha_membership_changed_at(const struct resident *r);
 /* Where the configuration lets instances run. */
 const struct ovnha_placement *ovnha_membership_placement(const struct resident *r);
 bool ovnha_membership_is_banned_by_rule(const struct resident *r);
@@ -74,18 +70,6 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
 void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE]);
 /* This node's name in the record if it was renamed since, otherwise "". */
 const char *ovnha_resident_former_name(const struct resident *r);
-
-/* The cluster configuration, which is read in advance. */
-
-void ovnha_resident_read_policy(struct resident *r);
-/* Reads it if that is due. */
-void ovnha_resident_keep_policy(struct resident *r);
-/* Reads Pacemaker's saved file, for when the CIB is unavailable. */
-void ovnha_resident_read_saved_policy(struct resident *r);
-/* Queries the CIB, and falls back to the last known value. */
-bool ovnha_resident_is_managed(struct resident *r);
-/* Reads which node OVN's own agent promoted last.  Only a first start needs that. */
-void ovnha_resident_read_former_active(struct resident *r);
 
 /* Placement, for which a child runs Pacemaker's scheduler. */
 

@@ -26,6 +26,7 @@ struct resident {
 
     struct resident_core *const core;
     struct resident_membership *const membership;
+    struct resident_viewer *const viewer;
     struct resident_peers *const peers;
     struct resident_instance *const instance;
     struct resident_storage *const storage;

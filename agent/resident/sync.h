@@ -62,7 +62,9 @@ void ovnha_sync_update_judgement(struct resident *r);
 /* The record on disk and in the CIB. */
 
 void ovnha_resident_load_record(struct resident *r);
-/* Reads the CIB's record, and accepts it if it is newer. */
+/* Stores the record of the cluster view if it supersedes this node's and is related. */
+void ovnha_sync_obey_shared(struct resident *r);
+/* The same, but fails if that record is unknown. */
 enum ovnha_result ovnha_resident_read_shared(struct resident *r,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 /* Stores and announces a revision of this node's record. */
@@ -87,9 +89,8 @@ bool ovnha_sync_is_superseded(const struct resident *r);
 bool ovnha_sync_is_storing(const struct resident *r);
 /* Waits for it.  Call before making a revision from the newest state. */
 void ovnha_sync_await_storing(struct resident *r);
-/* On the active node, replaces an older record in the CIB. */
-void ovnha_resident_assert_record(struct resident *r);
-/* Call on every turn.  Retries writes to the disk and the CIB. */
+/* Call on every turn.  Retries writes to the disk.  On the active node, replaces an older
+ * record in the CIB. */
 void ovnha_resident_share_record(struct resident *r);
 
 /* Whether this node can be promoted. */

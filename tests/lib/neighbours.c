@@ -40,6 +40,9 @@ struct resident *new_resident(const char *self)
         (struct ovnha_provider){.ops = &fake_provider, .context = r->context};
     ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, self);
     r->membership->quorate = OVNHA_YES;
+    r->viewer->view.is_known = true;
+    r->viewer->view.read_at = OVNHA_NO_DEADLINE; /* always current */
+    r->viewer->sent_at = 1;                      /* and never read */
     r->instance->facts.settings.n_dbs = 1;
     r->instance->facts.settings.db[0].database = &ovnha_databases[0];
     r->instance->facts.server[0].presence = OVNHA_PRESENCE_RUNNING;
@@ -136,7 +139,7 @@ MOCK(enum ovnha_result, ovnha_resident_change_record, struct resident *resident,
     if (recording != OVNHA_OK) {
         return ovnha_fail(err, recording, "not recorded");
     }
-    resident->sync->record = resident->sync->shared = *fresh;
+    resident->sync->record = resident->viewer->view.record = *fresh;
     note("record");
     return OVNHA_OK;
 }
@@ -168,43 +171,6 @@ static enum ovnha_result no_cib(struct ovnha_err *err)
     return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "no CIB");
 }
 
-static json_t *get_bans(const struct ovnha_provider *p)
-{
-    (void)p;
-    return json_object();
-}
-
-/* It stays as it was (policy.c). */
-static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
-                                    bool *managed, struct ovnha_err *err)
-{
-    (void)p;
-    (void)node;
-    (void)managed;
-    (void)err;
-    return OVNHA_OK;
-}
-
-static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
-                                      char *value, size_t size, struct ovnha_err *err)
-{
-    (void)p;
-    (void)value;
-    (void)size;
-    note("read %s", name);
-    return no_cib(err);
-}
-
-static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
-                                     bool *off, bool *went, struct ovnha_err *err)
-{
-    (void)p;
-    (void)node;
-    (void)off;
-    (void)went;
-    return no_cib(err);
-}
-
 static enum ovnha_result forecast_move(const struct ovnha_provider *p, const char *target,
                                        struct ovnha_forecast *forecast,
                                        struct ovnha_err *err)
@@ -226,19 +192,8 @@ static void close_provider(struct ovnha_provider *p)
     (void)p;
 }
 
-static uint64_t saved_version(const struct ovnha_provider *p)
-{
-    (void)p;
-    return 0;
-}
-
 struct ovnha_provider_class fake_provider = {
     .open = open_provider,
     .close = close_provider,
-    .get_property = get_property,
-    .is_managed = is_managed,
-    .get_bans = get_bans,
-    .node_is_off = node_is_off,
-    .saved_version = saved_version,
     .forecast_move = forecast_move,
 };

@@ -15,5 +15,6 @@
 #include "agent/resident/sync/private.h"
 #include "agent/resident/synchronous/private.h"
 #include "agent/resident/takeover/private.h"
+#include "agent/resident/view/private.h"
 
 #endif

@@ -314,7 +314,7 @@ void a_copy_that_waits_says_for_whom(void **state)
                 "{'candidacy': 'waits', 'preferred': false, 'first': false, "
                 "'attachment': '', 'confirmed': false, 'serving': false, "
                 "'node': 'node2', 'nodes': {'node1': true, 'node3': false}, "
-                "'awaited': ['node1', 'node3'], 'banned': {'node1': true}, "
+                "'awaited': ['node1', 'node3'], 'banned': {'node1': 'ban'}, "
                 "'record-file': '%s/lib/ovndb/record.json', "
                 "'databases': [{'name': 'nb', 'socket': 'unix:/none/ovnnb_db.sock'}, "
                 "{'name': 'sb', 'socket': 'unix:/none/ovnsb_db.sock'}]}",

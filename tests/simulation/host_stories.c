@@ -763,13 +763,9 @@ static void unless_that_was_the_active_before(void **state)
 {
     (void)state;
     write_before_the_start(&hosts[2]);
+    former_active = hosts[2].name;
     power_on_two();
-    for (size_t i = 0; i < 2; i++) {
-        ovnha_text_copy(hosts[i].helper->membership->policy.former_active,
-                        OVNHA_NODE_SIZE, hosts[2].name);
-    }
     place_copies(2, "");
-    put_off_monitors(); /* they would read it anew */
     pass(10000);
     assert_false(somebody_serves());
     power_on(&hosts[2]);

@@ -88,6 +88,15 @@ struct modelled_gate {
     struct gate_link *link;
 };
 
+struct modelled_view {
+    int delay_ms; /* of each result */
+    bool fails;   /* each read does */
+    unsigned n_reads;
+    uintptr_t n_requests; /* a delivery for an earlier number is void */
+    ovnha_msec due;
+    bool has_result;
+};
+
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): grouped by subject
 struct host {
     char name[OVNHA_NODE_SIZE], addr[OVNHA_ADDR_SIZE], directory[64];
@@ -146,6 +155,7 @@ struct host {
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */
 
+    struct modelled_view view;
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
@@ -159,9 +169,10 @@ extern struct host hosts[HOSTS_MAX];
 extern size_t n_hosts;
 extern struct host *here; /* whose code runs; NULL: nobody's */
 extern bool has_fencing, is_in_maintenance;
-extern uint64_t database_bytes; /* of each one */
-extern uint64_t reload_bytes;   /* what each reload adds to a file */
-extern bool is_address_here;    /* false: no daemon finds the virtual IP */
+extern uint64_t database_bytes;   /* of each one */
+extern uint64_t reload_bytes;     /* what each reload adds to a file */
+extern bool is_address_here;      /* false: no daemon finds the virtual IP */
+extern const char *former_active; /* OVN_REPL_INFO */
 extern bool has_lost_link; /* the first of two that each host has; corosync goes on */
 
 /* Two or three; all are off, and have never run.  `watch` is called after each event. */

@@ -388,6 +388,16 @@ static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *
     return OVNHA_OK;
 }
 
+static enum ovnha_result take_snapshot(const struct ovnha_provider *p,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    here->view.n_reads++;
+    return here->view.fails
+               ? ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB")
+               : OVNHA_OK;
+}
+
 static json_t *get_bans(const struct ovnha_provider *p)
 {
     json_t *bans = json_object();
@@ -395,7 +405,7 @@ static json_t *get_bans(const struct ovnha_provider *p)
     (void)p;
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].managed.is_banned) {
-            json_object_set_new(bans, hosts[i].name, json_true());
+            json_object_set_new(bans, hosts[i].name, json_string("ban"));
         }
     }
     return bans;
@@ -466,6 +476,8 @@ static uint64_t saved_version(const struct ovnha_provider *p)
     return 2 * version + is_in_maintenance;
 }
 
+const char *former_active;
+
 /* What holds the address has not reached the CIB's file. */
 static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
                                       char *value, size_t size, struct ovnha_err *err)
@@ -473,7 +485,10 @@ static enum ovnha_result get_property(const struct ovnha_provider *p, const char
     const bool is_held = clients.is_address_unmanaged;
 
     (void)err;
-    value[0] = '\0';
+    ovnha_text_copy(value, size, strcmp(name, "OVN_REPL_INFO") == 0 ? former_active : "");
+    if (strcmp(name, OVNHA_CIB_SCORE) == 0 && here->world.score) {
+        snprintf(value, size, "%d", here->world.score);
+    }
     if (strcmp(name, OVNHA_CIB_VERSION) == 0 && clients.held_by != BY_DATE) {
         snprintf(value, size, "%d.%llu %lld",
                  is_held && clients.held_by == BY_CONFIGURATION,
@@ -602,7 +617,7 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     alarm(0); /* the time limit of a task */
     close(fds[1]);
     child->fd =
-        fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 1); /* above the simulated ones */
+        fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 2); /* above the simulated ones */
     close(fds[0]);
     if (is_watched) {
         later(here, ms + (strcmp(name, "ovnha-forecast") == 0 ? clients.forecast_ms : 0),
@@ -686,6 +701,7 @@ const struct ovnha_provider_class simulated_provider = {
 
     .read_record = read_record,
     .swap_record = swap_record,
+    .take_snapshot = take_snapshot,
     .get_property = get_property,
     .is_managed = is_managed,
     .get_bans = get_bans,

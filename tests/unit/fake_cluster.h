@@ -54,6 +54,14 @@ static enum ovnha_result fake_get_property(const struct ovnha_provider *p,
     return OVNHA_OK;
 }
 
+static enum ovnha_result fake_take_snapshot(const struct ovnha_provider *p,
+                                            struct ovnha_err *err)
+{
+    (void)p;
+    (void)err;
+    return OVNHA_OK;
+}
+
 static bool fake_saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
 {
     (void)p;
@@ -132,6 +140,6 @@ static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int 
     .get_bans = fake_get_bans, .node_is_off = fake_node_is_off,                          \
     .saved_version = fake_saved_version, .saved_is_unmanaged = fake_saved_is_unmanaged,  \
     .get_placement = fake_get_placement, .forecast_move = fake_forecast_move,            \
-    .look_up_nodes = fake_look_up_nodes
+    .look_up_nodes = fake_look_up_nodes, .take_snapshot = fake_take_snapshot
 
 #endif

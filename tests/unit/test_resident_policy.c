@@ -9,6 +9,8 @@
 
 #include "tests/lib/neighbours.h"
 
+#include "fake_cluster.h"
+
 static bool pacemaker_runs, unmanaged_in_cib, unmanaged_in_file;
 static uint64_t version;
 
@@ -49,15 +51,20 @@ static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
 
 static bool is_unmanaged(struct resident *r)
 {
-    ovnha_resident_read_policy(r);
-    return ovnha_membership_is_unmanaged(r);
+    r->viewer->retry_ms = 0;
+    ovnha_view_start(r);
+    return ovnha_view_is_unmanaged(r);
 }
 
 /* The daemon reads the CIB once, and then Pacemaker stops. */
 static struct resident *stop_pacemaker(void **state, bool in_cib, bool in_file)
 {
     struct resident *r = *state = new_resident("a");
+    static const struct ovnha_invocation invocation;
 
+    r->core->context.invocation = &invocation;
+    r->viewer->sent_at = 0;
+    fake_provider = (struct ovnha_provider_class){FAKE_CLUSTER_CIB};
     fake_provider.get_property = get_property;
     fake_provider.is_managed = is_managed;
     fake_provider.saved_version = saved_version;
@@ -110,9 +117,7 @@ static void test_a_replica_sees_the_end_of_a_window(void **state)
 
     pacemaker_runs = true;
     unmanaged_in_cib = false;
-    r->membership->policy.due = ovnha_now() - 60000;
-    ovnha_resident_keep_policy(r);
-    assert_false(ovnha_membership_is_unmanaged(r));
+    assert_false(is_unmanaged(r));
 }
 
 int main(void)

@@ -60,8 +60,8 @@ static int set_up(void **state)
 {
     *state = r = new_resident("b");
     says_complete = false;
-    r->sync->record = r->sync->shared = g1();
-    made = &r->sync->shared;
+    r->sync->record = r->viewer->view.record = g1();
+    made = &r->viewer->view.record;
     r->instance->marks_known = true;
     ovnha_text_copy(r->instance->marks[0].generation, OVNHA_UUID_SIZE, "g1");
     ovnha_text_copy(r->instance->marks[0].attachment, OVNHA_UUID_SIZE, "t1");
@@ -173,8 +173,8 @@ static void test_nothing_is_opened_when_the_cib_has_another(void **state)
 
     (void)state;
     succeed(&request);
-    r->sync->shared = g1();
-    ovnha_repl_leave(&r->sync->shared, "b");
+    r->viewer->view.record = g1();
+    ovnha_repl_leave(&r->viewer->view.record, "b");
     ovnha_resident_open(r, &open);
     assert_refused(&open, "superseded this promotion");
 }
@@ -185,7 +185,7 @@ static void test_an_older_record_in_the_cib_is_none(void **state)
 
     (void)state;
     succeed(&request);
-    r->sync->shared = g1();
+    r->viewer->view.record = g1();
     ovnha_resident_open(r, &open);
     assert_false(open.refused);
     assert_string_equal(made->generation.uuid, r->sync->record.generation.uuid);

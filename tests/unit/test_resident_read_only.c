@@ -23,12 +23,6 @@ static struct resident *r;
  * The neighbours.
  */
 
-MOCK(bool, ovnha_resident_is_managed, struct resident *resident)
-{
-    (void)resident;
-    return true;
-}
-
 MOCK(void, ovnha_resident_abort_job, struct resident *resident)
 {
     note("abort job");

@@ -18,7 +18,10 @@
 #include <ovnha/text.h>
 
 #include "agent/state/record_file.h"
+#include "tests/lib/mock.h"
 #include "tests/lib/resident_state.h"
+
+#include "fake_cluster.h"
 
 /* The record of node a, in a real file and in a CIB that is made of these. */
 static struct resident *r;
@@ -70,8 +73,27 @@ static enum ovnha_result swap_record(const struct ovnha_provider *p,
     return cib_says == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, cib_says, "the CIB says so");
 }
 
-static const struct ovnha_provider_class provider = {.read_record = read_record,
-                                                     .swap_record = swap_record};
+static struct ovnha_provider_class provider = {FAKE_CLUSTER_CIB};
+static const struct ovnha_invocation invocation;
+
+MOCK(void, ovnha_resident_wake, struct resident *resident)
+{
+    (void)resident;
+}
+
+MOCK(void, ovnha_resident_hasten, struct resident *resident)
+{
+    (void)resident;
+}
+
+/* A turn of the loop, with a view that has just been read. */
+static void share_record(void)
+{
+    r->viewer->retry_ms = 0;
+    ovnha_view_start(r);
+    r->viewer->asked_at = r->viewer->view.read_at;
+    ovnha_resident_share_record(r);
+}
 
 void ovnha_resident_tell(struct resident *resident)
 {
@@ -91,7 +113,12 @@ static int set_up(void **state)
     if (!r || !mkdtemp(base)) {
         return -1;
     }
-    r->core->cluster.ops = &provider;
+    provider.read_record = read_record;
+    provider.swap_record = swap_record;
+    r->core->context.invocation = &invocation;
+    r->core->cluster = (struct ovnha_provider){.ops = &provider, .context = r->context};
+    r->viewer->view.is_known = true;
+    r->instance->facts.settings.db[0].database = &ovnha_databases[0];
     snprintf(r->core->context.paths.record, OVNHA_PATH_SIZE, "%s/ovndb/record.json",
              base);
     ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, "a");
@@ -104,7 +131,7 @@ static int set_up(void **state)
     ovnha_repl_attempt(&r->sync->record, "a", "g1");
     ovnha_repl_open(&r->sync->record);
     ovnha_repl_join(&r->sync->record, "b", "t1");
-    cib = r->sync->shared = r->sync->record;
+    cib = r->viewer->view.record = r->sync->record;
     cib_says = reading = OVNHA_OK;
     takes_it_all_the_same = false;
     told = 0;
@@ -140,7 +167,7 @@ static void assert_everywhere(const struct ovnha_repl_state *record)
     assert_true(ovnha_repl_same(&file, record));
     assert_true(ovnha_repl_same(&r->sync->record, record));
     assert_true(ovnha_repl_same(&cib, record));
-    assert_true(ovnha_repl_same(&r->sync->shared, record));
+    assert_true(ovnha_repl_same(&r->viewer->view.record, record));
 }
 
 static void assert_only_here(const struct ovnha_repl_state *record)
@@ -193,7 +220,7 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
     }
     /* the active puts it right */
     cib_says = OVNHA_OK;
-    ovnha_resident_assert_record(r);
+    share_record();
     assert_everywhere(&fresh);
     assert_false(r->sync->unshared);
 }
@@ -231,7 +258,7 @@ static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
     cib = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_ERR_CONFLICT);
     assert_only_here(&before);
-    r->sync->shared = other;
+    r->viewer->view.record = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
@@ -428,7 +455,7 @@ static void test_a_blank_node_obeys_only_who_serves(void **state)
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_OK);
     ovnha_sync_await_storing(r);
     assert_false(ovnha_repl_exists(&r->sync->record));
-    assert_true(ovnha_repl_same(&r->sync->shared, &theirs));
+    assert_true(ovnha_repl_same(&r->viewer->view.record, &theirs));
     ovnha_resident_obey_record(r, &theirs, false);
     ovnha_sync_await_storing(r);
     assert_false(ovnha_repl_exists(&r->sync->record));
@@ -486,9 +513,10 @@ static void test_a_cib_that_cannot_be_read_changes_nothing(void **state)
 
     (void)state;
     reading = OVNHA_ERR_TIMEOUT;
-    assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_ERR_TIMEOUT);
-    assert_true(ovnha_repl_same(&r->sync->shared, &before));
-    assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_TIMEOUT);
+    ovnha_view_start(r);
+    assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_ERR_UNAVAILABLE);
+    assert_true(ovnha_repl_same(&r->viewer->view.record, &before));
+    assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_UNAVAILABLE);
     assert_everywhere(&before);
 }
 
@@ -499,14 +527,14 @@ static void test_only_the_active_asserts_its_record(void **state)
     (void)state;
     r->sync->record = fresh;
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
-    ovnha_resident_assert_record(r);
+    share_record();
     assert_true(ovnha_repl_same(&cib, &before));
     r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
     r->membership->quorate = OVNHA_NO;
-    ovnha_resident_assert_record(r);
+    share_record();
     assert_true(ovnha_repl_same(&cib, &before));
     r->membership->quorate = OVNHA_YES;
-    ovnha_resident_assert_record(r);
+    share_record();
     assert_true(ovnha_repl_same(&cib, &fresh));
 }
 
@@ -525,14 +553,14 @@ static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
     assert_int_equal(told, 1);
 
     cib_says = OVNHA_OK;
-    ovnha_resident_share_record(r);
+    share_record();
     assert_true(ovnha_repl_same(&cib, &before));
     r->sync->share_at = 0;
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
-    ovnha_resident_share_record(r);
+    share_record();
     assert_true(r->sync->unshared);
     r->roles->promotion = fresh; /* which still sees to ovn-northd */
-    ovnha_resident_share_record(r);
+    share_record();
     assert_everywhere(&fresh);
     assert_false(r->sync->unshared);
 }
@@ -553,7 +581,7 @@ static void test_who_joins_then_comes_to_the_cib_with_that(void **state)
     assert_true(ovnha_repl_same(&cib, &before));
 
     r->sync->share_at = 0;
-    ovnha_resident_share_record(r);
+    share_record();
     assert_everywhere(&fresh);
     ovnha_repl_join(&fresh, "b", "t3");
     assert_int_equal(ovnha_resident_add_to_record(r, &fresh, NULL), OVNHA_OK);

@@ -8,18 +8,6 @@
 
 #include "tests/lib/neighbours.h"
 
-static bool node_is_managed, all_is_managed;
-
-/* node "": whatever is said of the whole resource. */
-static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
-                                    bool *managed, struct ovnha_err *err)
-{
-    (void)p;
-    (void)err;
-    *managed = node[0] ? node_is_managed : all_is_managed;
-    return OVNHA_OK;
-}
-
 /* Its host kept its power, and nobody serves. */
 static int set_up(void **state)
 {
@@ -35,9 +23,9 @@ static int set_up(void **state)
 
 static bool is_candidate(struct resident *r, bool node, bool all)
 {
-    node_is_managed = node;
-    all_is_managed = all;
-    r->sync->barred_due = 0;
+    r->viewer->view.n_nodes = 1;
+    r->viewer->view.node[0] = (struct resident_view_node){"a", .is_unmanaged = !node};
+    r->viewer->view.is_unmanaged = !all;
     ovnha_resident_update_candidate(r);
     return r->sync->candidate;
 }
@@ -73,6 +61,5 @@ int main(void)
                                         set_up, free_resident),
     };
 
-    fake_provider.is_managed = is_managed;
     return cmocka_run_group_tests_name("resident_unbroken", tests, NULL, NULL);
 }

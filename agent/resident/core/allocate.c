@@ -16,6 +16,7 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 
 static void destroy_modules(const struct resident *r)
 {
@@ -29,6 +30,7 @@ static void destroy_modules(const struct resident *r)
     ovnha_storage_destroy(r->storage);
     ovnha_instance_destroy(r->instance);
     ovnha_peers_destroy(r->peers);
+    ovnha_view_destroy(r->viewer);
     ovnha_membership_destroy(r->membership);
     ovnha_core_destroy(r->core);
 }
@@ -46,6 +48,7 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
         .cluster = &core->cluster,
         .core = core,
         .membership = ovnha_membership_create(),
+        .viewer = ovnha_view_create(),
         .peers = ovnha_peers_create(),
         .instance = ovnha_instance_create(),
         .storage = ovnha_storage_create(&core->context),
@@ -61,7 +64,7 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
 
     if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
         !parts.sync || !parts.synchronous || !parts.roles || !parts.pacemaker ||
-        !parts.reachability || !parts.takeover || !parts.reporting) {
+        !parts.reachability || !parts.takeover || !parts.viewer || !parts.reporting) {
         destroy_modules(&parts);
         free(r);
         return NULL;

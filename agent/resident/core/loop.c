@@ -17,6 +17,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 /* Between looks: while all is as it should be; when something has happened lately, and
  * its consequences are to be seen; and while something is awaited: a token to be read
@@ -71,6 +72,7 @@ static void note_phase(struct resident *r)
  * that has just read on would seem to lag. */
 static void look(struct resident *r)
 {
+    ovnha_view_keep(r);
     ovnha_resident_sample_streams(r);
     ovnha_resident_look_routinely(r);
     ovnha_instance_service_observed(r, ovnha_resident_is_seen_serving(r));
@@ -103,7 +105,6 @@ static void learn_of_others(struct resident *r)
     ovnha_pacemaker_watch_carrier(r);
     ovnha_pacemaker_watch_readiness(r);
     ovnha_reachability_run(r);
-    ovnha_resident_keep_policy(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */
     if (ovnha_peers_told_serving(r) != ovnha_resident_is_serving(r)) {

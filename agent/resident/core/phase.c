@@ -12,6 +12,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
 
 bool ovnha_resident_is_promoting(const struct resident *r)
@@ -133,7 +134,7 @@ bool ovnha_resident_may(const struct resident *r, enum resident_activity activit
 enum ovnha_tristate ovnha_resident_quorum(const struct resident *r)
 {
     return ovnha_membership_quorate(r) == OVNHA_NO &&
-                   strcmp(ovnha_membership_no_quorum_policy(r), "ignore") == 0
+                   strcmp(ovnha_view(r)->no_quorum_policy, "ignore") == 0
                ? OVNHA_YES
                : ovnha_membership_quorate(r);
 }

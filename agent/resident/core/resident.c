@@ -18,6 +18,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 static void turn(void *aux)
 {
@@ -72,8 +73,8 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_reachability_start(r);
         ovnha_resident_load_change(r);
         ovnha_reporting_start_history(r);
-        ovnha_resident_read_policy(r);
-        ovnha_resident_read_former_active(r);
+        ovnha_view_start(r);
+        ovnha_sync_obey_shared(r);
         result = ovnha_resident_keep_files(r, err);
     }
     return result;
@@ -98,6 +99,7 @@ static void tear_down(struct resident *r)
     ovnha_resident_watch_end(r);
     ovnha_resident_forget_nodes(r);
     ovnha_membership_stop_placement(r);
+    ovnha_view_stop(r);
     r->cluster->ops->close(&r->core->cluster);
     ovnha_loop_timer_close(r->core->timer);
     if (r->core->lock >= 0) {

@@ -11,13 +11,18 @@ bool ovnha_resident_is_stirred(const struct resident *r)
 }
 
 /* By the timer: libqb lets up to 50 ms pass before a job, when there is nothing else. */
-void ovnha_resident_wake(struct resident *r)
+void ovnha_resident_hasten(struct resident *r)
 {
-    r->core->stirred_at = ovnha_now();
     if (!r->core->woken) {
         r->core->woken = true;
         ovnha_loop_timer_set(r->core->timer, 0);
     }
+}
+
+void ovnha_resident_wake(struct resident *r)
+{
+    r->core->stirred_at = ovnha_now();
+    ovnha_resident_hasten(r);
 }
 
 bool ovnha_resident_lasts(ovnha_msec *since, bool is_so, int ms)

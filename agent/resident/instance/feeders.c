@@ -21,6 +21,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
 
 /* A feeder is hung if it is silent for both times.  The second one lets the loop read a
@@ -279,7 +280,7 @@ static void supervise(struct resident_feeder *feeder)
     enum ovnha_feeder_duty duty = ovnha_feeder_duty(&facts);
 
     if (facts.active_serves && ovnha_divergence_needs_reload(r, feeder->i) &&
-        ovnha_resident_is_managed(r)) {
+        !ovnha_view_is_unmanaged(r)) {
         duty = OVNHA_FEEDER_DISCONNECT;
     }
     if (duty == OVNHA_FEEDER_APPLY) {

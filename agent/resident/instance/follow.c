@@ -19,6 +19,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* What is smaller is loaded before a client could notice. */
 #define LARGE_BYTES 5000000
@@ -151,7 +152,8 @@ static void skip_backoff(struct resident *r)
         ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
         return;
     }
-    if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r))) {
+    if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r)) &&
+        ovnha_view_await(r) != OVNHA_UNKNOWN) {
         r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
         for (size_t i = 0;
              i < r->instance->facts.settings.n_dbs && ovnha_resident_is_managed(r); i++) {

@@ -22,6 +22,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
 
 #define ASK_EVERY_MS 1000
@@ -38,9 +39,6 @@
 
 /* An ovn-northd without the lock is restarted, and a monitor then waits for it. */
 #define STANDBY_MS 60000
-
-/* As late is it noticed that it is managed again. */
-#define HANDS_OFF_MS 5000
 
 /* From the last request for a paused ovn-northd until the switchover has surely ended. */
 #define REQUESTED_MS 120000
@@ -239,18 +237,10 @@ static const char *find_fault(struct resident *r)
  * What is done about it.
  */
 
-/* The CIB is not asked at every look while nothing may be done. */
 static bool may_be_put_right(struct resident *r)
 {
-    if (!ovnha_deadline_passed(r->instance->northd.hands_off_until, ovnha_now())) {
-        return false;
-    }
-    if (!ovnha_resident_is_managed(r)) {
-        r->instance->northd.hands_off_until =
-            ovnha_deadline_after(ovnha_now(), HANDS_OFF_MS);
-        return false;
-    }
-    return ovnha_restart_rate_try(&restart_rate, r->instance->northd.restarted_at,
+    return ovnha_resident_is_managed(r) &&
+           ovnha_restart_rate_try(&restart_rate, r->instance->northd.restarted_at,
                                   ovnha_now());
 }
 

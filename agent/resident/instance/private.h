@@ -40,7 +40,6 @@ struct resident_northd {
     ovnha_msec standby_since;         /* every reply since then was "standby" */
     ovnha_msec standby_until;         /* until then, a lasting "standby" counts */
     ovnha_msec right_at;              /* when the status was last as expected */
-    ovnha_msec hands_off_until;       /* the resource was unmanaged at the last query */
     struct ovnha_stall stall;         /* since the last reply */
     enum ovnha_stall_verdict stalled; /* OVNHA_NOT_STALLED: it is not judged */
     bool has_loaded;                  /* this process has downloaded Southbound */

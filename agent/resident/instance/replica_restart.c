@@ -16,6 +16,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/restart_limits.h"
 
 /* For the worker to preserve the database and to connect. */
@@ -77,7 +78,8 @@ void ovnha_resident_restart_replica(struct resident *r)
             follow_active(r);
         }
     } else if ((condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL) &&
-               state->was_running && ovnha_resident_may_begin(r)) {
+               state->was_running && ovnha_resident_may_begin(r) &&
+               ovnha_view_await(r) != OVNHA_UNKNOWN) {
         restart(r);
     }
 }

@@ -26,6 +26,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/view.h"
 
 /* Limits the attempts if another client keeps stealing the lock. */
 #define STEAL_EVERY_MS 1000
@@ -85,7 +86,7 @@ static void send_pause(struct resident *r)
 static void pause_northd(struct resident *r)
 {
     if (r->instance->standby.pid > 0 && !is_to_work(r) &&
-        (!southbound_is(r, OVNHA_SYNC_ACTIVE) || ovnha_resident_is_managed(r))) {
+        (!southbound_is(r, OVNHA_SYNC_ACTIVE) || !ovnha_view_is_unmanaged(r))) {
         r->instance->standby.pause = PAUSE_DUE;
         send_pause(r);
     }

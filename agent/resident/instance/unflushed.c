@@ -11,6 +11,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 #define HOLD_MS 10000
 

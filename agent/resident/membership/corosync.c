@@ -19,6 +19,7 @@
 static void set_quorate(struct resident *r, bool quorate)
 {
     r->membership->quorate = quorate ? OVNHA_YES : OVNHA_NO;
+    r->membership->changed_at = ovnha_now();
     /* It may be back before the next look. */
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         ovnha_sync_continuity_lost(r);

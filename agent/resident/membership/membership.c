@@ -6,12 +6,7 @@
 
 struct resident_membership *ovnha_membership_create(void)
 {
-    struct resident_membership *membership = calloc(1, sizeof *membership);
-
-    if (!membership) {
-        return NULL;
-    }
-    return membership;
+    return calloc(1, sizeof(struct resident_membership));
 }
 
 void ovnha_membership_destroy(struct resident_membership *membership)
@@ -39,24 +34,9 @@ bool ovnha_membership_lacks_corosync(const struct resident *r)
     return r->membership->without_corosync;
 }
 
-bool ovnha_membership_is_unmanaged(const struct resident *r)
+ovnha_msec ovnha_membership_changed_at(const struct resident *r)
 {
-    return r->membership->policy.unmanaged;
-}
-
-const char *ovnha_membership_no_quorum_policy(const struct resident *r)
-{
-    return r->membership->policy.no_quorum;
-}
-
-const char *ovnha_membership_former_active(const struct resident *r)
-{
-    return r->membership->policy.former_active;
-}
-
-bool ovnha_membership_has_rival(const struct resident *r)
-{
-    return r->membership->policy.has_rival;
+    return r->membership->changed_at;
 }
 
 bool ovnha_membership_is_known(const struct resident *r)

@@ -12,6 +12,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* Mostly the others have come, or one of them was promoted, by then. */
 #define FIRST_MS 3000
@@ -107,7 +108,7 @@ static bool is_stalled(const struct resident *r)
     struct ovnha_repl_state newest;
 
     if (ovnha_resident_serving_peer(r) || ovnha_resident_may_acknowledge(r) ||
-        ovnha_membership_quorate(r) != OVNHA_YES || ovnha_membership_is_unmanaged(r) ||
+        ovnha_membership_quorate(r) != OVNHA_YES || ovnha_view_is_unmanaged(r) ||
         ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY) {
         return false;
     }

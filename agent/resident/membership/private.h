@@ -23,18 +23,9 @@ struct resident_placement {
     struct ovnha_placement live; /* the last answer about the cluster in that time */
 };
 
-struct resident_policy {
-    bool unmanaged, has_rival;
-    bool unmanaged_in_file; /* according to the CIB file too, at the last read */
-    ovnha_msec due;         /* of the next read */
-    uint64_t saved_version; /* of the CIB file at the last read; 0: unknown */
-    uint64_t tried_version; /* likewise, even if that read failed */
-    char no_quorum[32];     /* no-quorum-policy; "" means the default, stop */
-    char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
-};
-
 struct resident_membership {
     enum ovnha_tristate quorate;
+    ovnha_msec changed_at;
     bool without_corosync;
     size_t n_members; /* of the Corosync membership */
     uint32_t member[OVNHA_NODES_MAX];
@@ -42,7 +33,6 @@ struct resident_membership {
     struct ovnha_cluster_nodes configured;
     struct resident_nodes nodes; /* updates `configured` */
     struct resident_placement placement;
-    struct resident_policy policy;
 };
 
 #endif

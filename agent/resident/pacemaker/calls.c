@@ -20,6 +20,7 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
@@ -281,6 +282,7 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
                                  invocation->expected == OVNHA_ROLE_ACTIVE;
         r->pacemaker->calls.is_mistaken &= call->is_order;
     }
+    call->called_at = ovnha_now();
     call->request = request;
     call->environment = json_incref(environment);
     r->pacemaker->calls.call[r->pacemaker->calls.n++] = call;
@@ -415,11 +417,17 @@ static void begin_first(struct resident *r)
     struct resident_call *call = r->pacemaker->calls.call[0];
     struct ovnha_helper_facts *known = &call->operation.helper;
 
+    if (ovnha_view_await_since(r, ovnha_membership_changed_at(r)) == OVNHA_UNKNOWN) {
+        return;
+    }
     /* Before the first generation, a monitor may need the judgement too. */
     if (call->operation.action == OVNHA_PROMOTE ||
         !ovnha_repl_exists(ovnha_sync_record(r))) {
+        if (ovnha_view_await_since(r, call->called_at) == OVNHA_UNKNOWN) {
+            return;
+        }
         ovnha_resident_judge_anew(r);
-        ovnha_pacemaker_watch_holder(r, true);
+        ovnha_pacemaker_watch_holder(r);
     }
     if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
         waits_for_listeners(r, call->operation.action) ||
@@ -537,7 +545,7 @@ void ovnha_resident_keep_calls(struct resident *r)
 {
     ovnha_resident_keep_job(r);
     forget_abandoned(r);
-    ovnha_pacemaker_watch_holder(r, false);
+    ovnha_pacemaker_watch_holder(r);
     yield_to_claim(r);
     ovnha_pacemaker_remind_of_role(r);
     ovnha_resident_follow_recorded_active(r);

@@ -17,6 +17,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* Pacemaker moves the virtual IP for each promotion, so a claim that the holder has
@@ -52,8 +53,7 @@ static struct ovnha_order_facts gather(struct resident *r,
         .is_mistaken = calls->is_mistaken,
         .holder = r->pacemaker->holder.facts};
 
-    facts.is_managed = facts.action == OVNHA_MONITOR && facts.role == OVNHA_ROLE_ACTIVE &&
-                       !facts.expects_promoted && ovnha_resident_is_managed(r);
+    facts.is_managed = !ovnha_view_is_unmanaged(r);
     return facts;
 }
 
@@ -66,6 +66,11 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
     const enum ovnha_response response = ovnha_order_respond(&facts);
     const char *active = ovnha_sync_record(r)->active;
 
+    if (facts.action == OVNHA_MONITOR && facts.role == OVNHA_ROLE_ACTIVE &&
+        !facts.expects_promoted &&
+        ovnha_view_await_since(r, call->called_at) == OVNHA_UNKNOWN) {
+        return OVNHA_RESPONSE_WAIT;
+    }
     r->pacemaker->calls.is_mistaken = ovnha_order_leaves_mistaken(&facts);
     if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
         qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", active);
@@ -136,8 +141,7 @@ void ovnha_pacemaker_remind_of_role(struct resident *r)
             "Pacemaker has forgotten that this unmanaged instance is active; requesting a probe: %s",
             outcome.result == OVNHA_OK ? "done" : outcome.err.text);
     }
-    if (ovnha_resident_phase(r) != RESIDENT_SERVING ||
-        !ovnha_membership_is_unmanaged(r) ||
+    if (ovnha_resident_phase(r) != RESIDENT_SERVING || !ovnha_view_is_unmanaged(r) ||
         ovnha_client_address_is_here(ovnha_instance_settings(r)->master_ip)) {
         calls->remind_at = 0;
         calls->n_reminders = 0;

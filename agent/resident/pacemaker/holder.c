@@ -12,15 +12,12 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* Longer than the gap between two heartbeats. */
 #define HEARD_MS 1600
 
 #define PROBE_EVERY_MS 900
-
-/* A date rule or a transient attribute ends maintenance without a change of the CIB file.
- */
-#define REREAD_MS 2000
 
 static const struct resident_peer *active_peer(const struct resident *r)
 {
@@ -90,31 +87,7 @@ static void keep_probing(struct resident *r)
     }
 }
 
-/* The heartbeats report a maintenance too, but later, and not before version 1.1.0. */
-static void read_cib(struct resident *r, bool is_urgent)
-{
-    struct resident_holder *self = &r->pacemaker->holder;
-    const uint64_t version = r->cluster->ops->saved_version(r->cluster);
-    bool there = true, elsewhere = true;
-
-    if (!is_urgent && version == self->cib_version &&
-        !(self->cib_due && ovnha_deadline_passed(self->cib_due, ovnha_now()))) {
-        return;
-    }
-    const bool is_read =
-        r->cluster->ops->is_managed(r->cluster, self->node, &there, NULL) == OVNHA_OK &&
-        (there ||
-         r->cluster->ops->is_managed(r->cluster, "", &elsewhere, NULL) == OVNHA_OK);
-
-    if (is_read) {
-        self->in_maintenance = !there && elsewhere;
-        self->is_unmanaged = !there;
-    }
-    self->cib_version = version;
-    self->cib_due = is_read && there ? 0 : ovnha_deadline_after(ovnha_now(), REREAD_MS);
-}
-
-void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
+void ovnha_pacemaker_watch_holder(struct resident *r)
 {
     struct resident_holder *self = &r->pacemaker->holder;
     struct ovnha_holder_facts *facts = &self->facts;
@@ -127,11 +100,10 @@ void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
     if (strcmp(self->node, active) != 0) {
         ovnha_task_abandon(&self->probe);
         /* It may have left the cluster during maintenance, before this daemon started. */
-        *self = (struct resident_holder){.facts.is_unmanaged = !was_heard,
-                                         .cib_due = ovnha_now()};
+        *self = (struct resident_holder){.facts.is_unmanaged = !was_heard};
         ovnha_text_copy(self->node, sizeof self->node, active);
     }
-    const bool was_member = facts->is_member, was_silent = !facts->is_heard;
+    const bool was_silent = !facts->is_heard;
 
     facts->has_retired = !active[0] || strcmp(active, ovnha_instance_node(r)) == 0 ||
                          (peer && peer->stopped) || (was_heard && !peer->beat.holds_role);
@@ -139,8 +111,12 @@ void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
     /* Corosync reports the membership a moment after the start of the daemon. */
     facts->is_member = node && (!ovnha_membership_is_known(r) ||
                                 ovnha_resident_is_cluster_member(r, node->id));
-    if (!facts->has_retired && (facts->is_member || was_member)) {
-        read_cib(r, is_urgent);
+    (void)ovnha_view_await_since(r, ovnha_membership_changed_at(r));
+    if (!facts->has_retired &&
+        (facts->is_member || self->read_at < ovnha_membership_changed_at(r))) {
+        self->read_at = ovnha_view(r)->read_at;
+        self->is_unmanaged = ovnha_view_node(r, active).is_unmanaged;
+        self->in_maintenance = ovnha_view_is_in_maintenance(r, active);
     }
     if (facts->has_retired || (was_silent && facts->is_heard)) {
         self->stays_until = 0;

@@ -14,6 +14,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/connections.h"
 #include "libovnha/rules/replica_port.h"
 
@@ -58,6 +59,9 @@ static bool waits_for_replicas(struct resident *r, struct resident_call *call)
 
         facts.n_present += peer->state.present;
         facts.n_held += peer->state.present && peer->beat.changes_ports;
+    }
+    if (facts.port && !facts.due && ovnha_view_await(r) == OVNHA_UNKNOWN) {
+        return true;
     }
     facts.may_announce = facts.port && !facts.due && ovnha_resident_is_managed(r);
     if (facts.may_announce) {

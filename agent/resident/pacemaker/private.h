@@ -37,6 +37,7 @@ struct resident_call {
     struct ovnha_request *request;
     json_t *environment; /* of the resource agent */
     struct ovnha_operation operation;
+    ovnha_msec called_at;
     ovnha_msec patience;  /* it waits for the current job until then */
     ovnha_msec ports_due; /* the end of its wait in port_change.c, or 0 */
     bool is_order;        /* from Pacemaker, and neither a probe nor a notification */
@@ -69,8 +70,7 @@ struct resident_holder {
     struct ovnha_holder_facts facts;
     bool is_unmanaged, in_maintenance; /* according to the CIB */
     ovnha_msec stays_until;            /* after a claim that it has ignored */
-    uint64_t cib_version;
-    ovnha_msec cib_due; /* 0: only after a change of the version */
+    ovnha_msec read_at;
     struct ovnha_task probe;
     ovnha_msec probe_due;
     /* The start of the last probe with a response, or else of the first with an open
@@ -162,9 +162,7 @@ struct resident_pacemaker {
 bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Why clients would reject this node's certificate, or "". */
 const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
-/* holder.c: updates the facts; if `is_urgent`, from the CIB even if its file is
- * unchanged. */
-void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent);
+void ovnha_pacemaker_watch_holder(struct resident *r);
 
 /* forgotten_role.c.  The review of a call that has not begun can turn it into a demote.
  */

@@ -29,6 +29,7 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 #include "agent/state/writer.h"
 
 #define BEAT_MS 1000
@@ -198,25 +199,20 @@ void ovnha_resident_withdraw(struct resident *r, const char *why)
 
 /* A daemon that has lost its cluster proxy cannot report that its servers have stopped
  * accepting writes, so its node uses an attribute. */
-static void check_whether_ended(struct resident *r, struct resident_peer *peer)
-{
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-    char ended[OVNHA_UUID_SIZE];
-
-    if (!peer->state.present && strcmp(peer->state.node, record->active) == 0 &&
-        r->cluster->ops->get_ended(r->cluster, record->active, ended, NULL) == OVNHA_OK &&
-        ended[0] && strcmp(ended, record->generation.uuid) == 0) {
-        peer->beat.serves = peer->beat.measures = false;
-    }
-}
-
 static void check_absent_active(struct resident *r)
 {
-    const bool matters = r->peers->beat.withdrawal.beats > 0 && r->context->invocation->proxied;
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    for (size_t i = 0; matters && i < r->peers->n_peers; i++) {
-        check_whether_ended(r, &r->peers->peer[i]);
+    if (!r->peers->beat.withdrawal.beats || !r->context->invocation->proxied ||
+        !ovnha_resident_peer(r, record->active) || ovnha_resident_is_there(r, record->active)) {
+        return;
     }
+    struct resident_peer *active = ovnha_resident_add_peer(r, record->active);
+
+    if (strcmp(ovnha_view_node(r, record->active).ended, record->generation.uuid) == 0) {
+        active->beat.serves = active->beat.measures = false;
+    }
+    ovnha_view_refresh(r);
 }
 
 /* The replica counts on from the lag that the active reported last.  Gates acknowledge
@@ -429,7 +425,7 @@ static json_t *beat_to_json(const struct resident *r)
         "changes-ports", ovnha_pacemaker_changes_ports(r),
         "forgotten-role", ovnha_pacemaker_holds_role(r), "claim",
         (json_int_t)ovnha_pacemaker_claim(r), "unmanaged",
-        ovnha_membership_is_unmanaged(r), "rival", ovnha_membership_has_rival(r),
+        ovnha_view_is_unmanaged(r), "rival", ovnha_view_has_rival(r),
         "relay-keys", ovnha_feeders_relay_keys(r));
 }
 

@@ -17,6 +17,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 /* Peers report within milliseconds of a join.  Until this time has passed, a missing
  * report means nothing. */
@@ -67,7 +68,7 @@ static void joined(void *aux)
         ovnha_resident_tell_beat(
             r); /* a new daemon needs the streams to adopt its gates */
     }
-    ovnha_resident_assert_record(r);
+    ovnha_view_refresh(r);
     ovnha_resident_repeat_score(r);
 }
 

@@ -25,6 +25,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 /* Positions are exchanged once a second, so a replica that keeps up can appear to be two
  * seconds behind. */
@@ -488,7 +489,7 @@ bool ovnha_resident_defer_if_lagging(struct resident *r,
     const char *better = applies ? find_better_node(r, &is_candidate) : NULL;
     const int patience = better ? ovnha_peers_recovery_ms(r) : 0;
     const bool has_expired = ovnha_resident_lasts(
-        &r->peers->deferral.since, better && !ovnha_membership_is_unmanaged(r), patience);
+        &r->peers->deferral.since, better && !ovnha_view_is_unmanaged(r), patience);
 
     r->peers->deferral.waits = better && (is_candidate || !has_expired);
     if (r->peers->deferral.waits) {

@@ -13,6 +13,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* A node may be removed from the cluster long after it was lost. */
 #define NODES_MS 30000
@@ -78,7 +79,7 @@ static void leave_out_spare_nodes(const struct resident *r, struct ovnha_voters 
         const char *node = nodes->voter[i].node;
 
         if (!ovnha_resident_is_there(r, node) &&
-            strcmp(ovnha_membership_former_active(r), node) != 0) {
+            strcmp(ovnha_view_former_active(r), node) != 0) {
             ovnha_voters_remove(nodes, node);
         }
     }
@@ -172,17 +173,18 @@ static bool depends_on_absent(const struct resident *r)
             ovnha_resident_may_acknowledge(r));
 }
 
-/* Its helper may be gone while its servers serve: unless that one has said that nobody
- * runs them, Pacemaker is asked for the node. */
+/* The servers of a node can outlive its daemon, so Pacemaker must confirm that it is off.
+ * An earlier view may be about an earlier absence. */
 static void look_for(struct resident *r, struct ovnha_partner *partner)
 {
-    struct ovnha_err err;
-
     if (partner->leaves) {
         partner->off = partner->went = true;
-    } else if (r->cluster->ops->node_is_off(r->cluster, partner->node, &partner->off,
-                                            &partner->went, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
+    } else if (ovnha_view_await_since(r, ovnha_membership_changed_at(r)) == OVNHA_YES) {
+        partner->off = ovnha_view_node(r, partner->node).is_off;
+        partner->went = ovnha_view_node(r, partner->node).went;
+    }
+    if (!partner->off) {
+        ovnha_view_refresh(r);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 
 static bool is_active(const struct resident *r)
 {
@@ -74,15 +75,14 @@ static void note_failures(struct resident_reachability *self)
 void ovnha_search_update(struct resident *r)
 {
     struct resident_reachability *self = r->reachability;
-    struct ovnha_search_facts facts = {.is_active = is_active(r),
-                                       .n_failing = count_failing(r),
-                                       .may_move =
-                                           self->outage == OVNHA_MAY_MOVE &&
-                                           r->context->params.move_if_not_served &&
-                                           !ovnha_membership_is_unmanaged(r),
-                                       .has_active = self->generation[0] != '\0',
-                                       .last_turn = last_turn(r),
-                                       .n_failed = failed_by_active(r)};
+    struct ovnha_search_facts facts = {
+        .is_active = is_active(r),
+        .n_failing = count_failing(r),
+        .may_move = self->outage == OVNHA_MAY_MOVE &&
+                    r->context->params.move_if_not_served && !ovnha_view_is_unmanaged(r),
+        .has_active = self->generation[0] != '\0',
+        .last_turn = last_turn(r),
+        .n_failed = failed_by_active(r)};
 
     for (size_t i = 0; i < self->n_ports; i++) {
         facts.has_active =
@@ -234,7 +234,7 @@ const char *ovnha_reachability_reason_to_stay(const struct resident *r)
         break;
     }
     return !r->context->params.move_if_not_served ? "move_if_not_served is off"
-           : ovnha_membership_is_unmanaged(r)     ? "the resource is unmanaged"
+           : ovnha_view_is_unmanaged(r)           ? "the resource is unmanaged"
                                                   : "";
 }
 

@@ -13,6 +13,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* After a promotion by Pacemaker its notification arrives within this time, and the CIB
  * is not read during the failover. */
@@ -20,15 +21,6 @@
 
 #define RETRY_MS  5000
 #define FOLLOW_MS 20000
-
-static bool is_off(struct resident *r, const char *node)
-{
-    bool off = false, went = false;
-
-    return r->cluster->ops->node_is_off(r->cluster, node, &off, &went, NULL) ==
-               OVNHA_OK &&
-           off;
-}
 
 enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual)
 {
@@ -46,7 +38,7 @@ enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_
     }
     /* Pacemaker has dealt with a node outside the membership before it promotes. */
     return ovnha_resident_is_cluster_member(r, node->id) ||
-                   (is_manual && !is_off(r, active))
+                   (is_manual && !ovnha_view_node(r, active).is_off)
                ? OVNHA_ACTIVE_UNHEARD
                : OVNHA_ACTIVE_RETIRED;
 }
@@ -64,15 +56,10 @@ static bool has_missed_promotion(const struct resident *r)
 }
 
 /* A node in maintenance beside a managed active is left alone. */
-static bool may_follow(struct resident *r)
+static bool may_follow(const struct resident *r)
 {
-    bool managed = true;
-
-    ovnha_resident_read_policy(r);
-    return !ovnha_membership_is_unmanaged(r) ||
-           (r->cluster->ops->is_managed(r->cluster, ovnha_sync_record(r)->active,
-                                        &managed, NULL) == OVNHA_OK &&
-            !managed);
+    return !ovnha_view_is_unmanaged(r) ||
+           ovnha_view_node(r, ovnha_sync_record(r)->active).is_unmanaged;
 }
 
 void ovnha_resident_follow_recorded_active(struct resident *r)
@@ -88,7 +75,8 @@ void ovnha_resident_follow_recorded_active(struct resident *r)
             0 ||
         !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + NOTIFIED_MS,
                                now) ||
-        !ovnha_deadline_passed(r->roles->follow_at, now)) {
+        !ovnha_deadline_passed(r->roles->follow_at, now) ||
+        ovnha_view_await(r) == OVNHA_UNKNOWN) {
         return;
     }
     r->roles->follow_at = ovnha_deadline_after(now, RETRY_MS);

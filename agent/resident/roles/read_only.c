@@ -17,6 +17,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 #define STOP_SERVING_MS 10000
 
@@ -88,10 +89,10 @@ void ovnha_resident_lose_corosync(struct resident *r)
 void ovnha_resident_stop_without_corosync(struct resident *r)
 {
     ovnha_resident_look(r);
-    ovnha_resident_read_saved_policy(r);
+    ovnha_view_read_saved(r);
     if (!ovnha_resident_may_write(r)) {
         qb_loop_stop(r->loop);
-    } else if (ovnha_membership_is_unmanaged(r)) {
+    } else if (ovnha_view_is_unmanaged(r)) {
         qb_log(LOG_WARNING, "corosync is gone: this copy stays writable, since it is not "
                             "managed");
         if (ovnha_synchronous_is_on(r)) {

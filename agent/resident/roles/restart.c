@@ -25,6 +25,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/restart_limits.h"
 
 /* Until replicas have found out that their sessions have ended, and said so. */
@@ -54,7 +55,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
         .copy = ovnha_instance_facts(r),
         .served = true,
         .quorate = ovnha_resident_quorum(r),
-        .managed = ovnha_resident_is_managed(r),
+        .managed = !ovnha_view_is_unmanaged(r),
         .is_recorded_active =
             strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
             !ovnha_sync_record(r)->attempt_node[0],
@@ -148,6 +149,10 @@ void ovnha_resident_recover(struct resident *r)
     if (ovnha_pacemaker_job(r) == RESIDENT_NORTHD) {
         ovnha_resident_cancel_job(r); /* clients wait */
     }
+    if (!r->roles->restart.asked_at && ovnha_view_await(r) == OVNHA_UNKNOWN) {
+        r->roles->restart.near_until = ovnha_deadline_after(ovnha_now(), DEATH_MS);
+        return;
+    }
     decide(r, &verdict);
     if (verdict.recovery != OVNHA_RECOVERY_LATER || !r->roles->restart.put_off) {
         qb_log(LOG_NOTICE, OVNHA_LINE_RECOVERY, ovnha_recovery_to_str(verdict.recovery),
@@ -191,7 +196,8 @@ static bool may_resume(struct resident *r)
     return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
            ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY &&
            !*ovnha_resident_write_trouble(r) && ovnha_resident_may_begin(r) &&
-           (ovnha_resident_is_managed(r) || ovnha_membership_has_rival(r));
+           (!ovnha_view_is_unmanaged(r) || ovnha_view_has_rival(r)) &&
+           ovnha_view_await(r) == OVNHA_YES;
 }
 
 void ovnha_resident_resume(struct resident *r)

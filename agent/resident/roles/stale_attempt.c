@@ -16,6 +16,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* Next to a node that serves, no promotion is legitimate, and a restore opens its own
  * attempt at once. */
@@ -66,8 +67,7 @@ static const char *find_attempt(const struct resident *r)
             return peer->kept.attempt_node;
         }
     }
-    return own->attempt_node[0] && !ovnha_membership_is_unmanaged(r) ? own->attempt_node
-                                                                     : NULL;
+    return own->attempt_node[0] && !ovnha_view_is_unmanaged(r) ? own->attempt_node : NULL;
 }
 
 void ovnha_resident_replace_stale_attempt(struct resident *r)

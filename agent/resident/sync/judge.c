@@ -20,6 +20,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
 {
@@ -32,8 +33,8 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     facts->has_acknowledged = ovnha_peers_has_acknowledged(r);
     facts->quorate = ovnha_resident_quorum(r);
     facts->serve_without_quorum =
-        strcmp(ovnha_membership_no_quorum_policy(r), "freeze") == 0 ||
-        (ovnha_membership_is_unmanaged(r) && !ovnha_membership_has_rival(r));
+        strcmp(ovnha_view(r)->no_quorum_policy, "freeze") == 0 ||
+        (ovnha_view_is_unmanaged(r) && !ovnha_view_has_rival(r));
     facts->synchronous = ovnha_synchronous_is_on(r);
     facts->strict = facts->synchronous && r->context->params.synchronous_strict;
     ovnha_resident_all_nodes(r, &facts->configured);
@@ -56,7 +57,7 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     ovnha_sync_add_power_facts(r, facts);
     facts->attachments = *ovnha_instance_attachments(r);
     ovnha_text_copy(facts->former_active, sizeof facts->former_active,
-                    ovnha_membership_former_active(r));
+                    ovnha_view_former_active(r));
     ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, ovnha_peers_withdrawn(r));
     facts->marks_known = ovnha_instance_marks_known(r);
     facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
@@ -193,13 +194,8 @@ bool ovnha_sync_is_unverified(const struct resident *r)
 
 void ovnha_resident_judge_anew(struct resident *r)
 {
-    struct ovnha_err err;
-
     ovnha_resident_look(r);
-    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-    }
-    ovnha_resident_read_former_active(r);
+    ovnha_sync_obey_shared(r);
     ovnha_resident_live_through(r);
     ovnha_resident_judge(r);
 }
@@ -237,6 +233,19 @@ static json_t *databases_to_json(const struct resident *r)
     return databases;
 }
 
+static json_t *bans_to_json(const struct resident *r)
+{
+    const struct resident_view *view = ovnha_view(r);
+    json_t *bans = json_object();
+
+    for (size_t i = 0; i < view->n_nodes; i++) {
+        if (view->node[i].ban[0]) {
+            json_object_set_new(bans, view->node[i].name, json_string(view->node[i].ban));
+        }
+    }
+    return bans;
+}
+
 static json_t *awaited_to_json(const struct resident *r)
 {
     json_t *awaited = json_array();
@@ -259,7 +268,7 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
         "reason", lineage->reason, "record", record, "attachment",
         ovnha_instance_attachment(r), "confirmed", ovnha_instance_is_confirmed(r),
         "serving", ovnha_resident_is_serving(r), "nodes", nodes_to_json(r), "files",
-        ovnha_resident_files_to_json(r), "banned", r->cluster->ops->get_bans(r->cluster),
+        ovnha_resident_files_to_json(r), "banned", bans_to_json(r),
         "node", ovnha_instance_node(r), "databases", databases_to_json(r), "record-file",
         r->context->paths.record, "awaited", awaited_to_json(r), "first", lineage->first);
 

@@ -16,6 +16,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/view.h"
 
 static bool is_complete(const struct resident *r)
 {
@@ -90,7 +91,7 @@ static bool may_have_to_wait(const struct resident *r)
 void ovnha_sync_time_power_wait(struct resident *r)
 {
     const bool has_deadline = may_have_to_wait(r) && !r->context->params.synchronous &&
-                              !ovnha_membership_is_unmanaged(r) && lacks_report(r);
+                              !ovnha_view_is_unmanaged(r) && lacks_report(r);
     const bool has_final_barrier = *ovnha_final_state_barrier(r);
 
     r->sync->reports_overdue =

@@ -34,13 +34,10 @@ struct resident_store {
 struct resident_sync {
     struct resident_store store;
     struct ovnha_repl_state record; /* as in the file */
-    struct ovnha_repl_state shared; /* as last read from the CIB */
     char unreadable[OVNHA_UNREADABLE_SIZE];
-    bool unkept;           /* the last write of the file failed */
-    bool unshared;         /* the CIB may lack a record that this node made */
-    ovnha_msec share_at;   /* the earliest time to write it there */
-    ovnha_msec recheck_at; /* when the active node next compares the CIB's record */
-    int recheck_ms;
+    bool unkept;         /* the last write of the file failed */
+    bool unshared;       /* the CIB may lack a record that this node made */
+    ovnha_msec share_at; /* the earliest time to write it there */
 
     /* upkeep.c: since when each condition has held, or 0. */
     ovnha_msec unrecorded; /* a replica cannot be removed from the in-sync set */
@@ -60,8 +57,6 @@ struct resident_sync {
     bool kept_power;
     bool candidate;
     bool ineligible;
-    bool barred;           /* by a ban, a rule or maintenance mode */
-    ovnha_msec barred_due; /* when that is read again */
 
     /* power_wait.c */
     ovnha_msec silent_since; /* an awaited node has not reported; or 0 */
@@ -78,8 +73,6 @@ enum ovnha_result ovnha_sync_store(struct resident *r,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 /* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
 void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
-/* Stores `shared` if it supersedes this node's record and is related to it. */
-void ovnha_sync_obey_shared(struct resident *r);
 
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */
@@ -88,6 +81,8 @@ void ovnha_sync_watch_promotion(struct resident *r);
 /* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
 void ovnha_sync_continuity_established(struct resident *r);
 
+/* Whether the next update of the CIB is not due yet. */
+bool ovnha_sync_postpones_sharing(const struct resident *r);
 /* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                                                const struct ovnha_repl_state *fresh,

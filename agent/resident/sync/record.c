@@ -15,6 +15,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
+#include "agent/resident/view.h"
 #include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
@@ -28,10 +29,6 @@
  * to start the clients' address here: so that is waited for, a bit longer. */
 #define OPEN_SHARED_MS 1000
 #define ADDRESS_MS     2000
-
-/* The CIB's record can be set back at any time, most likely by a tool that read the
- * configuration just before the record changed.  The intervals double after each change. */
-#define RECHECK_MAX_MS 64000
 
 /* Each time the configuration was replaced in the few milliseconds since it was read. */
 #define SET_BACK_TRIES 3
@@ -47,24 +44,21 @@
         free(record_text);                                                               \
     } while (0)
 
-static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *err)
+static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_repl_state shared;
-    const enum ovnha_result result =
-        r->cluster->ops->read_record(r->cluster, &shared, err);
+    const struct resident_view *view = ovnha_view(r);
 
-    if (result == OVNHA_OK) {
-        if (ovnha_promotion_are_unrelated(&shared, &r->sync->shared)) {
-            r->sync->recheck_at = ovnha_now();
-        }
-        r->sync->shared = shared;
+    if (!view->is_known) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
     }
-    return result;
+    return view->record_error.text[0]
+               ? ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s", view->record_error.text)
+               : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_err *err)
 {
-    const enum ovnha_result result = look_at_shared(r, err);
+    const enum ovnha_result result = check_shared(r, err);
 
     if (result == OVNHA_OK) {
         ovnha_sync_obey_shared(r);
@@ -91,9 +85,6 @@ void ovnha_resident_load_record(struct resident *r)
     }
     ovnha_final_state_load(r);
     r->sync->had_final_barrier = *ovnha_final_state_barrier(r);
-    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-    }
 }
 
 /*
@@ -128,47 +119,29 @@ static enum ovnha_result may_change(const struct resident *r,
     return OVNHA_OK;
 }
 
-/* When nobody says whether the CIB took it, the CIB may say so itself. */
-static enum ovnha_result swap_shared(struct resident *r,
-                                     const struct ovnha_repl_state *fresh,
-                                     struct ovnha_err *err)
-{
-    enum ovnha_result result =
-        r->cluster->ops->swap_record(r->cluster, &r->sync->shared, fresh, err);
-    struct ovnha_repl_state shared;
-
-    if (result != OVNHA_OK && result != OVNHA_ERR_CONFLICT &&
-        result != OVNHA_ERR_UNAVAILABLE &&
-        r->cluster->ops->read_record(r->cluster, &shared, NULL) == OVNHA_OK &&
-        ovnha_repl_same(&shared, fresh)) {
-        result = OVNHA_OK;
-    }
-    if (result == OVNHA_OK) {
-        r->sync->shared = *fresh;
-    }
-    return result;
-}
-
 /* Whoever replaces the configuration as a whole, as pcs does, puts back what the record
  * was when he read it.  What is older than the one that this record is made from is no
  * reason to stop: nobody obeys it.  A newer one is. */
 static bool was_set_back(const struct resident *r, const struct ovnha_repl_state *known)
 {
-    return !ovnha_repl_exists(&r->sync->shared) || ovnha_sync_shared_is_foreign(r) ||
-           (ovnha_repl_compare(known, &r->sync->shared) > 0 &&
+    const struct ovnha_repl_state *shared = ovnha_sync_shared(r);
+
+    return !ovnha_repl_exists(shared) || ovnha_sync_shared_is_foreign(r) ||
+           ((ovnha_repl_compare(known, shared) > 0 || ovnha_repl_same(known, shared)) &&
             !ovnha_promotion_are_unrelated(known, &r->sync->record));
 }
 
-static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_state *fresh,
-                                 struct ovnha_err *err)
+/* The view can be older than `before`, this node's record until now. */
+static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_state *before,
+                                 const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
-    const struct ovnha_repl_state known = r->sync->shared;
-    enum ovnha_result result = swap_shared(r, fresh, err);
+    const struct ovnha_repl_state known = *ovnha_sync_shared(r);
+    enum ovnha_result result = ovnha_view_swap_record(r, fresh, err);
 
     for (int i = 0; i < SET_BACK_TRIES && result == OVNHA_ERR_CONFLICT &&
-                    look_at_shared(r, NULL) == OVNHA_OK && was_set_back(r, &known);
+                    (was_set_back(r, &known) || was_set_back(r, before));
          i++) {
-        result = swap_shared(r, fresh, err);
+        result = ovnha_view_swap_record(r, fresh, err);
     }
     return result;
 }
@@ -182,7 +155,7 @@ static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_sta
  * outcome is then one that tests/model explores: all went well; or the maker died, or
  * merely stopped, between file and CIB, which until then has the older record.  A swap
  * that comes late brings what the file has, or finds another one in the CIB and does
- * nothing.  The active puts it right (ovnha_resident_assert_record()); a promotion is
+ * nothing.  The active puts it right (ovnha_resident_share_record()); a promotion is
  * refused and tried anew, above this one. */
 static void after_failure(struct resident *r, const struct ovnha_repl_state *before,
                           enum ovnha_result result)
@@ -202,7 +175,7 @@ static void after_failure(struct resident *r, const struct ovnha_repl_state *bef
     }
 }
 
-/* In the place of r->sync->shared. */
+/* In the place of ovnha_sync_shared(). */
 static enum ovnha_result put(struct resident *r, const struct ovnha_repl_state *fresh,
                              struct ovnha_err *err)
 {
@@ -213,7 +186,7 @@ static enum ovnha_result put(struct resident *r, const struct ovnha_repl_state *
         ovnha_err_wrap(err, "cannot save the replication state on this node");
         return result;
     }
-    result = swap_in(r, fresh, err);
+    result = swap_in(r, &before, fresh, err);
     if (result != OVNHA_OK) {
         after_failure(r, &before, result);
         return result;
@@ -270,17 +243,17 @@ static bool awaits_address(const struct resident *r)
            !ovnha_client_address_is_here(address);
 }
 
-static bool is_to_be_shared(const struct resident *r)
+bool ovnha_sync_postpones_sharing(const struct resident *r)
 {
-    return r->sync->unshared && ovnha_deadline_passed(r->sync->share_at, ovnha_now()) &&
-           !awaits_address(r);
+    return r->sync->unshared &&
+           (!ovnha_deadline_passed(r->sync->share_at, ovnha_now()) || awaits_address(r));
 }
 
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                                                const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err)
 {
-    return r->sync->unshared && !is_to_be_shared(r)
+    return ovnha_sync_postpones_sharing(r)
                ? put_ahead(r, fresh, err)
                : ovnha_resident_change_record(r, fresh, err);
 }
@@ -288,9 +261,9 @@ enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
 /* Whether the CIB has this node's record, an older one or a foreign one. */
 static bool shared_is_ours(const struct resident *r)
 {
-    return !ovnha_repl_exists(&r->sync->shared) ||
-           ovnha_repl_same(&r->sync->shared, &r->sync->record) ||
-           ovnha_repl_compare(&r->sync->record, &r->sync->shared) > 0 ||
+    return !ovnha_repl_exists(ovnha_sync_shared(r)) ||
+           ovnha_repl_same(ovnha_sync_shared(r), &r->sync->record) ||
+           ovnha_repl_compare(&r->sync->record, ovnha_sync_shared(r)) > 0 ||
            ovnha_sync_shared_is_foreign(r);
 }
 
@@ -301,13 +274,13 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
     enum ovnha_result result = may_change(r, fresh, err);
 
     if (result == OVNHA_OK) {
-        result = look_at_shared(r, err);
+        result = check_shared(r, err);
     }
     if (result == OVNHA_OK && !shared_is_ours(r)) {
         ovnha_sync_obey_shared(r);
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
                           "the CIB has a newer replication state, written by %s",
-                          r->sync->shared.active);
+                          ovnha_sync_shared(r)->active);
     }
     return result == OVNHA_OK ? put(r, fresh, err) : result;
 }
@@ -324,23 +297,15 @@ static bool may_share(const struct resident *r)
            ovnha_resident_quorum(r) == OVNHA_YES;
 }
 
-void ovnha_resident_assert_record(struct resident *r)
+static bool is_to_be_shared(const struct resident *r)
 {
-    struct ovnha_err err;
-    enum ovnha_result result = ovnha_resident_read_shared(r, &err);
-    const bool lacks_ours = result == OVNHA_OK && shared_is_ours(r) &&
-                            !ovnha_repl_same(&r->sync->shared, &r->sync->record);
-
-    if (lacks_ours && may_share(r)) {
-        result = swap_shared(r, &r->sync->record, &err);
-    }
-    if (result != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-    } else if (!lacks_ours || may_share(r)) {
-        r->sync->unshared = false;
-    }
+    return (r->sync->unshared ? !ovnha_sync_postpones_sharing(r)
+                              : ovnha_resident_phase(r) == RESIDENT_SERVING) &&
+           may_share(r);
 }
 
+/* The CIB's record can be set back at any time, most likely by a tool that read the
+ * configuration just before the record changed. */
 void ovnha_resident_share_record(struct resident *r)
 {
     struct ovnha_err err;
@@ -349,17 +314,20 @@ void ovnha_resident_share_record(struct resident *r)
     if (r->sync->unkept && ovnha_sync_store(r, &r->sync->record, &err) == OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s is writable again", r->context->paths.record);
         ovnha_resident_tell(r);
-        (void)!ovnha_resident_read_shared(r, &err); /* what was missed */
     }
-    if (is_to_be_shared(r)) {
-        ovnha_resident_assert_record(r);
-    } else if (!r->sync->unshared && ovnha_resident_phase(r) == RESIDENT_SERVING &&
-               ovnha_resident_quorum(r) == OVNHA_YES &&
-               ovnha_deadline_passed(r->sync->recheck_at, ovnha_now())) {
-        r->sync->recheck_ms = r->sync->recheck_ms < RECHECK_MAX_MS
-                                  ? 2 * r->sync->recheck_ms
-                                  : RECHECK_MAX_MS;
-        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
-        ovnha_resident_assert_record(r);
+    if (check_shared(r, NULL) != OVNHA_OK) {
+        return;
+    }
+    if (!r->sync->unkept) {
+        ovnha_sync_obey_shared(r);
+    }
+    if (!shared_is_ours(r) || ovnha_repl_same(ovnha_sync_shared(r), &r->sync->record)) {
+        r->sync->unshared = false;
+    } else if (is_to_be_shared(r) && ovnha_view_await(r) == OVNHA_YES) {
+        if (ovnha_view_swap_record(r, &r->sync->record, &err) == OVNHA_OK) {
+            r->sync->unshared = false;
+        } else {
+            qb_log(LOG_WARNING, "%s", err.text);
+        }
     }
 }

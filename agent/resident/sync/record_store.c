@@ -22,9 +22,6 @@
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 
-/* The first interval of ovnha_resident_share_record(). */
-#define RECHECK_FIRST_MS 4000
-
 /* On a slow disk, a write waits behind the flushes of the servers and of the journal, and
  * shows no progress meanwhile. */
 #define QUEUED_FLUSHES 3
@@ -74,8 +71,6 @@ static enum ovnha_result conclude(struct resident *r, int errnum, struct ovnha_e
     r->sync->unkept = errnum != 0;
     if (errnum == 0) {
         r->sync->record = r->sync->store.writing;
-        r->sync->recheck_ms = RECHECK_FIRST_MS;
-        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
     }
     return ovnha_state_result(errnum, r->context->paths.record, err);
 }
@@ -183,8 +178,8 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_stat
 
 void ovnha_sync_obey_shared(struct resident *r)
 {
-    if (!ovnha_promotion_are_unrelated(&r->sync->shared, &r->sync->record)) {
-        ovnha_resident_obey_record(r, &r->sync->shared, false);
+    if (!ovnha_promotion_are_unrelated(ovnha_sync_shared(r), &r->sync->record)) {
+        ovnha_resident_obey_record(r, ovnha_sync_shared(r), false);
     }
 }
 

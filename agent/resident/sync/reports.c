@@ -72,7 +72,7 @@ static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *f
 {
     struct ovnha_voters nodes;
 
-    if (ovnha_repl_exists(&r->sync->record) || ovnha_repl_exists(&r->sync->shared)) {
+    if (ovnha_repl_exists(&r->sync->record) || ovnha_repl_exists(ovnha_sync_shared(r))) {
         ovnha_resident_all_nodes(r, &nodes);
     } else {
         ovnha_resident_candidates(r, &nodes);
@@ -91,7 +91,7 @@ void ovnha_sync_gather_reports(const struct resident *r,
     facts->quorate = ovnha_resident_quorum(r);
     name_nodes(r, facts);
     add_reports(r, facts);
-    facts->shared = r->sync->shared;
+    facts->shared = *ovnha_sync_shared(r);
     facts->lived_through = r->sync->lived_through;
 }
 
@@ -99,7 +99,7 @@ bool ovnha_sync_shared_is_foreign(const struct resident *r)
 {
     struct ovnha_promotion_facts facts;
 
-    if (!ovnha_promotion_are_unrelated(&r->sync->shared, &r->sync->record)) {
+    if (!ovnha_promotion_are_unrelated(ovnha_sync_shared(r), &r->sync->record)) {
         return false;
     }
     ovnha_sync_gather_reports(r, &facts);

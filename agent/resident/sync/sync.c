@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "agent/resident/instance.h"
+#include "agent/resident/view.h"
 
 struct resident_sync *ovnha_sync_create(void)
 {
@@ -24,7 +25,7 @@ const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r)
 
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r)
 {
-    return &r->sync->shared;
+    return &ovnha_view(r)->record;
 }
 
 const char *ovnha_sync_unreadable(const struct resident *r)

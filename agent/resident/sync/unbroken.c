@@ -24,9 +24,6 @@
 #include "agent/resident/takeover.h"
 #include "agent/state/writer.h"
 
-/* How late this node learns that it cannot be promoted. */
-#define BARRED_MS 5000
-
 /* A new daemon reads what the previous one has stored.  A start that finds a torn
  * file removes the file `unbroken`, and leaves `kept-power`. */
 void ovnha_resident_load_unbroken(struct resident *r)
@@ -64,17 +61,6 @@ void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
  * What follows from it.
  */
 
-/* One in standby is no case: it runs nothing.  Read only while it matters, and then often
- * enough for a person who waits. */
-static bool is_barred(struct resident *r)
-{
-    if (ovnha_deadline_passed(r->sync->barred_due, ovnha_now())) {
-        r->sync->barred = ovnha_takeover_is_barred(r);
-        r->sync->barred_due = ovnha_deadline_after(ovnha_now(), BARRED_MS);
-    }
-    return r->sync->barred;
-}
-
 static bool has_lagging_entry(const struct ovnha_repl_state *record)
 {
     for (size_t i = 0; i < record->in_sync.n; i++) {
@@ -97,7 +83,7 @@ void ovnha_resident_update_candidate(struct resident *r)
         !ovnha_resident_serving_peer(r);
     const bool is_lagging =
         ovnha_repl_is_lagging(&r->sync->record, ovnha_instance_node(r));
-    const bool is_offered = applies && candidacy == OVNHA_MAY && !is_barred(r);
+    const bool is_offered = applies && candidacy == OVNHA_MAY && !ovnha_takeover_is_barred(r);
     const bool candidate = is_offered && !is_lagging;
     const bool is_ruled_out = candidacy == OVNHA_MAY_NOT ||
                               (applies && is_lagging && candidacy == OVNHA_MUST_WAIT &&

@@ -15,11 +15,35 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 /* How long what a replica misses may be acknowledged while the record still names it.
  * Longer than the CIB takes to find a new coordinator when the host that was lost ran
  * it: that is no reason to stop serving. */
 #define UNRECORDED_MS 10000
+
+/* For a current view after a loss of quorum: the policy may have just changed. */
+#define POLICY_MS 300
+
+static bool may_be_postponed(const struct ovnha_duty *task)
+{
+    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE ||
+           task->can_wait;
+}
+
+/* The loop waits for a swap, so none begins before the CIB has shown that it responds. */
+static bool awaits_view(struct resident *r, const struct ovnha_duty *task)
+{
+    const ovnha_msec changed_at = ovnha_membership_changed_at(r);
+
+    if (task->kind == OVNHA_DUTY_STOP_SERVING) {
+        return ovnha_view_await_since(r, changed_at) == OVNHA_UNKNOWN &&
+               !ovnha_deadline_passed(changed_at + POLICY_MS, ovnha_now());
+    }
+    return task->kind != OVNHA_DUTY_WRITE_TOKEN &&
+           !(may_be_postponed(task) && ovnha_sync_postpones_sharing(r)) &&
+           ovnha_view_await(r) == OVNHA_UNKNOWN;
+}
 
 static enum ovnha_result write_token(struct resident *r, const struct ovnha_duty *task,
                                      struct ovnha_err *err)
@@ -48,10 +72,8 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
     if (!ovnha_duty_fulfil(facts, task, &fresh)) {
         return OVNHA_OK;
     }
-    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE ||
-                   task->can_wait
-               ? ovnha_resident_add_to_record(r, &fresh, err)
-               : ovnha_resident_change_record(r, &fresh, err);
+    return may_be_postponed(task) ? ovnha_resident_add_to_record(r, &fresh, err)
+                                  : ovnha_resident_change_record(r, &fresh, err);
 }
 
 /* While the record cannot say that a replica left, it would be promoted without what
@@ -65,7 +87,7 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                              failed ||
                                  (r->sync->unshared && r->sync->record.leaving.n > 0),
                              UNRECORDED_MS) &&
-        !ovnha_membership_is_unmanaged(r)) {
+        !ovnha_view_is_unmanaged(r)) {
         ovnha_resident_turn_read_only(
             r, "cannot remove a disconnected replica from the in-sync set");
         r->sync->unrecorded = 0;
@@ -96,7 +118,7 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 {
     const bool matters = facts->serving && r->sync->record.voters.n > 0 &&
                          !facts->serve_without_quorum &&
-                         strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
+                         strcmp(ovnha_view(r)->no_quorum_policy, "ignore") != 0;
     struct ovnha_err why;
 
     note_progress(r, facts);
@@ -164,6 +186,10 @@ bool ovnha_resident_keep_up(struct resident *r)
     if (task.kind == OVNHA_DUTY_NOTHING) {
         watch_leaving(r, &task, OVNHA_OK);
         return false;
+    }
+    if (awaits_view(r, &task)) {
+        watch_leaving(r, &task, OVNHA_ERR_UNAVAILABLE);
+        return task.kind == OVNHA_DUTY_STOP_SERVING;
     }
     result = do_task(r, &facts, &task, &err);
     if (result == OVNHA_OK) {

@@ -12,6 +12,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/gate_tasks.h"
 
 static void flushed(json_t *report, void *aux)
@@ -65,7 +66,7 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
                                             .all_gates_hold = all_gates_hold(r),
                                             .strict =
                                                 r->context->params.synchronous_strict,
-                                            .is_managed = ovnha_resident_is_managed(r)};
+                                            .is_managed = !ovnha_view_is_unmanaged(r)};
 
     switch (ovnha_flush_decide(&facts)) {
     case OVNHA_FLUSH_START:

@@ -15,6 +15,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
 
 static const struct ovnha_restart_rate restart_rate = {.max = GATE_RESTARTS_MAX,
@@ -78,8 +79,10 @@ static void restart(struct resident_gate *gate)
         !ovnha_restart_rate_allows(&restart_rate, gate->restarted_at, ovnha_now());
 
     gate->failed_at = gate->failed_at ? gate->failed_at : ovnha_now();
-    if (is_frequent && ovnha_resident_is_managed(gate->r)) {
-        give_up(gate);
+    if (is_frequent && !ovnha_view_is_unmanaged(gate->r)) {
+        if (ovnha_resident_is_managed(gate->r)) {
+            give_up(gate);
+        }
         return;
     }
     qb_log(LOG_WARNING, "the gate of %s %s: restarting it", ovnha_gate_name(gate),

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <ovnha/recovery.h>
+#include <ovnha/text.h>
 
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
@@ -14,11 +15,9 @@
 #include "agent/resident/reachability.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 #define TAKING_OVER_MS 3000
-
-/* How long an answer from the CIB is used. */
-#define CIB_MS 1000
 
 /* The CIB changes during a move, which a forecast would slow down. */
 #define PREPARE_MS 3000
@@ -27,50 +26,17 @@
  * The CIB.
  */
 
-/* This node in particular.  While the whole resource is unmanaged no node is promoted,
- * and afterwards this one is as good a choice as before. */
-static bool is_in_maintenance(const struct resident *r, const char *node)
-{
-    bool here = true, elsewhere = true;
-    struct ovnha_err err;
-
-    return r->cluster->ops->is_managed(r->cluster, node, &here, &err) == OVNHA_OK &&
-           !here &&
-           r->cluster->ops->is_managed(r->cluster, "", &elsewhere, &err) == OVNHA_OK &&
-           elsewhere;
-}
-
+/* While the whole resource is unmanaged no node is promoted, and afterwards each is as
+ * good a choice as before. */
 static unsigned in_cib(const struct resident *r, const char *node)
 {
-    json_t *bans = r->cluster->ops->get_bans(r->cluster);
-    const bool is_banned = json_object_get(bans, node) != NULL;
-
-    json_decref(bans);
-    return ovnha_impediment_if(is_banned, OVNHA_IS_BANNED) |
-           ovnha_impediment_if(is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
-}
-
-static void read_version(const struct resident *r)
-{
-    struct cib_version *version = &r->takeover->version;
-    struct ovnha_err err;
-
-    if (r->cluster->ops->get_property(r->cluster, OVNHA_CIB_VERSION, version->text,
-                                      sizeof version->text, &err) != OVNHA_OK) {
-        version->text[0] = '\0';
-    }
+    return ovnha_impediment_if(ovnha_view_node(r, node).ban[0], OVNHA_IS_BANNED) |
+           ovnha_impediment_if(ovnha_view_is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
 }
 
 static unsigned read_cib(const struct resident *r, size_t p)
 {
-    struct resident_prospect *prospect = &r->takeover->prospect[p];
-
-    if (ovnha_deadline_passed(prospect->cib_due, ovnha_now())) {
-        prospect->in_cib = in_cib(r, ovnha_peers_at(r, p)->state.node);
-        read_version(r);
-        prospect->cib_due = ovnha_deadline_after(ovnha_now(), CIB_MS);
-    }
-    return prospect->in_cib;
+    return in_cib(r, ovnha_peers_at(r, p)->state.node);
 }
 
 unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p, enum forecast_age age)
@@ -183,7 +149,8 @@ static bool is_impeded(const struct resident *r, size_t p, enum ovnha_impediment
 
 bool ovnha_takeover_is_impeded(const struct resident *r, size_t p)
 {
-    return is_impeded(r, p, OVNHA_IS_STOPPED, 0) || read_cib(r, p);
+    return is_impeded(r, p, OVNHA_IS_STOPPED, 0) || read_cib(r, p) ||
+           !ovnha_view(r)->is_known;
 }
 
 enum resident_successor ovnha_takeover_find(struct resident *r,
@@ -196,7 +163,6 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
         if (is_impeded(r, p, motive, 0)) {
             continue;
         }
-        r->takeover->prospect[p].cib_due = 0; /* the answer cannot be revised */
         const unsigned more =
             ovnha_takeover_ask_pacemaker(r, p, has_role ? FORECAST_KEPT : FORECAST_NONE);
 
@@ -207,9 +173,11 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
         const bool stands = motive == OVNHA_IS_NOT_READY &&
                             r->takeover->prospect[p].in_forecast == OVNHA_LACKS_ADDRESS;
 
-        found = has_role && !stands && ovnha_task_is_pending(&r->takeover->forecast)
-                    ? SUCCESSOR_PENDING
-                    : SUCCESSOR_REFUSED;
+        const bool is_pending =
+            ovnha_task_is_pending(&r->takeover->forecast) ||
+            ovnha_view(r)->read_at < r->takeover->prospect[p].ended_at;
+
+        found = has_role && !stands && is_pending ? SUCCESSOR_PENDING : SUCCESSOR_REFUSED;
     }
     return found;
 }
@@ -239,7 +207,8 @@ void ovnha_takeover_prepare(struct resident *r)
     if (!crash_may_move(r)) {
         return;
     }
-    read_version(r);
+    ovnha_text_copy(self->version.text, sizeof self->version.text,
+                    ovnha_view(r)->version);
     const bool is_steady = before.text[0] && strcmp(before.text, self->version.text) == 0;
 
     for (size_t p = 0; is_steady && p < ovnha_peers_count(r); p++) {

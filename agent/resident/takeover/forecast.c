@@ -4,10 +4,13 @@
 
 #include <string.h>
 
+#include <ovnha/text.h>
+
 #include "agent/host/listeners/return_path.h"
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
+#include "agent/resident/view.h"
 
 /* How long a forecast is used.  Each costs some tenths of a second of CPU time. */
 #define PERMITS_MS     2000
@@ -83,7 +86,7 @@ static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
         *prospect = (struct resident_prospect){.in_forecast = 0};
     }
     prospect->version = r->takeover->forecast_version;
-    prospect->cib_due = 0; /* the CIB may have changed meanwhile */
+    prospect->ended_at = ovnha_now();
     if (r->takeover->is_in_advance) {
         prospect->forecast_due = 0;
         r->takeover->prepare_due +=
@@ -118,7 +121,8 @@ static void start(struct resident *r, size_t p, enum forecast_age age)
     r->takeover->forecast_peer = p;
     r->takeover->forecast_began = ovnha_now();
     r->takeover->is_in_advance = age == FORECAST_ADVANCE;
-    r->takeover->forecast_version = r->takeover->version;
+    ovnha_text_copy(r->takeover->forecast_version.text, sizeof(struct cib_version),
+                    ovnha_view(r)->version);
     outcome.result = ovnha_task_start(task, &forecast_task, r, &outcome.err);
     if (outcome.result == OVNHA_OK) {
         outcome.result =
@@ -130,11 +134,10 @@ static void start(struct resident *r, size_t p, enum forecast_age age)
 }
 
 /* A forecast that was awaited outlasts changes of the status, which may never pause. */
-static bool is_usable(const struct resident_takeover *self, size_t p,
-                      enum forecast_age age)
+static bool is_usable(const struct resident *r, size_t p, enum forecast_age age)
 {
-    const struct resident_prospect *prospect = &self->prospect[p];
-    const char *then = prospect->version.text, *now = self->version.text;
+    const struct resident_prospect *prospect = &r->takeover->prospect[p];
+    const char *then = prospect->version.text, *now = ovnha_view(r)->version;
 
     if (!ovnha_deadline_passed(prospect->forecast_due, ovnha_now())) {
         return strncmp(then, now, strcspn(now, " ") + 1) == 0;
@@ -147,8 +150,12 @@ unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age
 {
     const struct resident_takeover *self = r->takeover;
 
-    if (!is_usable(self, p, age) && !ovnha_task_is_pending(&self->forecast)) {
+    /* The CIB may have changed during the forecast. */
+    if (ovnha_view_await_since(r, self->prospect[p].ended_at) == OVNHA_UNKNOWN) {
+        return OVNHA_LACKS_ADDRESS;
+    }
+    if (!is_usable(r, p, age) && !ovnha_task_is_pending(&self->forecast)) {
         start(r, p, age);
     }
-    return is_usable(self, p, age) ? self->prospect[p].in_forecast : OVNHA_LACKS_ADDRESS;
+    return is_usable(r, p, age) ? self->prospect[p].in_forecast : OVNHA_LACKS_ADDRESS;
 }

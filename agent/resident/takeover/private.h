@@ -13,11 +13,10 @@ struct cib_version {
 
 /* What Pacemaker last said about a peer. */
 struct resident_prospect {
-    unsigned in_cib; /* impediments */
-    ovnha_msec cib_due;
     unsigned in_forecast;       /* impediments */
     ovnha_msec forecast_due;    /* 0 if the forecast was made in advance */
     struct cib_version version; /* when it began */
+    ovnha_msec ended_at;
     unsigned n_objections;
     struct ovnha_err objection; /* of the forecast, or "" */
 };
@@ -28,7 +27,7 @@ struct resident_takeover {
     size_t forecast_peer;
     ovnha_msec forecast_began;
     bool is_in_advance;
-    struct cib_version forecast_version, version; /* the latter as last read */
+    struct cib_version forecast_version, version; /* the latter before the last pause */
     ovnha_msec prepare_due;
 
     struct ovnha_vacancy vacancy;

@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the cluster view up to date. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/sync.h"
+
+#define READ_EVERY_MS 2000
+
+/* The view is unknown while a read takes longer than OVERDUE_MS.  The child is replaced
+ * if its own time limits have not ended the read by LIMIT_MS. */
+#define OVERDUE_MS 2000
+#define LIMIT_MS   20000
+#define SWAP_MS    5000
+
+/* The pause doubles with each failure. */
+#define RETRY_FIRST_MS 125
+#define RETRY_MAX_MS   4000
+
+#define SILENT "the CIB is not responding: check that pacemaker-based is running"
+
+struct resident_viewer *ovnha_view_create(void)
+{
+    struct resident_viewer *viewer = calloc(1, sizeof *viewer);
+    void *request = viewer ? mmap(NULL, sizeof *viewer->request, PROT_READ | PROT_WRITE,
+                                  MAP_SHARED | MAP_ANONYMOUS, -1, 0)
+                           : MAP_FAILED;
+
+    if (request == MAP_FAILED) {
+        free(viewer);
+        return NULL;
+    }
+    viewer->child = OVNHA_CHILD_NONE;
+    viewer->request = request;
+    return viewer;
+}
+
+void ovnha_view_destroy(struct resident_viewer *viewer)
+{
+    if (viewer) {
+        munmap(viewer->request, sizeof *viewer->request);
+    }
+    free(viewer);
+}
+
+/*
+ * Results.
+ */
+
+static void become_unknown(struct resident *r, const char *why)
+{
+    struct resident_view *view = &r->viewer->view;
+
+    if (!view->error.text[0]) {
+        qb_log(LOG_WARNING, "%s", why);
+    }
+    ovnha_text_copy(view->error.text, sizeof view->error.text, why);
+    view->is_known = false;
+}
+
+static void back_off(struct resident *r, const char *why)
+{
+    struct resident_viewer *self = r->viewer;
+
+    become_unknown(r, why);
+    self->retry_ms = !self->retry_ms                 ? RETRY_FIRST_MS
+                     : self->retry_ms < RETRY_MAX_MS ? 2 * self->retry_ms
+                                                     : RETRY_MAX_MS;
+    self->due = ovnha_deadline_after(ovnha_now(), self->retry_ms);
+}
+
+static void abandon(struct resident *r, const char *why)
+{
+    ovnha_view_reader_stop(r);
+    r->viewer->sent_at = 0;
+    back_off(r, why);
+}
+
+static bool differs(const struct resident_view *a, const struct resident_view *b)
+{
+    return a->is_known != b->is_known || a->lacks_score != b->lacks_score ||
+           a->maintenance.is_on != b->maintenance.is_on ||
+           a->is_unmanaged != b->is_unmanaged ||
+           strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 ||
+           memcmp(a->node, b->node, sizeof a->node) != 0;
+}
+
+static void take_view(struct resident *r, ovnha_msec began_at)
+{
+    struct resident_viewer *self = r->viewer;
+    const struct view_request *request = self->request;
+
+    if (request->result != OVNHA_OK) {
+        self->view.maintenance = request->view.maintenance;
+        back_off(r, request->err.text);
+        return;
+    }
+    if (self->view.error.text[0]) {
+        qb_log(LOG_NOTICE, "the CIB is responding again");
+    }
+    if (differs(&self->view, &request->view)) {
+        ovnha_resident_wake(r);
+    }
+    self->view = request->view;
+    self->view.read_at = began_at;
+    self->retry_ms = 0;
+    self->due = began_at + READ_EVERY_MS;
+}
+
+static void finish_read(struct resident *r, int ms)
+{
+    struct resident_viewer *self = r->viewer;
+    const enum ovnha_tristate has_result = ovnha_view_reader_receive(r, ms);
+    const ovnha_msec began_at = self->sent_at;
+
+    if (has_result == OVNHA_UNKNOWN) {
+        if (ms > 0) {
+            become_unknown(r, SILENT);
+        }
+        return;
+    }
+    if (self->view.is_known && self->awaited_at > self->view.read_at) {
+        ovnha_resident_hasten(r);
+    }
+    if (has_result == OVNHA_YES) {
+        self->sent_at = 0;
+        take_view(r, began_at);
+    } else {
+        abandon(r, "the process that reads the CIB (ovnha-view) has exited");
+    }
+}
+
+static int32_t readable(int32_t fd, int32_t events, void *aux)
+{
+    (void)fd;
+    (void)events;
+    finish_read(aux, 0);
+    return 0;
+}
+
+/*
+ * Requests.
+ */
+
+static bool send_request(struct resident *r, const struct ovnha_repl_state *fresh)
+{
+    struct resident_viewer *self = r->viewer;
+    struct ovnha_err err;
+
+    self->request->fresh = *fresh;
+    self->request->view = self->view;
+    if (ovnha_view_reader_send(r, readable, &err) != OVNHA_OK) {
+        abandon(r, err.text);
+        return false;
+    }
+    self->sent_at = ovnha_now();
+    return true;
+}
+
+static void add_node(const struct resident *r, const char *name)
+{
+    struct view_request *request = r->viewer->request;
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), name);
+
+    if (request->nodes.n < OVNHA_NODES_MAX && !ovnha_voters_find(&request->nodes, name)) {
+        request->is_member[request->nodes.n] =
+            node && ovnha_resident_is_cluster_member(r, node->id);
+        ovnha_voters_put(&request->nodes, name, "");
+    }
+}
+
+/* A voter may have been removed from the cluster. */
+static void list_nodes(const struct resident *r)
+{
+    r->viewer->request->nodes.n = 0;
+    add_node(r, ovnha_instance_node(r));
+    for (size_t i = 0; i < ovnha_membership_nodes(r)->n; i++) {
+        add_node(r, ovnha_membership_nodes(r)->node[i].name);
+    }
+    for (size_t i = 0; i < ovnha_sync_record(r)->voters.n; i++) {
+        add_node(r, ovnha_sync_record(r)->voters.voter[i].node);
+    }
+}
+
+void ovnha_view_refresh(struct resident *r)
+{
+    static const struct ovnha_repl_state none;
+    struct resident_viewer *self = r->viewer;
+
+    if (!self->sent_at &&
+        (!self->retry_ms || ovnha_deadline_passed(self->due, ovnha_now()))) {
+        list_nodes(r);
+        (void)send_request(r, &none);
+    }
+}
+
+void ovnha_view_start(struct resident *r)
+{
+    ovnha_view_refresh(r);
+    if (r->viewer->sent_at) {
+        finish_read(r, SWAP_MS);
+    }
+}
+
+void ovnha_view_stop(struct resident *r)
+{
+    ovnha_view_reader_stop(r);
+}
+
+void ovnha_view_keep(struct resident *r)
+{
+    struct resident_viewer *self = r->viewer;
+    const ovnha_msec now = ovnha_now();
+
+    if (self->sent_at) {
+        finish_read(r, 0);
+    }
+    self->asked_at = self->is_current ? 0 : self->asked_at;
+    self->is_current = self->asked_at && self->view.read_at >= self->asked_at;
+    if (self->sent_at && ovnha_deadline_passed(self->sent_at + LIMIT_MS, now)) {
+        abandon(r, SILENT);
+    } else if (self->sent_at && ovnha_deadline_passed(self->sent_at + OVERDUE_MS, now)) {
+        become_unknown(r, SILENT);
+    } else if (ovnha_deadline_passed(self->due, now)) {
+        ovnha_view_refresh(r);
+    }
+}
+
+enum ovnha_tristate ovnha_view_await_since(struct resident *r, ovnha_msec since)
+{
+    struct resident_viewer *self = r->viewer;
+
+    if (self->view.read_at < since) {
+        self->awaited_at = since > self->awaited_at ? since : self->awaited_at;
+        ovnha_view_refresh(r);
+    }
+    return !self->view.is_known         ? OVNHA_NO
+           : self->view.read_at < since ? OVNHA_UNKNOWN
+                                        : OVNHA_YES;
+}
+
+enum ovnha_tristate ovnha_view_await(struct resident *r)
+{
+    struct resident_viewer *self = r->viewer;
+
+    self->asked_at = self->asked_at ? self->asked_at : ovnha_now();
+    return ovnha_view_await_since(r, self->asked_at);
+}
+
+bool ovnha_resident_is_managed(struct resident *r)
+{
+    return !ovnha_view_is_unmanaged(r) && ovnha_view_await(r) != OVNHA_UNKNOWN;
+}
+
+void ovnha_view_read_saved(struct resident *r)
+{
+    ovnha_view_consult_file(r->cluster, &r->viewer->view);
+}
+
+enum ovnha_result ovnha_view_swap_record(struct resident *r,
+                                         const struct ovnha_repl_state *fresh,
+                                         struct ovnha_err *err)
+{
+    struct resident_viewer *self = r->viewer;
+    const struct ovnha_repl_state old = self->view.record;
+
+    if (self->sent_at && self->view.is_known) {
+        finish_read(r, OVERDUE_MS); /* the child serves one request at a time */
+    }
+    if (self->view.is_known && !ovnha_repl_same(&old, &self->view.record)) {
+        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                          "the replication state in the CIB has changed");
+    }
+    if (!self->view.is_known || !send_request(r, fresh)) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", self->view.error.text);
+    }
+    if (ovnha_view_reader_receive(r, SWAP_MS) != OVNHA_YES) {
+        abandon(r, SILENT);
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, SILENT);
+    }
+    self->sent_at = 0;
+    self->view.record = self->request->view.record;
+    return self->request->result == OVNHA_OK
+               ? OVNHA_OK
+               : ovnha_fail(err, self->request->result, "%s", self->request->err.text);
+}

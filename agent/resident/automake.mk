@@ -13,6 +13,10 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/core/private.h \
 	agent/resident/core/resident.c \
 	agent/resident/core/wake.c \
+	agent/resident/decision.h \
+	agent/resident/decision/decision.c \
+	agent/resident/decision/gather.c \
+	agent/resident/decision/private.h \
 	agent/resident/instance.h \
 	agent/resident/instance/attachment.c \
 	agent/resident/instance/content.c \
@@ -54,6 +58,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/pacemaker/calls.c \
 	agent/resident/pacemaker/carrier.c \
 	agent/resident/pacemaker/certificate.c \
+	agent/resident/pacemaker/compare.c \
 	agent/resident/pacemaker/forgotten_role.c \
 	agent/resident/pacemaker/holder.c \
 	agent/resident/pacemaker/job.c \

@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_CORE_H
 
 #include "agent/resident/resident.h"
+#include "libovnha/protocol/role_decision.h"
 
 /* The daemon's lifetime, main loop and control socket, and the phase of the instance. */
 
@@ -52,6 +53,7 @@ void ovnha_core_blocking_call_begins(struct resident *r, ovnha_msec deadline);
 enum resident_phase ovnha_resident_phase(const struct resident *r);
 /* Whether the current phase allows the activity. */
 bool ovnha_resident_may(const struct resident *r, enum resident_activity activity);
+struct ovnha_node_facts ovnha_resident_node_facts(const struct resident *r);
 bool ovnha_resident_is_serving(const struct resident *r);
 /* The same, but one server that responds as active is enough if the others are busy. */
 bool ovnha_resident_is_seen_serving(const struct resident *r);

@@ -6,6 +6,7 @@
 
 #include "agent/host/operation/operation.h"
 #include "agent/resident/resident.h"
+#include "libovnha/protocol/role_decision.h"
 
 /* The interface to Pacemaker: its operations, the jobs that execute them, the
  * promotion score and node attributes. */
@@ -56,6 +57,11 @@ bool ovnha_pacemaker_changes_ports(const struct resident *r);
 /* The score that was published last, if it is known to be still in place. */
 bool ovnha_pacemaker_score_known(const struct resident *r);
 int ovnha_pacemaker_score(const struct resident *r);
+struct ovnha_published_score ovnha_pacemaker_published(const struct resident *r);
+void ovnha_pacemaker_probe_result(const struct resident *r,
+                                  struct ovnha_holder_facts *facts);
+bool ovnha_pacemaker_awaits_first_check(const struct resident *r);
+bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Whether a score is being published. */
 bool ovnha_pacemaker_is_publishing(const struct resident *r);
 /* The generation for which the score was last computed, and when it was first seen. */

@@ -36,6 +36,7 @@ struct resident {
     struct resident_pacemaker *const pacemaker;
     struct resident_reachability *const reachability;
     struct resident_takeover *const takeover;
+    struct resident_decision *const decision;
     struct resident_reporting *const reporting;
 };
 

@@ -6,7 +6,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/resident/resident.h"
-#include "libovnha/rules/takeover.h"
+#include "libovnha/protocol/role_decision.h"
 
 /* Gathers the impediments of all nodes, and applies libovnha/rules/takeover.h. */
 
@@ -45,6 +45,9 @@ void ovnha_takeover_prepare(struct resident *r);
 bool ovnha_takeover_is_impeded(const struct resident *r, size_t p);
 /* Whether Pacemaker would not promote this node.  Reads the CIB. */
 bool ovnha_takeover_is_barred(const struct resident *r);
+
+/* Adds the impediments of all nodes. */
+void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts *facts);
 
 /* Decisions. */
 

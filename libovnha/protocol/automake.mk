@@ -20,6 +20,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/repl_state.c \
 	libovnha/protocol/repl_state.h \
 	libovnha/protocol/repl_text.c \
+	libovnha/protocol/role_decision.c \
+	libovnha/protocol/role_decision.h \
 	libovnha/protocol/standing.c \
 	libovnha/protocol/standing.h \
 	libovnha/protocol/voters.c \

@@ -11,7 +11,7 @@
  * it forgot; see "The holder of the role" in doc/development/protocol.md. */
 
 /* What another node knows of the recorded active node. */
-struct ovnha_holder_facts {
+struct old_ovnha_holder_facts {
     bool has_retired; /* according to its last heartbeat */
     bool is_heard;    /* that heartbeat is recent */
     bool is_member;   /* of Corosync */
@@ -22,20 +22,20 @@ struct ovnha_holder_facts {
     bool must_stay;
 };
 
-enum ovnha_holder {
-    OVNHA_HOLDER_GONE,   /* it was demoted, stopped or lost, or it hangs */
-    OVNHA_HOLDER_YIELDS, /* it hands over to a node that claims the role */
-    OVNHA_HOLDER_STAYS,  /* so no other node may have a promotion score */
+enum old_holder {
+    OLD_HOLDER_GONE,   /* it was demoted, stopped or lost, or it hangs */
+    OLD_HOLDER_YIELDS, /* it hands over to a node that claims the role */
+    OLD_HOLDER_STAYS,  /* so no other node may have a promotion score */
 };
 
-enum ovnha_holder ovnha_holder_judge(const struct ovnha_holder_facts *facts);
+enum old_holder ovnha_holder_judge(const struct old_ovnha_holder_facts *facts);
 /* Whether the judgement depends on `answers`. */
-bool ovnha_holder_needs_probe(const struct ovnha_holder_facts *facts);
+bool ovnha_holder_needs_probe(const struct old_ovnha_holder_facts *facts);
 /* Whether there is evidence that it serves, and not just none against that. */
-bool ovnha_holder_serves(const struct ovnha_holder_facts *facts);
+bool ovnha_holder_serves(const struct old_ovnha_holder_facts *facts);
 
 /* An operation that Pacemaker has ordered on this node, except a probe. */
-struct ovnha_order_facts {
+struct old_ovnha_order_facts {
     enum ovnha_action action;
     bool expects_promoted; /* a monitor of that role */
     bool is_overdue;       /* it has waited for as long as it can */
@@ -44,21 +44,21 @@ struct ovnha_order_facts {
     bool is_candidate;     /* it meets the conditions for promotion */
     bool is_succeeded;     /* another node has the role, or claims it */
     bool is_mistaken;      /* ovnha_order_leaves_mistaken() of the previous order */
-    struct ovnha_holder_facts holder;
+    struct old_ovnha_holder_facts holder;
 };
 
-enum ovnha_response {
-    OVNHA_RESPONSE_RUN,
-    OVNHA_RESPONSE_WAIT,
-    OVNHA_RESPONSE_CLAIM,  /* wait, and ask the holder to hand over */
-    OVNHA_RESPONSE_DEMOTE, /* run a demote in its place */
-    OVNHA_RESPONSE_SKIP,   /* change nothing, and return the expected exit code */
+enum old_response {
+    OLD_RESPONSE_RUN,
+    OLD_RESPONSE_WAIT,
+    OLD_RESPONSE_CLAIM,  /* wait, and ask the holder to hand over */
+    OLD_RESPONSE_DEMOTE, /* run a demote in its place */
+    OLD_RESPONSE_SKIP,   /* change nothing, and return the expected exit code */
 };
 
-enum ovnha_response ovnha_order_respond(const struct ovnha_order_facts *facts);
+enum old_response ovnha_order_respond(const struct old_ovnha_order_facts *facts);
 
 /* Whether Pacemaker then takes this replica for promoted.  Its score must be -INFINITY
  * until the next order, so that Pacemaker demotes it. */
-bool ovnha_order_leaves_mistaken(const struct ovnha_order_facts *facts);
+bool ovnha_order_leaves_mistaken(const struct old_ovnha_order_facts *facts);
 
 #endif

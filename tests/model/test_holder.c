@@ -82,9 +82,9 @@ static bool a_is_managed(state s)
     return !(s & (MAINTENANCE | UNMANAGED));
 }
 
-static struct ovnha_holder_facts holder(state s)
+static struct old_ovnha_holder_facts holder(state s)
 {
-    return (struct ovnha_holder_facts){
+    return (struct old_ovnha_holder_facts){
         .has_retired = s & RETIRED || variant == NO_HOLDER,
         .is_heard = s & HEARD,
         .is_member = !(s & (A_LOST | A_OUTSIDE)),
@@ -110,7 +110,7 @@ static state hear(state s)
 
 static state probe(state s)
 {
-    const struct ovnha_holder_facts facts = holder(s);
+    const struct old_ovnha_holder_facts facts = holder(s);
 
     return ovnha_holder_needs_probe(&facts)
                ? (s & ~(ANSWERED | SILENT)) | (s & A_SERVES ? ANSWERED : SILENT)
@@ -119,10 +119,10 @@ static state probe(state s)
 
 static state publish(state s)
 {
-    const struct ovnha_holder_facts facts = holder(s);
+    const struct old_ovnha_holder_facts facts = holder(s);
 
     return put(s, B_SCORED,
-               ovnha_holder_judge(&facts) != OVNHA_HOLDER_STAYS &&
+               ovnha_holder_judge(&facts) != OLD_HOLDER_STAYS &&
                    (!(s & B_MISTAKEN) || variant == NO_MISTAKE));
 }
 
@@ -133,22 +133,22 @@ static state hand_over(state s)
 
 static state promote(state s, bool is_overdue)
 {
-    const struct ovnha_order_facts facts = {.action = OVNHA_PROMOTE,
-                                            .is_overdue = is_overdue,
-                                            .role = OVNHA_ROLE_BACKUP,
-                                            .is_candidate = true,
-                                            .holder = holder(s)};
-    const enum ovnha_response response = ovnha_order_respond(&facts);
+    const struct old_ovnha_order_facts facts = {.action = OVNHA_PROMOTE,
+                                                .is_overdue = is_overdue,
+                                                .role = OVNHA_ROLE_BACKUP,
+                                                .is_candidate = true,
+                                                .holder = holder(s)};
+    const enum old_response response = ovnha_order_respond(&facts);
 
-    if (!(s & B_ORDERED) || response == OVNHA_RESPONSE_WAIT) {
+    if (!(s & B_ORDERED) || response == OLD_RESPONSE_WAIT) {
         return s;
     }
-    if (response == OVNHA_RESPONSE_CLAIM) {
+    if (response == OLD_RESPONSE_CLAIM) {
         return s | CLAIMS;
     }
     s = put(s, B_MISTAKEN, ovnha_order_leaves_mistaken(&facts));
     return put((s | B_PROMOTED) & ~(B_ORDERED | CLAIMS), B_SERVES,
-               response == OVNHA_RESPONSE_RUN);
+               response == OLD_RESPONSE_RUN);
 }
 
 static state promote_in_time(state s)
@@ -179,23 +179,23 @@ static state schedule(state s)
 /* A has handed over by itself if it is promoted and does not serve. */
 static state monitor_a(state s)
 {
-    const struct ovnha_order_facts facts = {
+    const struct old_ovnha_order_facts facts = {
         .action = OVNHA_MONITOR,
         .expects_promoted = s & A_PROMOTED,
         .role = s & A_SERVES ? OVNHA_ROLE_ACTIVE : OVNHA_ROLE_BACKUP,
         .is_managed = a_is_managed(s),
         .is_succeeded = !(s & A_SERVES) && variant != NO_SUCCESSOR,
         .is_mistaken = s & A_MISTAKEN};
-    const enum ovnha_response response = ovnha_order_respond(&facts);
+    const enum old_response response = ovnha_order_respond(&facts);
 
     if (!a_has_daemon(s) || s & MAINTENANCE) {
         return s;
     }
     s = put(s, A_MISTAKEN, ovnha_order_leaves_mistaken(&facts));
-    if (response == OVNHA_RESPONSE_RUN && !(s & A_PROMOTED) != !(s & A_SERVES)) {
+    if (response == OLD_RESPONSE_RUN && !(s & A_PROMOTED) != !(s & A_SERVES)) {
         return s | FAILED;
     }
-    return response == OVNHA_RESPONSE_DEMOTE ? s & ~A_SERVES : s;
+    return response == OLD_RESPONSE_DEMOTE ? s & ~A_SERVES : s;
 }
 
 static state monitor_promoted_a(state s)
@@ -214,15 +214,15 @@ static state (*const fair[])(state) = {
 
 static state monitor_promoted_b(state s)
 {
-    const struct ovnha_order_facts facts = {.action = OVNHA_MONITOR,
-                                            .expects_promoted = true,
-                                            .role = s & B_SERVES ? OVNHA_ROLE_ACTIVE
-                                                                 : OVNHA_ROLE_BACKUP,
-                                            .is_mistaken = s & B_MISTAKEN};
+    const struct old_ovnha_order_facts facts = {.action = OVNHA_MONITOR,
+                                                .expects_promoted = true,
+                                                .role = s & B_SERVES ? OVNHA_ROLE_ACTIVE
+                                                                     : OVNHA_ROLE_BACKUP,
+                                                .is_mistaken = s & B_MISTAKEN};
 
     return put(s, FAILED,
                s & B_PROMOTED && !(s & B_SERVES) &&
-                   ovnha_order_respond(&facts) == OVNHA_RESPONSE_RUN);
+                   ovnha_order_respond(&facts) == OLD_RESPONSE_RUN);
 }
 
 static state stop_cluster(state s)

@@ -156,6 +156,9 @@ void run_any_commands(unsigned seed)
     has_fencing = false;
     active = start(others);
     active->managed.rests_on_monitor = any_of(2);
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].view.delay_ms = any_of(2) * any_of(250);
+    }
     for (int n = 2 + any_of(5); n > 0; n--) {
         const int command = any_of(sizeof commands / sizeof commands[0]);
         struct host *host = any_of(2) ? active : &hosts[any_of((int)n_hosts)];

@@ -253,6 +253,10 @@ void load_file(struct host *host, size_t i);
 /* attribute_stories.c */
 void store_attribute(const struct host *host, const char *name, const char *value);
 
+/* view.c: delays or fails the reads of the CIB, or ends that. */
+void disturb_view(struct host *host);
+void restore_view(struct host *host);
+
 /* provider.c */
 extern const struct ovnha_provider_class simulated_provider;
 /* The network or a host's power has changed. */

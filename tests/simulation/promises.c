@@ -8,6 +8,8 @@
 
 #include <ovnha/eligibility.h>
 
+#include "agent/state/record_file.h"
+
 #define WRITE_MS 100
 
 /* For a replica that has gone, or reads nothing, to be struck out: its helper may have to
@@ -70,6 +72,19 @@ static bool is_attached(const struct host *replica)
     return !replica->is_stuck;
 }
 
+/* A stopped replica that has withdrawn cannot be promoted, whatever the record says. */
+static bool has_withdrawn(const struct host *active, const struct host *host)
+{
+    const struct ovnha_member *entry =
+        ovnha_members_find(&active->helper->sync->record.in_sync, host->name);
+    char path[96], withdrawn[OVNHA_UUID_SIZE];
+
+    snprintf(path, sizeof path, "%s/lib/ovndb/withdrawn", host->directory);
+    return !host->helper && entry && entry->attachment[0] &&
+           ovnha_text_file_read(path, withdrawn, sizeof withdrawn, NULL) == OVNHA_OK &&
+           strcmp(withdrawn, entry->attachment) == 0;
+}
+
 /* Until it is recorded that a replica lacks something, that may be lost with the active;
  * and while the active's helper is dead nobody records it. */
 static bool is_recorded(const struct host *active)
@@ -78,7 +93,7 @@ static bool is_recorded(const struct host *active)
         if (&hosts[i] != active &&
             !(is_attached(&hosts[i]) &&
               ovnha_repl_is_current(&active->helper->sync->record, hosts[i].name)) &&
-            is_in_sync(active, &hosts[i])) {
+            is_in_sync(active, &hosts[i]) && !has_withdrawn(active, &hosts[i])) {
             return false;
         }
     }

@@ -82,6 +82,9 @@ static void do_anything(void)
     case 15:
         host->managed.is_left_alone = !host->managed.is_left_alone;
         break;
+    case 16:
+        disturb_view(host);
+        break;
     case 20:
         kill_gate(promoted_host() ? promoted_host() : host);
         break;
@@ -117,6 +120,7 @@ static void run_any_order(unsigned seed, enum synchronous_mode mode)
         hosts[i].managed.is_banned = hosts[i].managed.is_standby = false;
         hosts[i].managed.is_left_alone = false;
         hosts[i].has_full_disk = hosts[i].is_stuck = hosts[i].has_silent_cib = false;
+        restore_view(&hosts[i]);
     }
     assert_all_is_well();
     end_hosts();

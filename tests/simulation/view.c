@@ -5,6 +5,20 @@
 
 #define VIEW_FD 4
 
+void disturb_view(struct host *host)
+{
+    static const int delays_ms[] = {0, 0, 50, 700, 3000, 30000};
+
+    host->view.delay_ms = delays_ms[any_of(sizeof delays_ms / sizeof delays_ms[0])];
+    host->view.fails = host->view.delay_ms == 0 && any_of(2);
+}
+
+void restore_view(struct host *host)
+{
+    host->view.delay_ms = 0;
+    host->view.fails = false;
+}
+
 static void deliver(void *aux)
 {
     if ((uintptr_t)aux == here->view.n_requests) {

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -21,6 +22,7 @@
 static void destroy_modules(const struct resident *r)
 {
     ovnha_reporting_destroy(r->reporting);
+    ovnha_decision_destroy(r->decision);
     ovnha_takeover_destroy(r->takeover);
     ovnha_reachability_destroy(r->reachability);
     ovnha_pacemaker_destroy(r->pacemaker);
@@ -58,13 +60,15 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
         .pacemaker = ovnha_pacemaker_create(),
         .reachability = ovnha_reachability_create(),
         .takeover = ovnha_takeover_create(),
+        .decision = ovnha_decision_create(),
         .reporting = ovnha_reporting_create(),
     };
     struct resident *r = malloc(sizeof *r);
 
     if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
         !parts.sync || !parts.synchronous || !parts.roles || !parts.pacemaker ||
-        !parts.reachability || !parts.takeover || !parts.viewer || !parts.reporting) {
+        !parts.reachability || !parts.takeover || !parts.decision || !parts.viewer ||
+        !parts.reporting) {
         destroy_modules(&parts);
         free(r);
         return NULL;

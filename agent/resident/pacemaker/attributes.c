@@ -192,6 +192,7 @@ static bool awaits_demote(const struct resident *r)
 static bool is_calm(const struct resident *r)
 {
     return ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES) && !awaits_demote(r) &&
+           !ovnha_pacemaker_is_promote_called(r) &&
            !ovnha_pacemaker_claim(r) && !ovnha_sync_record(r)->attempt_node[0] &&
            strcmp(r->pacemaker->score.generation,
                   ovnha_sync_record(r)->generation.uuid) == 0 &&

@@ -278,6 +278,7 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
     if (variable(OVNHA_ORDER_VARIABLE, environment) &&
         strcmp(invocation->action, "notify") != 0) {
         call->is_order = !invocation->is_probe;
+        call->is_probe = invocation->is_probe;
         call->expects_promoted = call->operation.action == OVNHA_MONITOR &&
                                  invocation->expected == OVNHA_ROLE_ACTIVE;
         r->pacemaker->calls.is_mistaken &= call->is_order;
@@ -384,12 +385,6 @@ static bool waits_for_listeners(const struct resident *r, enum ovnha_action acti
            !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
 }
 
-bool ovnha_pacemaker_is_promote_called(const struct resident *r)
-{
-    return r->pacemaker->calls.n > 0 &&
-           r->pacemaker->calls.call[0]->operation.action == OVNHA_PROMOTE;
-}
-
 /* A promotion would be refused, because the server's marker cannot be read. */
 static bool waits_for_server(const struct resident *r)
 {
@@ -402,14 +397,19 @@ static bool waits_for_server(const struct resident *r)
 static bool passes_review(struct resident *r, size_t i)
 {
     struct resident_call *call = r->pacemaker->calls.call[i];
-    const enum ovnha_response response = ovnha_pacemaker_review(r, call);
+    ovnha_compare_order(r, call);
+    const enum old_response response = ovnha_pacemaker_review(r, call);
+
+    if (response != OLD_RESPONSE_WAIT || call->operation.action != OVNHA_MONITOR) {
+        ovnha_compare_response(r, (int)response);
+    }
     const enum ovnha_ocf code =
         call->expects_promoted ? OVNHA_OCF_RUNNING_PROMOTED : OVNHA_OCF_SUCCESS;
 
-    if (response == OVNHA_RESPONSE_SKIP) {
+    if (response == OLD_RESPONSE_SKIP) {
         reply(take_request(r, i), code, "");
     }
-    return response == OVNHA_RESPONSE_RUN || response == OVNHA_RESPONSE_DEMOTE;
+    return response == OLD_RESPONSE_RUN || response == OLD_RESPONSE_DEMOTE;
 }
 
 static void begin_first(struct resident *r)
@@ -429,8 +429,12 @@ static void begin_first(struct resident *r)
         ovnha_resident_judge_anew(r);
         ovnha_pacemaker_watch_holder(r);
     }
-    if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
-        waits_for_listeners(r, call->operation.action) ||
+    if (waits_for_others(r, call->operation.action) || waits_for_server(r)) {
+        ovnha_compare_order(r, call);
+        ovnha_compare_response(r, OLD_RESPONSE_WAIT);
+        return;
+    }
+    if (waits_for_listeners(r, call->operation.action) ||
         ovnha_pacemaker_waits_for_ports(r, call) || !passes_review(r, 0)) {
         return;
     }

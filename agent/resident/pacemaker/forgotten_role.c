@@ -38,11 +38,11 @@ static enum ovnha_role role_if_healthy(const struct resident *r)
     return is_healthy || ovnha_busy_role(facts) == role ? role : OVNHA_ROLE_UNKNOWN;
 }
 
-static struct ovnha_order_facts gather(struct resident *r,
-                                       const struct resident_call *call)
+static struct old_ovnha_order_facts gather(struct resident *r,
+                                           const struct resident_call *call)
 {
     const struct resident_calls *calls = &r->pacemaker->calls;
-    struct ovnha_order_facts facts = {
+    struct old_ovnha_order_facts facts = {
         .action = call->operation.action,
         .expects_promoted = call->expects_promoted,
         .is_overdue = ovnha_deadline_passed(call->patience, ovnha_now()),
@@ -57,29 +57,29 @@ static struct ovnha_order_facts gather(struct resident *r,
     return facts;
 }
 
-enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)
+enum old_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)
 {
     if (!call->is_order) {
-        return OVNHA_RESPONSE_RUN;
+        return OLD_RESPONSE_RUN;
     }
-    const struct ovnha_order_facts facts = gather(r, call);
-    const enum ovnha_response response = ovnha_order_respond(&facts);
+    const struct old_ovnha_order_facts facts = gather(r, call);
+    const enum old_response response = ovnha_order_respond(&facts);
     const char *active = ovnha_sync_record(r)->active;
 
     if (facts.action == OVNHA_MONITOR && facts.role == OVNHA_ROLE_ACTIVE &&
         !facts.expects_promoted &&
         ovnha_view_await_since(r, call->called_at) == OVNHA_UNKNOWN) {
-        return OVNHA_RESPONSE_WAIT;
+        return OLD_RESPONSE_WAIT;
     }
     r->pacemaker->calls.is_mistaken = ovnha_order_leaves_mistaken(&facts);
-    if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
+    if (response == OLD_RESPONSE_CLAIM && !call->claims) {
         qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", active);
-    } else if (response == OVNHA_RESPONSE_SKIP && facts.action == OVNHA_PROMOTE) {
+    } else if (response == OLD_RESPONSE_SKIP && facts.action == OVNHA_PROMOTE) {
         qb_log(LOG_NOTICE, "skipping the promotion: %s %s",
                facts.is_candidate ? active : "this node",
                facts.is_candidate ? "is still active"
                                   : ovnha_instance_facts(r)->lineage.reason);
-    } else if (response == OVNHA_RESPONSE_DEMOTE) {
+    } else if (response == OLD_RESPONSE_DEMOTE) {
         qb_log(LOG_NOTICE, "demoting: Pacemaker monitors this instance as unpromoted");
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */
         ovnha_text_copy(call->operation.name, sizeof call->operation.name, "demote");
@@ -88,7 +88,7 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
         r->pacemaker->holder.stays_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
     }
     call->claims =
-        response == OVNHA_RESPONSE_CLAIM ? ovnha_sync_record(r)->generation.counter : 0;
+        response == OLD_RESPONSE_CLAIM ? ovnha_sync_record(r)->generation.counter : 0;
     return response;
 }
 
@@ -96,7 +96,7 @@ void ovnha_pacemaker_withhold_score(const struct resident *r,
                                     struct ovnha_eligibility *eligibility)
 {
     const bool stays =
-        ovnha_holder_judge(&r->pacemaker->holder.facts) == OVNHA_HOLDER_STAYS;
+        ovnha_holder_judge(&r->pacemaker->holder.facts) == OLD_HOLDER_STAYS;
 
     if ((stays || r->pacemaker->calls.is_mistaken) &&
         eligibility->score > OVNHA_SCORE_NEVER &&

@@ -33,7 +33,7 @@ static bool is_overdue(const struct resident_peer *peer)
 static enum ovnha_result probe(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    const struct ovnha_holder_facts *facts = &r->pacemaker->holder.facts;
+    const struct old_ovnha_holder_facts *facts = &r->pacemaker->holder.facts;
     /* A lost host must be recognized before Corosync reports it, but an unmanaged one
      * that has outlived its daemon may only be busy. */
     const enum ovnha_patience patience =
@@ -90,7 +90,7 @@ static void keep_probing(struct resident *r)
 void ovnha_pacemaker_watch_holder(struct resident *r)
 {
     struct resident_holder *self = &r->pacemaker->holder;
-    struct ovnha_holder_facts *facts = &self->facts;
+    struct old_ovnha_holder_facts *facts = &self->facts;
     const char *active = ovnha_sync_record(r)->active;
     const struct resident_peer *peer = active_peer(r);
     const struct ovnha_cluster_node *node =

@@ -175,3 +175,29 @@ bool ovnha_pacemaker_connects_replica(const struct resident *r)
            (job->operation->action == OVNHA_POST_PROMOTE ||
             job->operation->action == OVNHA_FOLLOW);
 }
+
+bool ovnha_pacemaker_is_promote_called(const struct resident *r)
+{
+    return r->pacemaker->calls.n > 0 &&
+           r->pacemaker->calls.call[0]->operation.action == OVNHA_PROMOTE;
+}
+
+struct ovnha_published_score ovnha_pacemaker_published(const struct resident *r)
+{
+    const struct resident_score *score = &r->pacemaker->score;
+
+    return (struct ovnha_published_score){score->published, score->known,
+                                          score->is_publishing, false};
+}
+
+void ovnha_pacemaker_probe_result(const struct resident *r,
+                                  struct ovnha_holder_facts *facts)
+{
+    facts->answers = r->pacemaker->holder.facts.answers;
+    facts->alive_at = r->pacemaker->holder.alive_at;
+}
+
+bool ovnha_pacemaker_awaits_first_check(const struct resident *r)
+{
+    return !r->pacemaker->readiness.is_known;
+}

@@ -41,6 +41,7 @@ struct resident_call {
     ovnha_msec patience;  /* it waits for the current job until then */
     ovnha_msec ports_due; /* the end of its wait in port_change.c, or 0 */
     bool is_order;        /* from Pacemaker, and neither a probe nor a notification */
+    bool is_probe;
     bool expects_promoted;
     uint64_t claims; /* the number of the generation whose end it waits for, or 0 */
 };
@@ -67,7 +68,7 @@ struct resident_calls {
 /* Written in holder.c. */
 struct resident_holder {
     char node[OVNHA_NODE_SIZE];
-    struct ovnha_holder_facts facts;
+    struct old_ovnha_holder_facts facts;
     bool is_unmanaged, in_maintenance; /* according to the CIB */
     ovnha_msec stays_until;            /* after a claim that it has ignored */
     ovnha_msec read_at;
@@ -79,7 +80,7 @@ struct resident_holder {
 };
 
 struct resident_score {
-    bool is_publishing;
+    bool is_publishing, was_early;
     int pending; /* the score that is being published */
     bool known;
     int published;
@@ -166,8 +167,7 @@ void ovnha_pacemaker_watch_holder(struct resident *r);
 
 /* forgotten_role.c.  The review of a call that has not begun can turn it into a demote.
  */
-enum ovnha_response ovnha_pacemaker_review(struct resident *r,
-                                           struct resident_call *call);
+enum old_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call);
 void ovnha_pacemaker_withhold_score(const struct resident *r,
                                     struct ovnha_eligibility *eligibility);
 void ovnha_pacemaker_remind_of_role(struct resident *r);
@@ -175,8 +175,6 @@ void ovnha_pacemaker_remind_of_role(struct resident *r);
 /* port_change.c: whether `call` must not begin yet; and the work of each turn. */
 bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call);
 void ovnha_pacemaker_follow_port_change(struct resident *r);
-/* Whether a promote operation is running, or is the next to begin. */
-bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Refuses the attempt if the job has found a hindrance, and another node can take over.
  */
 void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request);
@@ -191,5 +189,11 @@ void ovnha_resident_keep_job(struct resident *r);
 
 /* Whether the current job makes this replica replicate from the active node. */
 bool ovnha_pacemaker_connects_replica(const struct resident *r);
+
+/* compare.c: the old stages' results against the new decision. */
+void ovnha_compare_score(struct resident *r, bool has_judged,
+                         const struct ovnha_eligibility *score, bool publishes);
+void ovnha_compare_response(struct resident *r, int response);
+void ovnha_compare_order(struct resident *r, const struct resident_call *call);
 
 #endif

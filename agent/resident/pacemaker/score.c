@@ -15,6 +15,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -147,6 +148,7 @@ static void forget_if_repeated(struct resident *r)
 void ovnha_resident_publish_if_changed(struct resident *r)
 {
     forget_if_repeated(r);
+    ovnha_decision_make(r, NULL);
     note_generation(r);
     struct ovnha_publication_facts facts = {.known = r->pacemaker->score.known,
                                             .published = r->pacemaker->score.published,
@@ -165,6 +167,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
         ovnha_roles_recovery_postponed(r) ||
         !ovnha_resident_may(r, RESIDENT_PUBLISH_SCORE) ||
         r->pacemaker->score.is_publishing) {
+        ovnha_compare_score(r, false, NULL, false);
         return;
     }
     ovnha_resident_judge(r);
@@ -172,6 +175,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     eligibility = is_busy ? (struct ovnha_eligibility){OVNHA_SCORE_ACTIVE, "is active"}
                           : ovnha_eligibility(ovnha_instance_facts(r));
     if (ovnha_pacemaker_awaits_check(r, eligibility.score)) {
+        ovnha_compare_score(r, true, NULL, false);
         return;
     }
     ovnha_takeover_lower_score(r, &eligibility);
@@ -182,8 +186,10 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     facts.demoted_at = r->pacemaker->score.demoted_at;
     /* -INFINITY would have it demoted when quorum is back. */
     if (ovnha_roles_awaits_quorum(r) || !ovnha_publication_is_due(&facts, ovnha_now())) {
+        ovnha_compare_score(r, true, &eligibility, false);
         return;
     }
+    ovnha_compare_score(r, true, &eligibility, true);
     ovnha_score_format(eligibility.score, score);
     qb_log(LOG_NOTICE, OVNHA_LINE_SCORE, score, eligibility.reason);
     if (publish(r, eligibility.score, &err) != OVNHA_OK) {

@@ -57,8 +57,9 @@ static bool is_taking_over(const struct resident *r, const char *node)
 
     return strcmp(record->attempt_node, node) == 0 ||
            (strcmp(record->active, node) == 0 &&
-            !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + TAKING_OVER_MS,
-                                   ovnha_now()));
+            (strcmp(ovnha_pacemaker_generation(r), record->generation.uuid) != 0 ||
+             !ovnha_deadline_passed(
+                 ovnha_pacemaker_generation_seen_at(r) + TAKING_OVER_MS, ovnha_now())));
 }
 
 /* A lagging node of an earlier version would keep waiting for this one. */
@@ -129,6 +130,23 @@ void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts
         facts->peer[p] = of_peer(r, p);
         facts->self.impediments |=
             ovnha_impediment_if(would_leave_behind(r, facts, p), OVNHA_IS_UPGRADED);
+    }
+}
+
+void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts *facts)
+{
+    struct ovnha_takeover_facts all;
+
+    ovnha_takeover_gather(r, &all);
+    facts->self = all.self;
+    facts->is_barred = ovnha_takeover_is_barred(r);
+    for (size_t p = 0; p < all.n_peers; p++) {
+        facts->peer[p].contender = all.peer[p];
+        facts->peer[p].in_cib =
+            read_cib(r, p) |
+            ovnha_impediment_if(!ovnha_view(r)->is_known, OVNHA_LACKS_FORECAST);
+        facts->peer[p].has_forecast = ovnha_takeover_has_forecast(r, p, FORECAST_FRESH);
+        facts->peer[p].in_forecast = r->takeover->prospect[p].in_forecast;
     }
 }
 

@@ -146,6 +146,14 @@ static bool is_usable(const struct resident *r, size_t p, enum forecast_age age)
            now[0] && strcmp(then, now) == 0;
 }
 
+bool ovnha_takeover_has_forecast(const struct resident *r, size_t p,
+                                 enum forecast_age age)
+{
+    return is_usable(r, p, age) &&
+           (!ovnha_view(r)->is_known ||
+            ovnha_view(r)->read_at >= r->takeover->prospect[p].ended_at);
+}
+
 unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age age)
 {
     const struct resident_takeover *self = r->takeover;

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gathers the facts of a decision from the modules that observe them. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
+#include "libovnha/rules/busy_rule.h"
+
+/* Longer than the gap between two heartbeats. */
+#define HEARD_MS 1600
+
+/* From when the group has settled until a new daemon has heard all others. */
+#define REPORTED_MS 500
+
+static void gather_holder(const struct resident *r, struct ovnha_holder_facts *facts)
+{
+    static const struct resident_peer unheard;
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct resident_peer *known = ovnha_resident_peer(r, record->active);
+    const struct resident_peer *peer = known ? known : &unheard;
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), record->active);
+    const struct resident_view_node in_view = ovnha_view_node(r, record->active);
+
+    *facts = (struct ovnha_holder_facts){
+        .is_configured = node != NULL,
+        /* Corosync reports the membership a moment after the start of the daemon. */
+        .is_member = node && (!ovnha_membership_is_known(r) ||
+                              ovnha_resident_is_cluster_member(r, node->id)),
+        .is_present = peer->state.present,
+        .has_stopped = peer->stopped,
+        .was_heard = peer->beat.at != 0,
+        .is_heard = peer->beat.at && peer->state.present &&
+                    !ovnha_deadline_passed(peer->beat.at + HEARD_MS, ovnha_now()),
+        .knows_generation = peer->beat.counter == record->generation.counter,
+        .serves = peer->beat.serves,
+        .holds_role = peer->beat.holds_role,
+        .says_unmanaged = peer->beat.is_unmanaged,
+        .says_rival = peer->beat.has_rival,
+        .is_unmanaged = in_view.is_unmanaged,
+        .in_maintenance = ovnha_view_is_in_maintenance(r, record->active),
+        .is_off = in_view.is_off};
+    ovnha_pacemaker_probe_result(r, facts);
+}
+
+/* Earlier versions report `ineligible` only while they are not lagging, or not at all. */
+static void gather_peer(const struct resident *r, size_t p,
+                        struct ovnha_peer_facts *facts)
+{
+    const struct resident_peer *peer = ovnha_peers_at(r, p);
+    const bool lags_silently =
+        !peer->ranks_lagging &&
+        ovnha_repl_is_lagging(ovnha_sync_record(r), peer->state.node);
+
+    facts->name = peer->state.node;
+    facts->is_present = peer->state.present;
+    facts->serves = peer->beat.serves;
+    facts->measures = peer->beat.measures;
+    facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);
+    facts->is_candidate = peer->report.candidate;
+    facts->is_ineligible = lags_silently ? !peer->offered : peer->beat.ineligible;
+    facts->is_legacy = !ovnha_peer_reports_eligibility(peer);
+}
+
+static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)
+{
+    const ovnha_msec settled_at = ovnha_peers_settled_at(r);
+
+    facts->awaits_view =
+        ovnha_view_await_since(r, ovnha_membership_changed_at(r)) == OVNHA_UNKNOWN;
+    facts->awaits_peers =
+        !settled_at || !ovnha_deadline_passed(settled_at + REPORTED_MS, facts->now);
+    facts->is_unmanaged = ovnha_view_is_unmanaged(r);
+    facts->is_synchronous = r->context->params.synchronous;
+    facts->recovery_ms = ovnha_peers_recovery_ms(r);
+    gather_holder(r, &facts->holder);
+    facts->n_peers = ovnha_peers_count(r);
+    for (size_t p = 0; p < facts->n_peers; p++) {
+        gather_peer(r, p, &facts->peer[p]);
+    }
+}
+
+static void gather_instance(const struct resident *r, struct ovnha_role_facts *facts)
+{
+    const struct ovnha_facts *servers = ovnha_instance_facts(r);
+    const struct ovnha_repl_state *promotion = ovnha_roles_promotion(r);
+
+    facts->node = ovnha_resident_node_facts(r);
+    facts->is_only_busy = ovnha_busy_role(servers) == servers->memory.role;
+    facts->may_be_busy_active = ovnha_busy_keeps_score(servers, facts->node.is_recorded);
+    facts->hides_roles = ovnha_busy_hides_roles(servers);
+    facts->is_promoting =
+        ovnha_pacemaker_is_promote_called(r) ||
+        (ovnha_repl_exists(promotion) && ovnha_repl_same(promotion, facts->record));
+    facts->is_recovering = ovnha_resident_is_dying(r) ||
+                           ovnha_roles_recovery_postponed(r) ||
+                           ovnha_resident_is_restarting(r);
+    facts->is_stopping = ovnha_resident_phase(r) == RESIDENT_LEAVING;
+    facts->awaits_quorum = ovnha_roles_awaits_quorum(r);
+    facts->awaits_handover = ovnha_resident_awaits_handover(r);
+    facts->awaits_check = ovnha_pacemaker_awaits_first_check(r);
+    facts->interface = ovnha_pacemaker_interface(r);
+    facts->gate_obstacle = ovnha_pacemaker_gate_obstacle(r);
+    facts->hindrance = ovnha_pacemaker_hindrance(r);
+}
+
+static void gather_storage(struct resident *r, struct ovnha_role_facts *facts)
+{
+    const struct ovnha_voters *voters = &facts->record->voters;
+    const size_t rewritten =
+        ovnha_storage_is_replaced(r) ? ovnha_storage_compacted_offline(r) : 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        facts->needs_restart |= *ovnha_storage_mismatch(r, i) != '\0';
+    }
+    facts->damage = *ovnha_storage_damage_ban(r) ? ovnha_storage_damage_ban(r) : NULL;
+    facts->rewritten_file = rewritten ? r->context->paths.file[rewritten - 1] : NULL;
+    facts->is_unbroken = ovnha_sync_is_unbroken(r);
+    facts->has_kept_power = ovnha_sync_has_kept_power(r);
+    facts->has_completed =
+        strcmp(ovnha_roles_completed_in(r), facts->record->generation.uuid) == 0;
+    facts->is_needed_as_voter = !ovnha_resident_can_vote(r) && voters->n > 0 &&
+                                !ovnha_peers_can_commit(r, voters);
+    snprintf(
+        r->decision->write_trouble, sizeof r->decision->write_trouble, "%.80s: %.120s",
+        ovnha_resident_can_vote(r) ? r->context->database_dir : r->context->paths.record,
+        ovnha_resident_write_trouble(r));
+    facts->write_trouble = r->decision->write_trouble;
+}
+
+void ovnha_decision_gather(struct resident *r, struct ovnha_role_facts *facts)
+{
+    ovnha_resident_load_damage_ban(r);
+    ovnha_sync_update_judgement(r);
+    *facts = (struct ovnha_role_facts){.now = ovnha_now(),
+                                       .record = ovnha_sync_record(r),
+                                       .replication = ovnha_sync_judgement(r),
+                                       .published = ovnha_pacemaker_published(r)};
+    gather_cluster(r, facts);
+    gather_instance(r, facts);
+    gather_storage(r, facts);
+    ovnha_takeover_add_facts(r, facts);
+}

@@ -1,0 +1,634 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides this node's role, verdict and score, and its response to Pacemaker. */
+#include "role_decision.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/publication.h>
+#include <ovnha/text.h>
+
+/* Pacemaker moves the virtual IP for each promotion, so a claim that the holder has
+ * ignored is not repeated sooner. */
+#define HOLDER_STAYS_MS 300000
+
+#define NEVER OVNHA_SCORE_NEVER
+
+/* One decision in progress. */
+struct turn {
+    const struct ovnha_role_facts *facts;
+    struct ovnha_role_memory *memory;
+    struct ovnha_role_decision *out;
+
+    const char *better_node; /* for which this lagging node waits, or NULL */
+    const char *successor;   /* to which it gives way, or NULL */
+    bool is_active;          /* its servers are, or may be behind their silence */
+};
+
+/* The last row of a table always applies.  `subject` replaces "%s" in the text. */
+struct row {
+    const char *name;
+    bool applies;
+    int result;
+    const char *text, *subject;
+    enum ovnha_reason code;
+};
+
+static const struct row *first(const struct row *row)
+{
+    while (!row->applies) {
+        row++;
+    }
+    return row;
+}
+
+/* A long subject is cut, so that the next step after it remains. */
+static void explain(const struct row *row, char *text, size_t size)
+{
+    const char *mark = strstr(row->text, "%s");
+
+    if (mark && row->subject) {
+        snprintf(text, size, "%.*s%.*s%s", (int)(mark - row->text), row->text,
+                 (int)(size - strlen(row->text)), row->subject, mark + 2);
+    } else if (text != row->text) {
+        ovnha_text_copy(text, size, row->text);
+    }
+}
+
+static bool is_replica_score(int score)
+{
+    return score > NEVER && score < OVNHA_SCORE_ACTIVE;
+}
+
+/* The score and the reports of such an instance stay as they are. */
+static bool is_in_transit(const struct ovnha_role_facts *f)
+{
+    return f->is_recovering || f->is_stopping;
+}
+
+/*
+ * The tables.
+ */
+
+#define AWAITS_SUCCESSOR                                                                 \
+    "is waiting for %s to take over, because its own promotion failed"
+
+/* clang-format off */
+
+/* `verdict` and `code` have the result of promotion.c so far. */
+static void decide_verdict(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    struct ovnha_candidacy_verdict *verdict = &t->out->verdict;
+    const enum ovnha_candidacy data = verdict->candidacy;
+    const enum ovnha_reason code = t->out->code;
+    const bool is_listed = ovnha_members_find(&f->record->in_sync, f->replication->self);
+    const struct row *row = first((const struct row[]){
+        {"files-not-loaded", f->needs_restart, OVNHA_MAY_NOT,
+         "its servers have not loaded the present database files, and must be restarted",
+         NULL, OVNHA_REASON_NEEDS_RESTART},
+        {"file-damaged", f->damage && data != OVNHA_MUST_WAIT, OVNHA_MAY_NOT,
+         "%s; this node must resync from an active node, or see 'ovnha accept-loss'",
+         f->damage, OVNHA_REASON_FILE_DAMAGED},
+        {"file-rewritten", f->rewritten_file && data == OVNHA_MAY_NOT && is_listed, OVNHA_MAY_NOT,
+         "%s was rewritten by ovsdb-tool and cannot be verified against a clean shutdown; "
+         "if it is this node's latest file, run 'ovnha accept-loss'",
+         f->rewritten_file, OVNHA_REASON_FILE_REPLACED},
+        {"instance-stopped", f->is_stopping && f->node.condition == OVNHA_COPY_STOPPED &&
+                             code == OVNHA_REASON_DATABASES_UNREADABLE, OVNHA_MAY_NOT,
+         "its instance is stopped", NULL, code},
+        /* The header lists these conditions. */
+        {"replication", data != OVNHA_MAY, data, verdict->reason, NULL, code},
+        {"lagging", t->better_node, OVNHA_MUST_WAIT,
+         "is waiting for %s, which may have writes that this lagging replica lacks",
+         t->better_node, OVNHA_REASON_AWAITS_NODES},
+        {"promotion-failed", t->out->takeover.cause == OVNHA_FAILED_PROMOTION, OVNHA_MUST_WAIT,
+         AWAITS_SUCCESSOR, t->successor, OVNHA_REASON_AWAITS_NODES},
+        {"promotable", true, OVNHA_MAY, verdict->reason, NULL, code},
+    });
+
+    verdict->candidacy = (enum ovnha_candidacy)row->result;
+    verdict->preferred &= row->result == OVNHA_MAY;
+    if (row->result != OVNHA_MUST_WAIT) {
+        verdict->n_awaited = 0;
+    } else if (row->subject) {
+        *verdict = (struct ovnha_candidacy_verdict){OVNHA_MUST_WAIT, .n_awaited = 1};
+        ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, row->subject);
+    }
+    explain(row, verdict->reason, sizeof verdict->reason);
+    t->out->code = row->code;
+    t->out->row.verdict = row->name;
+}
+
+/* `cause` is the impediment that lowers the score most (rules/takeover.c).  Those that
+ * would leave the role to another node count only if that node can take over. */
+static void decide_score(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_candidacy_verdict *verdict = &t->out->verdict;
+    const enum ovnha_condition servers = t->is_active ? OVNHA_COPY_ACTIVE : f->node.condition;
+    const unsigned cause = t->out->takeover.cause;
+    const int score = t->out->takeover.score;
+    const struct row *row = first((const struct row[]){
+        {"stopped", servers == OVNHA_COPY_STOPPED, NEVER, .text = "is stopped"},
+        {"self-promoted", servers == OVNHA_COPY_SELF_PROMOTED, NEVER,
+         .text = "became active without a promotion and may have lost data"},
+        {"inconsistent", servers != OVNHA_COPY_ACTIVE && servers != OVNHA_COPY_BACKUP, NEVER,
+         .text = "its servers are in an inconsistent or unknown state"},
+        {"not-promotable", !t->is_active && verdict->candidacy != OVNHA_MAY, NEVER,
+         .text = verdict->reason},
+        {"holder-stays", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS, NEVER,
+         "leaves the role to %s, which Pacemaker cannot demote", .subject = f->record->active},
+        {"mistaken", is_replica_score(score) && t->memory->is_mistaken, NEVER,
+         "is promoted only in Pacemaker; the last active node is %s", .subject = f->record->active},
+        {"awaits-successor", cause & OVNHA_FAILED_PROMOTION, score,
+         AWAITS_SUCCESSOR, .subject = t->successor},
+        {"unwritable", cause & OVNHA_IS_UNWRITABLE, score,
+         "cannot write to %s; another node can take over", .subject = f->write_trouble},
+        {"gate-failed", cause & OVNHA_FAILED_GATE, score,
+         .text = "its gate has failed repeatedly; another node can take over"},
+        {"no-carrier", cause & OVNHA_LACKS_CARRIER, score,
+         "%s has no steady carrier; another node can serve the virtual IP", .subject = f->interface},
+        {"clients-not-served", cause & (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED), score,
+         "did not serve its clients, and leaves the role to %s", .subject = t->successor},
+        {"no-gate", cause & OVNHA_LACKS_GATE, score,
+         "is not ready to start its gate: %s", .subject = f->gate_obstacle},
+        {"southbound-lags", cause & OVNHA_IS_OUTDATED, score,
+         .text = "has every Northbound write, but its Southbound lags by more than max_lag"},
+        {"relay-behind", cause & OVNHA_RELAY_LOADS, score, .text = "has a relay that is behind"},
+        {"newer-schema", cause & OVNHA_IS_UPGRADED, score,
+         .text = "has a newer schema than another node that can be promoted"},
+        {"not-ready", cause, score, "is not ready to serve: %s", .subject = f->hindrance},
+        {"active", t->is_active, score, .text = "is active"},
+        {"replica", true, score, .text = verdict->reason},
+    });
+
+    t->out->score.score = row->result;
+    explain(row, t->out->score.reason, sizeof t->out->score.reason);
+    t->out->row.score = row->name;
+}
+
+/* Each new score makes Pacemaker recompute its transition, so one that would be taken back
+ * within moments is not due (ovnha/publication.h). */
+static void decide_publication(struct turn *t, bool is_due)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    /* A node that has been busy since its promotion still has a replica's score. */
+    const bool lacks_active_score = t->out->role == OVNHA_NODE_SILENT &&
+        (!f->published.is_known || is_replica_score(f->published.score));
+    const bool is_replica = !t->is_active && f->node.condition == OVNHA_COPY_BACKUP &&
+                            t->out->verdict.candidacy == OVNHA_MAY;
+    const struct row *row = first((const struct row[]){
+        {"pending", f->published.is_pending, .result = OVNHA_PUBLISH_NOTHING},
+        {"in-transit", is_in_transit(f), .result = OVNHA_PUBLISH_NOTHING},
+        {"busy", f->may_be_busy_active && !lacks_active_score, .result = OVNHA_PUBLISH_NOTHING},
+        {"unchecked", is_replica && f->awaits_check, .result = OVNHA_PUBLISH_NOTHING},
+        {"holder-unknown", is_replica && f->awaits_view, .result = OVNHA_PUBLISH_NOTHING},
+        /* -INFINITY would have it demoted when quorum returns. */
+        {"awaits-quorum", f->awaits_quorum, .result = OVNHA_PUBLISH_NOTHING},
+        {"due", is_due, .result = OVNHA_PUBLISH_SCORE},
+        {"dropped", f->published.is_dropped && f->published.score == t->out->score.score,
+         .result = OVNHA_PUBLISH_AGAIN},
+        {"not-due", true, .result = OVNHA_PUBLISH_NOTHING},
+    });
+
+    t->out->publication = (enum ovnha_publication)row->result;
+    t->out->row.publication = row->name;
+}
+
+/* No promotion begins while the holder is known to serve.  An operation with the wrong
+ * roles in mind is skipped, because a failure would restart a healthy instance. */
+static void decide_response(struct turn *t, const struct ovnha_order_facts *order)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_role_decision *d = t->out;
+    const bool is_replica = d->sound_role == OVNHA_ROLE_BACKUP;
+    const bool is_candidate = d->verdict.candidacy == OVNHA_MAY;
+    const bool promotes = order->action == OVNHA_PROMOTE;
+    const bool is_contested = promotes && d->holder != OVNHA_HOLDER_GONE;
+    /* Pacemaker monitors the role that it wants a managed instance to have. */
+    const bool wants_replica = order->action == OVNHA_MONITOR && !order->expects_promoted &&
+                               d->sound_role == OVNHA_ROLE_ACTIVE;
+    const bool is_succeeded = order->has_yielded || !f->node.is_recorded;
+    const struct row *row = first((const struct row[]){
+        {"awaits-view", f->awaits_view || order->awaits_view, .result = OVNHA_RESPONSE_WAIT},
+        {"awaits-peers", promotes && d->verdict.candidacy == OVNHA_MUST_WAIT && f->awaits_peers,
+         .result = OVNHA_RESPONSE_WAIT},
+        {"awaits-server", promotes && f->hides_roles && !order->is_overdue,
+         .result = OVNHA_RESPONSE_WAIT},
+        {"not-ordered", !order->is_ordered, .result = OVNHA_RESPONSE_RUN},
+        {"outdated-score", promotes && is_replica && !is_candidate, .result = OVNHA_RESPONSE_SKIP},
+        {"holder-ignores", is_contested && order->is_overdue, .result = OVNHA_RESPONSE_SKIP},
+        {"holder-silent", is_contested && !d->holder_serves, .result = OVNHA_RESPONSE_WAIT},
+        {"holder-yields", is_contested && d->holder == OVNHA_HOLDER_YIELDS && is_candidate,
+         .result = OVNHA_RESPONSE_CLAIM},
+        {"holder-keeps", is_contested, .result = OVNHA_RESPONSE_SKIP},
+        {"unmanaged-active", wants_replica && f->is_unmanaged, .result = OVNHA_RESPONSE_SKIP},
+        {"demote-omitted", wants_replica, .result = OVNHA_RESPONSE_DEMOTE},
+        {"not-promoted", order->expects_promoted && is_replica &&
+                         (is_succeeded || t->memory->is_mistaken), .result = OVNHA_RESPONSE_SKIP},
+        /* A demote would interrupt the replication. */
+        {"never-promoted", order->action == OVNHA_DEMOTE && is_replica && t->memory->is_mistaken,
+         .result = OVNHA_RESPONSE_SKIP},
+        {"as-ordered", true, .result = OVNHA_RESPONSE_RUN},
+    });
+
+    t->out->response = (enum ovnha_response)row->result;
+    t->out->row.response = row->name;
+}
+
+/* clang-format on */
+
+/*
+ * The roles of this node and of the holder.
+ */
+
+enum ovnha_node_role ovnha_node_role(const struct ovnha_node_facts *node)
+{
+    const enum ovnha_condition servers = node->condition;
+    const bool was_promoted = node->assigned == OVNHA_ROLE_ACTIVE;
+    const bool has_role = was_promoted && node->is_recorded;
+
+    if (has_role && servers == OVNHA_COPY_ACTIVE && !node->is_opening) {
+        return OVNHA_NODE_SERVING;
+    }
+    if (has_role && servers == OVNHA_COPY_SILENT && node->has_served &&
+        !node->hands_over) {
+        return OVNHA_NODE_SILENT;
+    }
+    if ((was_promoted && node->may_write) ||
+        ((node->is_recorded || node->has_attempt) &&
+         (servers == OVNHA_COPY_SELF_PROMOTED || servers == OVNHA_COPY_MIXED))) {
+        return OVNHA_NODE_WRITABLE;
+    }
+    return servers == OVNHA_COPY_BACKUP ? OVNHA_NODE_REPLICA : OVNHA_NODE_INACTIVE;
+}
+
+static void find_role(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const enum ovnha_node_role expected =
+        f->node.assigned == OVNHA_ROLE_ACTIVE ? OVNHA_NODE_SERVING : OVNHA_NODE_REPLICA;
+
+    t->out->role = ovnha_node_role(&f->node);
+    t->out->sound_role = t->out->role == expected || f->is_only_busy ? f->node.assigned
+                                                                     : OVNHA_ROLE_UNKNOWN;
+    t->is_active = f->may_be_busy_active || f->node.condition == OVNHA_COPY_ACTIVE;
+}
+
+/* A node without a daemon does not learn that its maintenance has ended.  One that was
+ * never heard may have left the cluster unmanaged before this daemon started. */
+static void remember_holder(const struct ovnha_role_facts *f, bool has_retired,
+                            struct ovnha_role_memory *m)
+{
+    const struct ovnha_holder_facts *h = &f->holder;
+
+    if (strcmp(m->holder, f->record->active) != 0) {
+        ovnha_text_copy(m->holder, sizeof m->holder, f->record->active);
+        m->holder_is_unmanaged = !h->was_heard;
+        m->holder_is_heard = m->holder_has_left = false;
+        m->holder_stays_until = 0;
+    }
+    if (has_retired || (h->is_heard && !m->holder_is_heard)) {
+        m->holder_stays_until = 0;
+    }
+    m->holder_is_unmanaged = (h->is_unmanaged && (h->is_member || !m->holder_has_left)) ||
+                             h->says_unmanaged ||
+                             (m->holder_is_unmanaged && !h->is_heard);
+    m->holder_has_left = !h->is_member && (m->holder_has_left || !f->awaits_view);
+    m->holder_is_heard = h->is_heard;
+}
+
+/* Pacemaker has dealt with a node outside the membership before it promotes. */
+static enum ovnha_active_state find_active_state(const struct ovnha_role_facts *f)
+{
+    const struct ovnha_holder_facts *h = &f->holder;
+
+    if (f->node.is_recorded || !h->is_configured || h->has_stopped) {
+        return OVNHA_ACTIVE_RETIRED;
+    }
+    if (h->is_present) {
+        return h->serves ? OVNHA_ACTIVE_SERVING : OVNHA_ACTIVE_RETIRED;
+    }
+    return h->is_member || (f->order && f->order->is_manual && !h->is_off)
+               ? OVNHA_ACTIVE_UNHEARD
+               : OVNHA_ACTIVE_RETIRED;
+}
+
+/* A managed node makes itself read-only when it loses Corosync or the quorum.  The
+ * virtual IP cannot leave a node in maintenance, so the role must not. */
+static void find_holder(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_holder_facts *h = &f->holder;
+    struct ovnha_role_decision *out = t->out;
+    const bool has_retired = !f->record->active[0] || f->node.is_recorded ||
+                             h->has_stopped || (h->was_heard && !h->holds_role);
+
+    remember_holder(f, has_retired, t->memory);
+    const bool may_serve =
+        !has_retired && (h->is_member || t->memory->holder_is_unmanaged);
+    const bool must_stay = !h->is_member || h->in_maintenance ||
+                           (h->is_present && h->says_rival) ||
+                           f->now < t->memory->holder_stays_until;
+
+    out->probes_holder = may_serve && !h->is_heard;
+    out->holder_serves = may_serve && (h->is_heard || h->answers == OVNHA_YES);
+    out->holder = !may_serve || (out->probes_holder && h->answers == OVNHA_NO)
+                      ? OVNHA_HOLDER_GONE
+                  : must_stay ? OVNHA_HOLDER_STAYS
+                              : OVNHA_HOLDER_YIELDS;
+    out->holder_untracked_at =
+        out->probes_holder && t->memory->holder_is_unmanaged ? h->alive_at : 0;
+    out->active_state = find_active_state(f);
+}
+
+/*
+ * The waits for nodes that may have more writes.
+ */
+
+static const struct ovnha_peer_facts *find_peer(const struct ovnha_role_facts *f,
+                                                const char *name)
+{
+    static const struct ovnha_peer_facts unheard;
+
+    for (size_t p = 0; p < f->n_peers; p++) {
+        if (strcmp(f->peer[p].name, name) == 0) {
+            return &f->peer[p];
+        }
+    }
+    return &unheard;
+}
+
+/* `or_restarts`: or it is restarting a crashed server in place. */
+static bool peer_serves(const struct ovnha_role_facts *f, bool or_restarts)
+{
+    for (size_t p = 0; p < f->n_peers; p++) {
+        if (f->peer[p].is_present &&
+            (f->peer[p].serves || (or_restarts && f->peer[p].measures))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node that reports nothing may be recovering, or may never start.  The time does not
+ * count while Pacemaker would not restart it. */
+static bool is_overdue(const struct ovnha_role_facts *f, ovnha_msec *since, bool waits)
+{
+    *since = !waits || f->is_unmanaged ? 0 : *since ? *since : f->now;
+    return *since && f->now >= *since + f->recovery_ms;
+}
+
+/* In synchronous mode, no time limit ends the wait of a node that has lost power. */
+static bool awaits_report(const struct ovnha_role_facts *f)
+{
+    const struct ovnha_voters *online = &f->replication->online;
+    bool lacks_one = false;
+
+    for (size_t i = 0; i < online->n; i++) {
+        const char *node = online->voter[i].node;
+        const struct ovnha_peer_facts *peer = find_peer(f, node);
+
+        lacks_one |= ovnha_repl_is_rival(f->record, f->replication->self, node) &&
+                     !(peer->is_present && peer->has_reported && !peer->is_legacy);
+    }
+    return lacks_one && !f->is_unbroken && !f->is_synchronous &&
+           f->replication->quorate == OVNHA_YES && !peer_serves(f, false);
+}
+
+static void check_replication(struct turn *t, struct ovnha_promotion_facts *replication)
+{
+    const struct ovnha_role_facts *f = t->facts;
+
+    *replication = *f->replication;
+    replication->reports_overdue =
+        is_overdue(f, &t->memory->unreported_since, awaits_report(f));
+    for (size_t i = 0; i < replication->n_reports; i++) {
+        const struct ovnha_peer_facts *peer = find_peer(f, replication->report[i].node);
+
+        replication->report[i].ineligible =
+            peer->is_ineligible || (peer->is_legacy && replication->reports_overdue);
+    }
+    t->out->code = ovnha_promotion_decide(replication, &t->out->verdict);
+}
+
+/* A lagging node is the last resort.  While no node serves, it waits for any in-sync
+ * member that has not reported that it cannot be promoted: for a candidate without limit.
+ */
+static void find_better_node(struct turn *t, bool is_promotable)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_voters *online = &f->replication->online;
+    const bool may_lack_writes = is_promotable && !f->has_completed &&
+                                 !peer_serves(f, true) &&
+                                 ovnha_repl_is_lagging(f->record, f->replication->self);
+    bool is_candidate = false;
+
+    for (size_t i = 0; i < online->n && may_lack_writes && !is_candidate; i++) {
+        const struct ovnha_peer_facts *peer = find_peer(f, online->voter[i].node);
+
+        if (ovnha_repl_is_current(f->record, online->voter[i].node) &&
+            !(peer->is_present && peer->is_ineligible) && !peer->contender.failed_turn) {
+            t->better_node = online->voter[i].node;
+            is_candidate = peer->is_present && peer->is_candidate;
+        }
+    }
+    if (is_overdue(f, &t->memory->lagging_since, t->better_node) && !is_candidate) {
+        t->better_node = NULL;
+    }
+}
+
+static bool has_lagging_entry(const struct ovnha_repl_state *record)
+{
+    for (size_t i = 0; i < record->in_sync.n; i++) {
+        if (ovnha_entry_lags(&record->in_sync.member[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The other side of these waits.  In synchronous mode, a ban is no reason for the others
+ * to give up acknowledged writes. */
+static void rank_for_others(struct turn *t,
+                            const struct ovnha_promotion_facts *replication)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const enum ovnha_candidacy verdict = t->out->verdict.candidacy;
+    const bool is_lagging = ovnha_repl_is_lagging(f->record, replication->self);
+    const bool matters =
+        f->node.condition == OVNHA_COPY_BACKUP && !peer_serves(f, false) &&
+        (f->is_unbroken || f->has_kept_power || has_lagging_entry(f->record));
+    const bool is_ruled_out = verdict == OVNHA_MAY_NOT ||
+                              (matters && is_lagging && verdict == OVNHA_MUST_WAIT &&
+                               ovnha_promotion_is_ruled_out(replication));
+
+    t->memory->is_candidate =
+        matters && verdict == OVNHA_MAY && !f->is_barred && !is_lagging;
+    t->memory->is_ineligible =
+        matters && replication->marks_known &&
+        ((is_ruled_out && !f->needs_restart) ||
+         (verdict == OVNHA_MAY && f->is_barred && !f->is_synchronous));
+}
+
+/*
+ * Giving way.
+ */
+
+/* A node that has the role keeps it until the scheduler has confirmed its successor. */
+static void add_peers(struct turn *t, bool has_role, struct ovnha_takeover_facts *contest)
+{
+    const struct ovnha_role_facts *f = t->facts;
+
+    for (size_t p = 0; p < f->n_peers; p++) {
+        const struct ovnha_peer_facts *peer = &f->peer[p];
+
+        contest->peer[p] = peer->contender;
+        contest->peer[p].impediments |=
+            peer->in_cib | (has_role && peer->has_forecast ? peer->in_forecast : 0);
+    }
+    const int hoped_for = ovnha_takeover_decide(contest).successor;
+
+    if (has_role && hoped_for != OVNHA_NO_PEER && !f->peer[hoped_for].has_forecast) {
+        t->out->asks_about = hoped_for;
+    }
+    for (size_t p = 0; p < f->n_peers; p++) {
+        contest->peer[p].impediments |= ovnha_impediment_if(
+            has_role && !f->peer[p].has_forecast, OVNHA_LACKS_ADDRESS);
+    }
+}
+
+/* Once the node gives way, Pacemaker stops the virtual IP and demotes it.  A score that
+ * returned in the meantime would have it promoted again. */
+static void find_successor(struct turn *t, int score)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    struct ovnha_role_memory *memory = t->memory;
+    struct ovnha_takeover *result = &t->out->takeover;
+    const char *generation = f->record->generation.uuid;
+    const bool serves = t->out->role >= OVNHA_NODE_SILENT;
+    const struct ovnha_vacancy_facts vacancy = {.attempt = ovnha_repl_counter(f->record),
+                                                .has_role = serves || f->awaits_handover,
+                                                .peer_serves = peer_serves(f, false)};
+    struct ovnha_takeover_facts contest = {score, .self = f->self, .n_peers = f->n_peers};
+
+    add_peers(t, serves && strcmp(memory->given_up, generation) != 0, &contest);
+    *result = ovnha_takeover_decide(&contest);
+    t->out->blocks_successor =
+        serves && f->is_needed_as_voter && result->successor != OVNHA_NO_PEER;
+    contest.must_stay =
+        ovnha_vacancy_observe(&memory->vacancy, &vacancy, result, f->now) ||
+        (serves && f->is_needed_as_voter);
+    *result = ovnha_takeover_decide(&contest);
+    for (size_t p = 0; p < f->n_peers && result->motive; p++) {
+        t->out->obstacles[p] =
+            ovnha_takeover_obstacles(result->motive, &f->self, &contest.peer[p]);
+    }
+    t->successor =
+        result->successor == OVNHA_NO_PEER ? NULL : f->peer[result->successor].name;
+    if (!is_in_transit(f) &&
+        (t->is_active || (f->node.condition == OVNHA_COPY_BACKUP &&
+                          result->cause != OVNHA_FAILED_PROMOTION))) {
+        ovnha_text_copy(memory->given_up, sizeof memory->given_up,
+                        result->score == NEVER ? generation : "");
+    }
+}
+
+static void weigh_impediments(struct turn *t, bool is_promotable)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const int replica_score =
+        t->out->verdict.preferred ? OVNHA_SCORE_PREFERRED : OVNHA_SCORE_FOLLOWING;
+
+    t->out->takeover = (struct ovnha_takeover){NEVER, .successor = OVNHA_NO_PEER};
+    t->out->asks_about = OVNHA_NO_PEER;
+    if (t->is_active || is_promotable) {
+        find_successor(t, t->is_active ? OVNHA_SCORE_ACTIVE : replica_score);
+    } else {
+        t->memory->vacancy.since = 0;
+    }
+    for (size_t p = 0; p < f->n_peers; p++) {
+        t->out->is_impeded[p] =
+            f->peer[p].in_cib ||
+            ovnha_takeover_obstacles(OVNHA_IS_STOPPED, &f->self, &f->peer[p].contender);
+    }
+}
+
+/*
+ * The decision.
+ */
+
+/* A lagging replica that waits gives up its score at once, unless the first heartbeat of
+ * the new active node is still to come. */
+static bool is_score_due(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    struct ovnha_role_memory *memory = t->memory;
+    const enum ovnha_condition servers = f->node.condition;
+    const bool is_between = servers == OVNHA_COPY_MIXED || f->hides_roles;
+    const bool is_unsucceeded = servers == OVNHA_COPY_BACKUP && f->node.is_recorded &&
+                                !f->record->attempt_node[0];
+
+    if (strcmp(memory->generation, f->record->generation.uuid) != 0) {
+        ovnha_text_copy(memory->generation, OVNHA_UUID_SIZE, f->record->generation.uuid);
+        memory->generation_seen_at = f->now;
+    }
+    memory->demoted_at = !is_unsucceeded      ? 0
+                         : memory->demoted_at ? memory->demoted_at
+                                              : f->now;
+    const struct ovnha_publication_facts facts = {
+        .published = f->published.score,
+        .known = f->published.is_known,
+        .score = t->out->score.score,
+        .converting = (is_between && (f->is_promoting || f->node.hands_over)) ||
+                      (servers == OVNHA_COPY_SELF_PROMOTED && f->is_promoting),
+        .left_out = servers == OVNHA_COPY_BACKUP && f->holder.is_present &&
+                    !(t->better_node && f->holder.knows_generation),
+        .unsucceeded = is_unsucceeded,
+        .moved_at = memory->generation_seen_at,
+        .demoted_at = memory->demoted_at};
+
+    return ovnha_publication_is_due(&facts, f->now);
+}
+
+static void respond(struct turn *t, const struct ovnha_order_facts *order)
+{
+    decide_response(t, order);
+    if (t->out->response == OVNHA_RESPONSE_WAIT ||
+        !(order->is_ordered || order->is_probe)) {
+        return;
+    }
+    t->memory->is_mistaken = t->out->response == OVNHA_RESPONSE_SKIP &&
+                             (order->action == OVNHA_PROMOTE || order->expects_promoted);
+    if (order->has_claimed && order->is_overdue) {
+        t->memory->holder_stays_until = t->facts->now + HOLDER_STAYS_MS;
+    }
+}
+
+void ovnha_role_decide(const struct ovnha_role_facts *facts,
+                       struct ovnha_role_memory *memory,
+                       struct ovnha_role_decision *decision)
+{
+    struct turn t = {.facts = facts, .memory = memory, .out = decision};
+    struct ovnha_promotion_facts replication;
+
+    memset(decision, 0, sizeof *decision);
+    find_role(&t);
+    find_holder(&t);
+    check_replication(&t, &replication);
+    const bool has_data = decision->verdict.candidacy == OVNHA_MAY &&
+                          !facts->needs_restart && !facts->damage;
+
+    find_better_node(&t, has_data);
+    weigh_impediments(&t, has_data && !t.better_node);
+    decide_verdict(&t);
+    if (facts->order) {
+        respond(&t, facts->order);
+    }
+    decide_score(&t);
+    decide_publication(&t, is_score_due(&t));
+    if (!is_in_transit(facts)) {
+        rank_for_others(&t, &replication);
+    }
+}

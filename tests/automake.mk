@@ -263,7 +263,17 @@ tests_model_test_model_SOURCES = \
 # Without libcompat.a, so that the model can only call the code that the daemon runs.
 tests_model_test_model_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Facts and an action in, the expected plan out, as text.
-policy_tests = tests/policy/test_policy
+policy_tests = tests/policy/test_policy tests/decision/test_decision
+# Its copy of the decision has a hook with which the test mutates the rows.
+tests_decision_test_decision_SOURCES = tests/decision/test_decision.c \
+	tests/decision/facts.c tests/decision/facts.h
+nodist_tests_decision_test_decision_SOURCES = tests/decision/mutable_decision.c
+tests/decision/mutable_decision.c: libovnha/protocol/role_decision.c
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed \
+		-e 's|"role_decision.h"|"tests/decision/facts.h"|' \
+		-e 's|!row->applies|!row_applies(row->name, row->applies)|' \
+		$(srcdir)/libovnha/protocol/role_decision.c >$@
+CLEANFILES += tests/decision/mutable_decision.c
 tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text) \
 	tests/policy/job_text.c tests/policy/job_text.h
 # Every plan, with each of its steps failing in turn.
@@ -576,6 +586,8 @@ EXTRA_DIST += $(script_tests) \
 dist-hook:
 	cp $(srcdir)/tests/policy/*.case $(srcdir)/tests/policy/README.md \
 		$(distdir)/tests/policy/
+	cp $(srcdir)/tests/decision/*.case $(srcdir)/tests/decision/README.md \
+		$(distdir)/tests/decision/
 	cp $(srcdir)/tests/released/policy/*.case $(distdir)/tests/released/policy/
 
 # For those who build packages.
@@ -585,7 +597,7 @@ check-pure: all
 
 # Builds and runs the tests that match the shell patterns in ONLY.  Of the other check_PROGRAMS,
 # it builds only the tools, and those only for a script.
-ONLY = tests/unit/* tests/policy/*
+ONLY = tests/unit/* tests/policy/* tests/decision/*
 .PHONY: check-quick
 check-quick: all
 	@set -f; tests=; tools=; \

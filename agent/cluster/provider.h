@@ -195,8 +195,10 @@ struct ovnha_provider_class {
                                        const char *value, ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
     /* Starts to set the promotion score, one request at a time.  *fd becomes readable
-     * when finish_score() has the result; until then, that function blocks. */
-    enum ovnha_result (*start_score)(const struct ovnha_provider *p, int score, int *fd,
+     * when finish_score() has the result; until then, that function blocks.  `restores`:
+     * the CIB has lost the score. */
+    enum ovnha_result (*start_score)(const struct ovnha_provider *p, int score,
+                                     bool restores, int *fd,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
     enum ovnha_result (*finish_score)(const struct ovnha_provider *p,
                                       struct ovnha_err *err) OVNHA_MUST_USE;

@@ -2,6 +2,8 @@
 /* Publishes the promotion score from a child, since that waits for the cluster. */
 #include "publisher.h"
 
+#include <ovnha/spawn.h>
+
 #include "publish.h"
 
 /* attrd is asked again after that. */
@@ -10,14 +12,24 @@
 struct order {
     const struct ovnha_context *context;
     int score;
+    bool restores;
 };
 
+/* The DC erases a node's attributes from the CIB when its controller restarts.  Before
+ * Pacemaker 3.0.2, attrd keeps them, and so ignores an update to the same value. */
 static enum ovnha_result publish(const struct ovnha_task_call *call)
 {
+    static const char *const argv[] = {"attrd_updater", "--refresh", NULL};
+    static const struct ovnha_spawn refresh = {.argv = argv};
     const struct order *order = call->aux;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), PUBLISH_MS);
+    const enum ovnha_result result =
+        ovnha_publish_score(order->context, order->score, deadline, call->err);
+    struct ovnha_spawn_result output;
 
-    return ovnha_publish_score(order->context, order->score,
-                               ovnha_deadline_after(ovnha_now(), PUBLISH_MS), call->err);
+    return result == OVNHA_OK && order->restores
+               ? ovnha_spawn_run(&refresh, &output, deadline, call->err)
+               : result;
 }
 
 static const struct ovnha_task_class publish_task = {
@@ -27,9 +39,9 @@ static const struct ovnha_task_class publish_task = {
 
 enum ovnha_result ovnha_publisher_start(struct ovnha_task *task,
                                         const struct ovnha_context *context, int score,
-                                        int *fd, struct ovnha_err *err)
+                                        bool restores, int *fd, struct ovnha_err *err)
 {
-    struct order order = {context, score};
+    struct order order = {context, score, restores};
     const enum ovnha_result result = ovnha_task_start(task, &publish_task, &order, err);
 
     *fd = result == OVNHA_OK ? task->child.fd : -1;

@@ -8,7 +8,7 @@
 /* Starts to publish the promotion score.  *fd becomes readable when that has ended. */
 enum ovnha_result ovnha_publisher_start(struct ovnha_task *task,
                                         const struct ovnha_context *context, int score,
-                                        int *fd, struct ovnha_err *err) OVNHA_MUST_USE;
+                                        bool restores, int *fd, struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Returns the result, and waits for it if necessary. */
 enum ovnha_result ovnha_publisher_finish(struct ovnha_task *task,

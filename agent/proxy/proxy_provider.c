@@ -436,9 +436,10 @@ static enum ovnha_result remote_set_attribute(const struct ovnha_provider *p,
 }
 
 static enum ovnha_result remote_start_score(const struct ovnha_provider *p, int score,
-                                            int *fd, struct ovnha_err *err)
+                                            bool restores, int *fd, struct ovnha_err *err)
 {
-    return ovnha_publisher_start(&remote_of(p)->publisher, p->context, score, fd, err);
+    return ovnha_publisher_start(&remote_of(p)->publisher, p->context, score, restores,
+                                 fd, err);
 }
 
 static enum ovnha_result remote_finish_score(const struct ovnha_provider *p,

@@ -93,7 +93,7 @@ static enum ovnha_result withdraw_score(const struct ovnha_provider *cluster,
 {
     int fd;
     const enum ovnha_result result =
-        cluster->ops->start_score(cluster, OVNHA_SCORE_NEVER, &fd, err);
+        cluster->ops->start_score(cluster, OVNHA_SCORE_NEVER, false, &fd, err);
 
     return result == OVNHA_OK ? cluster->ops->finish_score(cluster, err) : result;
 }

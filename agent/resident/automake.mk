@@ -16,6 +16,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/decision.h \
 	agent/resident/decision/decision.c \
 	agent/resident/decision/gather.c \
+	agent/resident/decision/holder.c \
 	agent/resident/decision/private.h \
 	agent/resident/instance.h \
 	agent/resident/instance/attachment.c \
@@ -58,9 +59,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/pacemaker/calls.c \
 	agent/resident/pacemaker/carrier.c \
 	agent/resident/pacemaker/certificate.c \
-	agent/resident/pacemaker/compare.c \
 	agent/resident/pacemaker/forgotten_role.c \
-	agent/resident/pacemaker/holder.c \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
 	agent/resident/pacemaker/port_change.c \
@@ -110,6 +109,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/reporting.c \
 	agent/resident/reporting/role_history.c \
 	agent/resident/reporting/role_history.h \
+	agent/resident/reporting/verdict.c \
 	agent/resident/reporting/verify.c \
 	agent/resident/reporting/verify.h \
 	agent/resident/reporting/where.c \
@@ -118,7 +118,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/roles/accept.c \
 	agent/resident/roles/handover.c \
 	agent/resident/roles/manual.c \
-	agent/resident/roles/manual.h \
 	agent/resident/roles/private.h \
 	agent/resident/roles/promote.c \
 	agent/resident/roles/proofs.c \
@@ -172,7 +171,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous/supervise.c \
 	agent/resident/synchronous/synchronous.c \
 	agent/resident/takeover.h \
-	agent/resident/takeover/decide.c \
 	agent/resident/takeover/facts.c \
 	agent/resident/takeover/forecast.c \
 	agent/resident/takeover/private.h \

@@ -15,14 +15,6 @@ enum resident_phase {
     RESIDENT_HANDING_OVER, /* active, from the barrier of a switchover on */
     RESIDENT_RESTARTING,   /* crashed servers are being restarted in place */
     RESIDENT_LEAVING,      /* the agent is stopping the resource */
-    RESIDENT_N_PHASES,
-};
-
-enum resident_activity {
-    RESIDENT_PUBLISH_SCORE,
-    RESIDENT_CHANGE_RECORD,
-    RESIDENT_WRITE_ATTRIBUTES, /* each write causes a Pacemaker transition */
-    RESIDENT_N_ACTIVITIES,
 };
 
 /* Called once, when the daemon accepts commands or has failed to start. */
@@ -51,8 +43,8 @@ void ovnha_core_blocking_call_begins(struct resident *r, ovnha_msec deadline);
 /* The phase, and other conditions that are derived from the modules' state. */
 
 enum resident_phase ovnha_resident_phase(const struct resident *r);
-/* Whether the current phase allows the activity. */
-bool ovnha_resident_may(const struct resident *r, enum resident_activity activity);
+/* Whether no role is being changed on this node. */
+bool ovnha_resident_is_steady(const struct resident *r);
 struct ovnha_node_facts ovnha_resident_node_facts(const struct resident *r);
 bool ovnha_resident_is_serving(const struct resident *r);
 /* The same, but one server that responds as active is enough if the others are busy. */
@@ -81,6 +73,8 @@ bool ovnha_resident_can_vote(const struct resident *r);
 
 /* Whether there was an event recently. */
 bool ovnha_resident_is_stirred(const struct resident *r);
+/* Schedules a turn of the loop, unless an earlier one is due. */
+void ovnha_resident_turn_by(struct resident *r, ovnha_msec deadline);
 /* Schedules one turn of the loop as soon as possible. */
 void ovnha_resident_hasten(struct resident *r);
 /* The same after an event, which also makes the following turns more frequent. */

@@ -11,8 +11,11 @@
 struct resident_decision *ovnha_decision_create(void);
 void ovnha_decision_destroy(struct resident_decision *decision);
 
-/* Call on every turn, and before anything that needs a verdict on the latest facts.
- * `order` is NULL unless the caller acts on the response. */
+/* Call on every turn.  Also starts the probes and forecasts that the decision asks for.
+ */
+void ovnha_decision_keep(struct resident *r);
+/* Call before anything that needs a verdict on the latest facts.  * `order` is NULL
+ * unless the caller acts on the response. */
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order);
 
 /* The last decision, and what it has left for the next. */

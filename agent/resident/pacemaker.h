@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_H
 #define OVNHA_AGENT_RESIDENT_PACEMAKER_H
 
-#include <ovnha/candidacy.h>
-
 #include "agent/host/operation/operation.h"
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/role_decision.h"
@@ -46,30 +44,13 @@ bool ovnha_pacemaker_is_stopping(const struct resident *r);
 bool ovnha_pacemaker_holds_role(const struct resident *r);
 /* The number of the generation whose active node must hand over to this one, or 0. */
 uint64_t ovnha_pacemaker_claim(const struct resident *r);
-/* Whether another node is the recorded active node, and is known to serve. */
-bool ovnha_pacemaker_holder_serves(const struct resident *r);
-/* When it last showed that it may acknowledge writes without a daemon that tracks the
- * replicas; or 0. */
-ovnha_msec ovnha_pacemaker_holder_untracked_at(const struct resident *r);
 /* Whether this node is giving a replication port to another database, or is a replica
  * that is held for that. */
 bool ovnha_pacemaker_changes_ports(const struct resident *r);
-/* The score that was published last, if it is known to be still in place. */
-bool ovnha_pacemaker_score_known(const struct resident *r);
-int ovnha_pacemaker_score(const struct resident *r);
-struct ovnha_published_score ovnha_pacemaker_published(const struct resident *r);
-void ovnha_pacemaker_probe_result(const struct resident *r,
-                                  struct ovnha_holder_facts *facts);
+const struct ovnha_published_score *ovnha_pacemaker_published(const struct resident *r);
 bool ovnha_pacemaker_awaits_first_check(const struct resident *r);
+/* Whether a promote is running or is the next operation. */
 bool ovnha_pacemaker_is_promote_called(const struct resident *r);
-/* Whether a score is being published. */
-bool ovnha_pacemaker_is_publishing(const struct resident *r);
-/* The generation for which the score was last computed, and when it was first seen. */
-const char *ovnha_pacemaker_generation(const struct resident *r);
-ovnha_msec ovnha_pacemaker_generation_seen_at(const struct resident *r);
-/* The nodes that the last verdict waits for. */
-size_t ovnha_pacemaker_n_awaited(const struct resident *r);
-const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i);
 
 /* Pacemaker operations, which are queued and become jobs one at a time. */
 
@@ -104,9 +85,8 @@ void ovnha_resident_release_job(struct resident *r);
 
 /* Publishes the score again later, because it can be lost when partitions merge. */
 void ovnha_resident_repeat_score(struct resident *r);
+/* Has the decision made, and publishes its score if it says so. */
 void ovnha_resident_publish_if_changed(struct resident *r);
-void ovnha_resident_note_awaited(struct resident *r,
-                                 const struct ovnha_candidacy_verdict *verdict);
 void ovnha_resident_write_attributes(struct resident *r);
 /* Forgets what was published, so that everything is written again. */
 void ovnha_resident_publish_anew(struct resident *r);

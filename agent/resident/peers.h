@@ -131,8 +131,8 @@ bool ovnha_peers_lacks_stream(const struct resident *r);
 bool ovnha_peers_owes_streams(const struct resident *r);
 /* The last attachment that this replica withdrew, or "". */
 const char *ovnha_peers_withdrawn(const struct resident *r);
-/* Whether this lagging replica waits for a node that has more writes. */
-bool ovnha_peers_awaits_better_node(const struct resident *r);
+/* Whether its last heartbeat is recent. */
+bool ovnha_peer_was_heard_lately(const struct resident_peer *peer);
 /* Whether this replica's Southbound lags beside a synchronous Northbound. */
 bool ovnha_peers_is_outdated(const struct resident *r);
 /* Whether the peer's version sets `beat.ineligible`. */
@@ -216,10 +216,6 @@ void ovnha_resident_forget_streams(struct resident *r);
  * this node was active in that generation, and has measured their lag. */
 void ovnha_resident_carry_replicas(struct resident *r, bool continues,
                                    struct ovnha_repl_state *opened);
-/* Makes a lagging node wait while a node with more writes may still be promoted.
- * Returns whether it has replaced the verdict. */
-bool ovnha_resident_defer_if_lagging(struct resident *r,
-                                     struct ovnha_candidacy_verdict *verdict);
 
 /* A node serves, so earlier failed promotions no longer matter. */
 void ovnha_peers_forget_failures(struct resident *r);

@@ -21,9 +21,12 @@ void ovnha_reporting_run_history(struct resident *r);
 /* Saves when and why this node was promoted. */
 void ovnha_resident_note_change(struct resident *r);
 void ovnha_resident_load_change(struct resident *r);
-/* Collects all nodes' reports, for at most a second.  Takes `judged`. */
-void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
-                            json_t *judged);
+/* Queues a request for the decision, and with `of_all` for all nodes' reports. */
+void ovnha_reporting_ask(struct resident *r, struct ovnha_request *request, bool of_all);
+bool ovnha_reporting_is_asked(const struct resident *r);
+/* Call one of these at the end of each turn. */
+void ovnha_reporting_answer(struct resident *r);
+void ovnha_reporting_refuse(struct resident *r);
 /* Returns false if the message is about neither status, history nor `ovnha verify`. */
 bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *message);
 void ovnha_resident_forget_inquiry(struct resident *r);

@@ -4,7 +4,7 @@
 
 #include "agent/resident/instance/summary.h"
 #include "agent/resident/resident.h"
-#include "agent/resident/roles/manual.h"
+#include "agent/host/operation/operation.h"
 
 /* Role changes: promotion, switchover, restart in place, and becoming read-only. */
 
@@ -108,5 +108,8 @@ void ovnha_resident_yield_to_successor(struct resident *r);
 void ovnha_resident_lose_corosync(struct resident *r);
 /* Replaces the normal turn.  Stops the loop once the servers are read-only. */
 void ovnha_resident_stop_without_corosync(struct resident *r);
+
+/* Makes this replica replicate from the recorded active node, if no notification has. */
+void ovnha_resident_follow_recorded_active(struct resident *r);
 
 #endif

@@ -6,8 +6,7 @@
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
 
-/* The replication state (the record): which nodes are in sync, and whether this node
- * can be promoted. */
+/* The replication state (the record): which nodes are in sync. */
 
 /* Returns NULL if out of memory. */
 struct resident_sync *ovnha_sync_create(void);
@@ -31,10 +30,6 @@ const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *
 bool ovnha_sync_has_kept_power(const struct resident *r);
 /* The same, and no database file was found torn since then. */
 bool ovnha_sync_is_unbroken(const struct resident *r);
-/* Whether nodes that lag or have lost power must give way to this one. */
-bool ovnha_sync_is_candidate(const struct resident *r);
-/* Whether nodes that lag or have lost power need not wait for this one. */
-bool ovnha_sync_is_ineligible(const struct resident *r);
 
 /* Nonzero if this node's last promotion failed, and no node has served since.  Each
  * failure gets a higher number, and a node gives way to those with lower ones. */
@@ -56,7 +51,7 @@ void ovnha_sync_note_opening(struct resident *r);
 void ovnha_sync_continuity_lost(struct resident *r);
 /* The state directory was hidden or unmounted, and is back: stores the state again. */
 void ovnha_sync_storage_returned(struct resident *r);
-/* Updates ovnha_sync_judgement() without making a verdict. */
+/* Updates ovnha_sync_judgement(). */
 void ovnha_sync_update_judgement(struct resident *r);
 
 /* The record on disk and in the CIB. */
@@ -93,28 +88,19 @@ void ovnha_sync_await_storing(struct resident *r);
  * record in the CIB. */
 void ovnha_resident_share_record(struct resident *r);
 
-/* Whether this node can be promoted. */
+/* Facts for the rules. */
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts);
 /* After a check: notes whether the instance has stayed in sync and quorate. */
 void ovnha_resident_live_through(struct resident *r);
-/* Puts the verdict into ovnha_instance_facts()->lineage. */
-void ovnha_resident_judge(struct resident *r);
-/* The code of the reason in the last verdict. */
-enum ovnha_reason ovnha_sync_reason(const struct resident *r);
-/* ovnha_promotion_is_unverified() for a replica, as of the last verdict. */
-bool ovnha_sync_is_unverified(const struct resident *r);
-
-/* Checks the servers and reads the CIB first. */
-void ovnha_resident_judge_anew(struct resident *r);
-json_t *ovnha_resident_judgement_to_json(struct resident *r);
 
 /* Power loss. */
 
 void ovnha_resident_load_unbroken(struct resident *r);
 void ovnha_resident_set_unbroken(struct resident *r, bool unbroken);
-/* Updates ovnha_sync_is_candidate(), and announces a change. */
-void ovnha_resident_update_candidate(struct resident *r);
+/* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
+ * can be slow, so call it only if the node may be promoted or waits. */
+void ovnha_sync_check_completeness(struct resident *r);
 
 /* The active node's duties, as ovnha_next_duty() determines them. */
 

@@ -394,12 +394,6 @@ static struct ovnha_duty lag_duty(const struct ovnha_duty_facts *facts)
     return next;
 }
 
-bool ovnha_duty_compares_replicas(const struct ovnha_duty_facts *facts)
-{
-    return (facts->serving || facts->silent) && !facts->synchronous &&
-           find(facts, may_lag);
-}
-
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
 {
     const struct ovnha_partner *partner;

@@ -78,9 +78,6 @@ struct ovnha_duty {
     bool is_urgent; /* it depends on no report, and clients may be waiting for it */
 };
 
-/* Whether the next duty can depend on `is_impeded`, which is expensive to gather. */
-bool ovnha_duty_compares_replicas(const struct ovnha_duty_facts *facts);
-
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);
 
 /* Computes the next revision.  Returns false if the duty does not change the record. */

@@ -25,7 +25,8 @@ struct turn {
     bool is_active;          /* its servers are, or may be behind their silence */
 };
 
-/* The last row of a table always applies.  `subject` replaces "%s" in the text. */
+/* The last row of a table always applies.  The manual and the tests refer to a row by its
+ * name.  `subject` replaces "%s" in the text. */
 struct row {
     const char *name;
     bool applies;
@@ -117,7 +118,6 @@ static void decide_verdict(struct turn *t)
     }
     explain(row, verdict->reason, sizeof verdict->reason);
     t->out->code = row->code;
-    t->out->row.verdict = row->name;
 }
 
 /* `cause` is the impediment that lowers the score most (rules/takeover.c).  Those that
@@ -165,7 +165,6 @@ static void decide_score(struct turn *t)
 
     t->out->score.score = row->result;
     explain(row, t->out->score.reason, sizeof t->out->score.reason);
-    t->out->row.score = row->name;
 }
 
 /* Each new score makes Pacemaker recompute its transition, so one that would be taken back
@@ -193,7 +192,6 @@ static void decide_publication(struct turn *t, bool is_due)
     });
 
     t->out->publication = (enum ovnha_publication)row->result;
-    t->out->row.publication = row->name;
 }
 
 /* No promotion begins while the holder is known to serve.  An operation with the wrong
@@ -234,7 +232,6 @@ static void decide_response(struct turn *t, const struct ovnha_order_facts *orde
     });
 
     t->out->response = (enum ovnha_response)row->result;
-    t->out->row.response = row->name;
 }
 
 /* clang-format on */
@@ -541,13 +538,16 @@ static void weigh_impediments(struct turn *t, bool is_promotable)
     const int replica_score =
         t->out->verdict.preferred ? OVNHA_SCORE_PREFERRED : OVNHA_SCORE_FOLLOWING;
 
-    t->out->takeover = (struct ovnha_takeover){NEVER, .successor = OVNHA_NO_PEER};
+    t->out->takeover = (struct ovnha_takeover){replica_score, .successor = OVNHA_NO_PEER};
     t->out->asks_about = OVNHA_NO_PEER;
     if (t->is_active || is_promotable) {
         find_successor(t, t->is_active ? OVNHA_SCORE_ACTIVE : replica_score);
     } else {
         t->memory->vacancy.since = 0;
     }
+    t->out->is_withheld = t->out->takeover.cause == OVNHA_FAILED_CLIENTS;
+    t->out->has_given_way = t->memory->given_up[0] &&
+                            strcmp(t->memory->given_up, f->record->generation.uuid) == 0;
     for (size_t p = 0; p < f->n_peers; p++) {
         t->out->is_impeded[p] =
             f->peer[p].in_cib ||

@@ -198,9 +198,6 @@ struct ovnha_role_decision {
     struct ovnha_eligibility score;
     enum ovnha_publication publication;
     enum ovnha_response response;
-    struct {
-        const char *verdict, *score, *publication, *response;
-    } row; /* the names of the rows that have decided */
 
     enum ovnha_holder holder;
     bool holder_serves; /* there is evidence for that, and not just none against it */
@@ -215,6 +212,8 @@ struct ovnha_role_decision {
     unsigned
         obstacles[OVNHA_NODES_MAX];   /* that keep each peer from being the successor */
     bool is_impeded[OVNHA_NODES_MAX]; /* it could not take over after this node's loss */
+    bool has_given_way;               /* in this generation */
+    bool is_withheld;                 /* only its trial keeps it from having a score */
     bool blocks_successor;            /* there is one, but it needs this node's vote */
 };
 

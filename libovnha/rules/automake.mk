@@ -72,8 +72,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/restart_rate.c \
 	libovnha/rules/restart_rate.h \
-	libovnha/rules/role_holder.c \
-	libovnha/rules/role_holder.h \
 	libovnha/rules/role_steps.c \
 	libovnha/rules/row_owner.c \
 	libovnha/rules/row_owner.h \

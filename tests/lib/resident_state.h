@@ -4,6 +4,7 @@
 
 /* The private state of the daemon's modules, for tests that set it up or inspect it. */
 #include "agent/resident/core/private.h"
+#include "agent/resident/decision/private.h"
 #include "agent/resident/instance/private.h"
 #include "agent/resident/membership/private.h"
 #include "agent/resident/pacemaker/private.h"

@@ -87,6 +87,26 @@ static bool has_better_candidate(const struct config *config, const struct world
     return false;
 }
 
+/* A lagging host begins a promotion although it has the report of an in-sync host that
+ * could be promoted. */
+static bool overtakes_current_host(const struct config *config, const struct world *world,
+                                   struct step begin)
+{
+    const struct host *own = &world->host[begin.a];
+    const uint8_t *entry = protocol_record(own->file)->in_sync_entry;
+
+    for (unsigned h = 0; h < config->n && entry[begin.a] > ID_MAX && !own->old; h++) {
+        const struct host *host = &world->host[h];
+
+        if (has(present(config, world, begin.a) & ~begin.c, h) && entry[h] <= ID_MAX &&
+            host->file == own->file && host->role == BACKUP && host->unbroken &&
+            judge(config, world, h).may) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static unsigned generation_counter(const struct host *host)
 {
     return protocol_record(host->file)->counter;
@@ -243,6 +263,9 @@ const char *world_violation(const struct config *config, const struct world *bef
     if (step.event == BEGIN && (before->in_memory || before->acknowledged) &&
         lacks_write && has_better_candidate(config, before, step)) {
         return "a host that lost the write is chosen over one that has it";
+    }
+    if (step.event == BEGIN && overtakes_current_host(config, before, step)) {
+        return "a lagging host is chosen over one that is in sync";
     }
     return has_two_active_hosts(config, after)
                ? "two active hosts in one quorate partition"

@@ -4,18 +4,23 @@
 
 #include <string.h>
 
-/* What the hosts that kept power report about themselves. */
+/* What the hosts report about themselves. */
 struct eligibility {
     uint8_t candidates, ineligible;
 };
 
-/* The hosts that `a` waits for after a power loss.  Version 0.1.0 waits for none. */
+static bool lags(const struct world *world, unsigned h)
+{
+    return protocol_record(world->host[h].file)->in_sync_entry[h] > ID_MAX;
+}
+
+/* The hosts that `a` may wait for.  Version 0.1.0 waits for none. */
 static uint8_t find_online(const struct config *config, const struct world *world,
                            unsigned a, unsigned reported)
 {
     uint8_t set = 0;
 
-    if (world->host[a].old || world->host[a].unbroken ||
+    if (world->host[a].old || (world->host[a].unbroken && !lags(world, a)) ||
         config->mutation == POWER_IS_NO_RANK ||
         config->mutation == AWAIT_ONLY_CANDIDATES) {
         return 0;
@@ -42,6 +47,7 @@ static struct judgement_query describe(const struct config *config,
         .online = find_online(config, world, a, reported),
         .shared = world->cib[side(world, a)],
         .lived_through = host->lived_through || config->mutation == NO_WAITING,
+        .skips_lagging_wait = config->mutation == LAGGING_WAITS_FOR_NONE,
         .marker = host->memory.marker,
         .parent = config->mutation == NO_PARENT ? 0 : host->memory.parent,
         .token = host->memory.token[a],
@@ -87,8 +93,8 @@ static struct judgement judge_with(const struct config *config, const struct wor
     if (!host->on || host->daemon != RUNNING || !can_read(host, query.shared)) {
         return (struct judgement){0};
     }
-    query.candidates = peers.candidates & query.unbroken; /* the others outrank no host */
-    query.ineligible = peers.ineligible & query.unbroken;
+    query.candidates = peers.candidates & query.reported;
+    query.ineligible = peers.ineligible & query.reported;
     struct judgement judgement = protocol_judge(&query);
     const struct small_record *newest = protocol_record(judgement.newest);
 
@@ -109,7 +115,8 @@ static struct judgement judge_with(const struct config *config, const struct wor
     const struct judgement mutated = protocol_judge(&query);
 
     judgement.may = mutated.may;
-    judgement.may_not = mutated.may_not;
+    judgement.candidate = mutated.candidate;
+    judgement.ineligible = mutated.ineligible;
     judgement.preferred = mutated.preferred;
     return judgement;
 }
@@ -136,8 +143,8 @@ static struct eligibility find_eligibility(const struct config *config,
             const struct judgement own =
                 judge_with(config, world, h, present(config, world, h), unknown);
 
-            found.candidates |= own.may ? bit(h) : 0;
-            found.ineligible |= own.may_not ? bit(h) : 0;
+            found.candidates |= own.candidate ? bit(h) : 0;
+            found.ineligible |= own.ineligible ? bit(h) : 0;
         }
     }
     return found;
@@ -147,7 +154,7 @@ static struct judgement judge_among(const struct config *config,
                                     const struct world *world, unsigned a,
                                     unsigned reported)
 {
-    const unsigned relevant = world->host[a].unbroken ? 0 : reported;
+    const unsigned relevant = world->host[a].unbroken && !lags(world, a) ? 0 : reported;
 
     return judge_with(config, world, a, reported,
                       find_eligibility(config, world, relevant));

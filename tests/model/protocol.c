@@ -7,7 +7,7 @@
 
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/duty.h"
-#include "libovnha/protocol/promotion.h"
+#include "libovnha/protocol/role_decision.h"
 
 #define RECORDS_MAX 65536
 #define BUCKETS     ((size_t)2 * RECORDS_MAX)
@@ -370,17 +370,51 @@ static void expand_judgement(const struct judgement_query *query,
     name(facts->marks[0].barrier, 'b', has(query->final, query->self));
 }
 
+/* The model has no clock.  With these facts, a lagging host waits only for a candidate,
+ * as it does after its time limit, and a host that lost power waits without a limit. */
+static void expand_role_facts(const struct ovnha_promotion_facts *replication,
+                              struct ovnha_role_facts *facts)
+{
+    static const struct ovnha_repl_state none;
+
+    *facts = (struct ovnha_role_facts){.now = 1,
+                                       .record = &none,
+                                       .replication = replication,
+                                       .is_synchronous = true,
+                                       .node.condition = OVNHA_COPY_BACKUP};
+    for (size_t i = 0; i < replication->n_reports; i++) {
+        const struct ovnha_node_report *report = &replication->report[i];
+
+        if (strcmp(report->node, replication->self) == 0) {
+            facts->record = report->record;
+            facts->is_unbroken = report->unbroken;
+        } else {
+            facts->peer[facts->n_peers++] =
+                (struct ovnha_peer_facts){.name = report->node,
+                                          .is_present = true,
+                                          .has_reported = true,
+                                          .is_candidate = report->candidate,
+                                          .is_ineligible = report->ineligible};
+        }
+    }
+}
+
 static struct judgement judge(const struct judgement_query *query)
 {
     static struct ovnha_promotion_facts facts;
-    static struct ovnha_candidacy_verdict verdict;
+    static struct ovnha_role_facts role_facts;
+    static struct ovnha_role_decision decision;
+    struct ovnha_role_memory memory = {0};
     struct judgement result = {0};
 
     expand_judgement(query, &facts);
-    ovnha_promotion_decide(&facts, &verdict);
-    result.may = verdict.candidacy == OVNHA_MAY;
-    result.may_not = verdict.candidacy == OVNHA_MAY_NOT;
-    result.preferred = verdict.preferred;
+    expand_role_facts(&facts, &role_facts);
+    role_facts.has_completed = query->skips_lagging_wait;
+    ovnha_role_decide(&role_facts, &memory, &decision);
+    result.may = decision.verdict.candidacy == OVNHA_MAY;
+    result.preferred = decision.verdict.preferred;
+    result.candidate = memory.is_candidate;
+    result.ineligible = memory.is_ineligible;
     result.foreign = ovnha_promotion_shared_is_foreign(&facts);
     result.counter = (uint8_t)ovnha_promotion_counter(&facts);
     result.split = !ovnha_promotion_newest(&facts, &one);

@@ -55,13 +55,15 @@ struct judgement_query {
     uint8_t online, reported, populated, unbroken, candidates, ineligible;
     uint8_t lived_through, marker, parent, token;
     uint8_t recent[RECENT_MAX];
+    uint16_t skips_lagging_wait; /* wide, so that the structure has no padding */
     uint8_t final; /* the hosts that have the final barrier of their generation */
 };
 
 struct judgement {
     record_id newest; /* the base of an attempt */
-    bool may, may_not, preferred, split;
-    bool foreign; /* the CIB's record is */
+    bool may, preferred, split;
+    bool candidate, ineligible; /* as it reports to the others */
+    bool foreign;               /* the CIB's record is */
     uint8_t counter;
 };
 

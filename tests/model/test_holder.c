@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model of libovnha/rules/role_holder.h, which visits every reachable state.
+/* A model of the holder of the role, which runs ovnha_role_decide() on both nodes and
+ * visits every reachable state.
  *
  * A is active, and B is its replica.  Pacemaker can forget A's role at any moment, and
  * acts on outdated scores.  Heartbeats and probes are delayed.  The administrator can ban
@@ -9,9 +10,10 @@
  * The model assumes that B reads the current configuration before it judges, and that
  * A answers probes while it is writable.  It has no network partition. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "libovnha/rules/role_holder.h"
+#include "libovnha/protocol/role_decision.h"
 
 /* A state is a set of these. */
 enum {
@@ -37,9 +39,10 @@ enum {
     ANSWERED = 1 << 16,
     SILENT = 1 << 17,
     WAS_UNMANAGED = 1 << 18,
-    CLAIMS = 1 << 19,
-    FAILED = 1 << 20, /* an operation */
-    N_STATES = 1 << 21,
+    HAS_LEFT = 1 << 19,
+    CLAIMS = 1 << 20,
+    FAILED = 1 << 21, /* an operation */
+    N_STATES = 1 << 22,
 };
 
 /* Each variant withholds one fact from the rule, and must violate a property. */
@@ -82,17 +85,97 @@ static bool a_is_managed(state s)
     return !(s & (MAINTENANCE | UNMANAGED));
 }
 
-static struct old_ovnha_holder_facts holder(state s)
+enum order { NO_ORDER, PROMOTE, OVERDUE_PROMOTE, MONITOR_B, MONITOR_A, N_ORDERS };
+
+struct result {
+    bool is_known, has_score, probes, is_mistaken, was_unmanaged, has_left;
+    uint8_t response;
+};
+
+static struct ovnha_holder_facts holder(state s)
 {
-    return (struct old_ovnha_holder_facts){
-        .has_retired = s & RETIRED || variant == NO_HOLDER,
-        .is_heard = s & HEARD,
+    return (struct ovnha_holder_facts){
+        .is_configured = true,
         .is_member = !(s & (A_LOST | A_OUTSIDE)),
+        .was_heard = true,
+        .is_heard = s & HEARD,
+        .holds_role = !(s & RETIRED) && variant != NO_HOLDER,
         .answers = s & SILENT || variant == NO_PROBE ? OVNHA_NO
                    : s & ANSWERED                    ? OVNHA_YES
                                                      : OVNHA_UNKNOWN,
-        .is_unmanaged = !a_is_managed(s) || (s & WAS_UNMANAGED && variant != NO_MEMORY),
-        .must_stay = s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};
+        .is_unmanaged = !a_is_managed(s),
+        .in_maintenance =
+            s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};
+}
+
+/* MONITOR_A is decided by A, and the rest by B. */
+static struct result compute(state s, enum order kind)
+{
+    static struct ovnha_repl_state record;
+    static struct ovnha_promotion_facts replication = {
+        .quorate = OVNHA_YES,
+        .n_reports = 1,
+        .report = {{.id = "", .record = &record}},
+        .lived_through = true,
+        .marks_known = true};
+    const bool is_a = kind == MONITOR_A;
+    const bool serves = s & (is_a ? A_SERVES : B_SERVES);
+    const struct ovnha_order_facts order = {
+        .action = kind >= MONITOR_B ? OVNHA_MONITOR : OVNHA_PROMOTE,
+        .is_ordered = true,
+        .expects_promoted = kind == MONITOR_B || (is_a && s & A_PROMOTED),
+        .is_overdue = kind == OVERDUE_PROMOTE,
+        .has_yielded = is_a && !serves && variant != NO_SUCCESSOR};
+    const struct ovnha_role_facts facts = {
+        .now = 1,
+        .record = &record,
+        .replication = &replication,
+        .order = kind == NO_ORDER ? NULL : &order,
+        .is_unmanaged = is_a && !a_is_managed(s),
+        .holder = holder(s),
+        .node = {.condition = serves ? OVNHA_COPY_ACTIVE : OVNHA_COPY_BACKUP,
+                 .assigned = serves ? OVNHA_ROLE_ACTIVE : OVNHA_ROLE_BACKUP,
+                 .is_recorded = is_a || serves}};
+    struct ovnha_role_memory memory = {
+        .holder = "A",
+        .holder_is_unmanaged = s & WAS_UNMANAGED && variant != NO_MEMORY,
+        .holder_has_left = s & HAS_LEFT,
+        .is_mistaken = s & (is_a ? A_MISTAKEN : B_MISTAKEN) &&
+                       (kind != NO_ORDER || variant != NO_MISTAKE)};
+    struct ovnha_role_decision decision;
+
+    record = (struct ovnha_repl_state){.revision = 0};
+    ovnha_repl_attempt(&record, "A", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_join(&record, "B", "");
+    replication.self[0] = replication.report[0].node[0] = is_a ? 'A' : 'B';
+    ovnha_role_decide(&facts, &memory, &decision);
+    return (struct result){.is_known = true,
+                           .has_score = decision.score.score > OVNHA_SCORE_NEVER,
+                           .probes = decision.probes_holder,
+                           .is_mistaken = memory.is_mistaken,
+                           .was_unmanaged = memory.holder_is_unmanaged,
+                           .has_left = memory.holder_has_left,
+                           .response = (uint8_t)decision.response};
+}
+
+static struct result (*results)[N_ORDERS]; /* by state */
+
+static struct result decide(state s, enum order kind)
+{
+    s &= ~(A_FROZEN | BANNED | B_PROMOTED | B_ORDERED | B_SCORED | CLAIMS | FAILED);
+    if (!results[s][kind].is_known) {
+        results[s][kind] = compute(s, kind);
+    }
+    return results[s][kind];
+}
+
+/* A turn of B's daemon. */
+static state remember(state s)
+{
+    const struct result result = decide(s, NO_ORDER);
+
+    return put(put(s, WAS_UNMANAGED, result.was_unmanaged), HAS_LEFT, result.has_left);
 }
 
 /*
@@ -104,26 +187,19 @@ static state hear(state s)
     if (!a_has_daemon(s)) {
         return s & ~HEARD;
     }
-    return put((s | HEARD) & ~(ANSWERED | SILENT | WAS_UNMANAGED), RETIRED,
-               !(s & A_SERVES));
+    return put((s | HEARD) & ~(ANSWERED | SILENT), RETIRED, !(s & A_SERVES));
 }
 
 static state probe(state s)
 {
-    const struct old_ovnha_holder_facts facts = holder(s);
-
-    return ovnha_holder_needs_probe(&facts)
+    return decide(s, NO_ORDER).probes
                ? (s & ~(ANSWERED | SILENT)) | (s & A_SERVES ? ANSWERED : SILENT)
                : s;
 }
 
 static state publish(state s)
 {
-    const struct old_ovnha_holder_facts facts = holder(s);
-
-    return put(s, B_SCORED,
-               ovnha_holder_judge(&facts) != OLD_HOLDER_STAYS &&
-                   (!(s & B_MISTAKEN) || variant == NO_MISTAKE));
+    return put(remember(s), B_SCORED, decide(s, NO_ORDER).has_score);
 }
 
 static state hand_over(state s)
@@ -133,22 +209,18 @@ static state hand_over(state s)
 
 static state promote(state s, bool is_overdue)
 {
-    const struct old_ovnha_order_facts facts = {.action = OVNHA_PROMOTE,
-                                                .is_overdue = is_overdue,
-                                                .role = OVNHA_ROLE_BACKUP,
-                                                .is_candidate = true,
-                                                .holder = holder(s)};
-    const enum old_response response = ovnha_order_respond(&facts);
+    const struct result result = decide(s, is_overdue ? OVERDUE_PROMOTE : PROMOTE);
+    const enum ovnha_response response = result.response;
 
-    if (!(s & B_ORDERED) || response == OLD_RESPONSE_WAIT) {
+    if (!(s & B_ORDERED) || response == OVNHA_RESPONSE_WAIT) {
         return s;
     }
-    if (response == OLD_RESPONSE_CLAIM) {
+    if (response == OVNHA_RESPONSE_CLAIM) {
         return s | CLAIMS;
     }
-    s = put(s, B_MISTAKEN, ovnha_order_leaves_mistaken(&facts));
+    s = put(s, B_MISTAKEN, result.is_mistaken);
     return put((s | B_PROMOTED) & ~(B_ORDERED | CLAIMS), B_SERVES,
-               response == OLD_RESPONSE_RUN);
+               response == OVNHA_RESPONSE_RUN);
 }
 
 static state promote_in_time(state s)
@@ -179,23 +251,17 @@ static state schedule(state s)
 /* A has handed over by itself if it is promoted and does not serve. */
 static state monitor_a(state s)
 {
-    const struct old_ovnha_order_facts facts = {
-        .action = OVNHA_MONITOR,
-        .expects_promoted = s & A_PROMOTED,
-        .role = s & A_SERVES ? OVNHA_ROLE_ACTIVE : OVNHA_ROLE_BACKUP,
-        .is_managed = a_is_managed(s),
-        .is_succeeded = !(s & A_SERVES) && variant != NO_SUCCESSOR,
-        .is_mistaken = s & A_MISTAKEN};
-    const enum old_response response = ovnha_order_respond(&facts);
+    const struct result result = decide(s, MONITOR_A);
+    const enum ovnha_response response = result.response;
 
     if (!a_has_daemon(s) || s & MAINTENANCE) {
         return s;
     }
-    s = put(s, A_MISTAKEN, ovnha_order_leaves_mistaken(&facts));
-    if (response == OLD_RESPONSE_RUN && !(s & A_PROMOTED) != !(s & A_SERVES)) {
+    s = put(s, A_MISTAKEN, result.is_mistaken);
+    if (response == OVNHA_RESPONSE_RUN && !(s & A_PROMOTED) != !(s & A_SERVES)) {
         return s | FAILED;
     }
-    return response == OLD_RESPONSE_DEMOTE ? s & ~A_SERVES : s;
+    return response == OVNHA_RESPONSE_DEMOTE ? s & ~A_SERVES : s;
 }
 
 static state monitor_promoted_a(state s)
@@ -214,15 +280,9 @@ static state (*const fair[])(state) = {
 
 static state monitor_promoted_b(state s)
 {
-    const struct old_ovnha_order_facts facts = {.action = OVNHA_MONITOR,
-                                                .expects_promoted = true,
-                                                .role = s & B_SERVES ? OVNHA_ROLE_ACTIVE
-                                                                     : OVNHA_ROLE_BACKUP,
-                                                .is_mistaken = s & B_MISTAKEN};
-
     return put(s, FAILED,
                s & B_PROMOTED && !(s & B_SERVES) &&
-                   ovnha_order_respond(&facts) == OLD_RESPONSE_RUN);
+                   decide(s, MONITOR_B).response == OVNHA_RESPONSE_RUN);
 }
 
 static state stop_cluster(state s)
@@ -230,8 +290,8 @@ static state stop_cluster(state s)
     if (!a_has_daemon(s)) {
         return s;
     }
-    s = (s | A_OUTSIDE) & ~(A_PROMOTED | HEARD);
-    return a_is_managed(s) ? s & ~A_SERVES : s | WAS_UNMANAGED;
+    s = remember((remember(s) | A_OUTSIDE) & ~(A_PROMOTED | HEARD));
+    return a_is_managed(s) ? s & ~A_SERVES : s;
 }
 
 /*
@@ -324,6 +384,10 @@ int main(void)
 
     printf("1..%d\n", N_VARIANTS);
     for (variant = WHOLE; variant < N_VARIANTS; variant++) {
+        results = calloc(N_STATES, sizeof *results);
+        if (!results) {
+            abort();
+        }
         const char *violation = explore();
         const bool is_right = !violation == (variant == WHOLE);
 
@@ -331,6 +395,7 @@ int main(void)
                (int)variant + 1, names[variant], violation ? violation : "no violation",
                n_seen);
         code |= !is_right;
+        free(results);
     }
     return code;
 }

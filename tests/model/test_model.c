@@ -301,6 +301,10 @@ static const struct row mutations[] = {
      SERVING,
      "write A, replicate B, replicate C, " B_IS_PROMOTED
      ", open B ~, receive C, boot A, receive A"},
+    {"a lagging host does not wait for one that is in sync",
+     {3, LAG, 2, LAGGING_WAITS_FOR_NONE},
+     SERVING,
+     A_IS_RESTARTED ", open A ~, receive B, listen A"},
     {"a generation opens without its lagging replicas",
      {3, LAG, 1, OPEN_ALONE},
      SERVING,

@@ -521,7 +521,7 @@ static void refused_score_is_repeated_with_pauses(void **state)
     assert_in_range(active->n_scores_to_refuse, 70, 97);
     active->n_scores_to_refuse = 0;
     pass(2000);
-    assert_true(ovnha_pacemaker_score_known(active->helper));
+    assert_true(ovnha_pacemaker_published(active->helper)->is_known);
 }
 
 static const struct CMUnitTest stories[] = {

@@ -149,6 +149,7 @@ struct host {
     const char *obstacle; /* what a check before the start of its gate finds */
     int task_ms;          /* added to the duration of each task, such as a flush */
     int n_scores_to_refuse;
+    int dropped_score;     /* the CIB has lost it, but attrd has not; or 0 */
     int write_ms;          /* what a state file needs; flushes stall if it is not 0 */
     int flush_ms;          /* what the last flushes that ended have taken */
     int confirm_ms;        /* how long it takes to confirm, as a replica */

@@ -587,8 +587,8 @@ static void lag_unusable_replica_does_not_hide_the_awaited_node(void **state)
     power_off(active);
     pass(SETTLE_MS);
     for (size_t i = 0; i < 2; i++) {
-        assert_int_equal(others[i]->helper->pacemaker->attributes.n_awaited, 1);
-        assert_string_equal(others[i]->helper->pacemaker->attributes.awaited[0],
+        assert_int_equal(ovnha_decision(others[i]->helper)->verdict.n_awaited, 1);
+        assert_string_equal(ovnha_decision(others[i]->helper)->verdict.awaited[0],
                             active->name);
     }
 }

@@ -635,13 +635,16 @@ static void publish(void *aux)
     make_readable(here, PUBLISHER_FD);
 }
 
-static enum ovnha_result start_score(const struct ovnha_provider *p, int score, int *fd,
-                                     struct ovnha_err *err)
+static enum ovnha_result start_score(const struct ovnha_provider *p, int score,
+                                     bool restores, int *fd, struct ovnha_err *err)
 {
+    const bool is_ignored = !restores && score == here->dropped_score;
+
+    here->dropped_score = is_ignored ? score : 0;
     (void)p;
     (void)err;
     *fd = PUBLISHER_FD;
-    later(here, PUBLISH_MS, publish, (void *)(intptr_t)score);
+    later(here, PUBLISH_MS, publish, (void *)(intptr_t)(is_ignored ? 0 : score));
     return OVNHA_OK;
 }
 

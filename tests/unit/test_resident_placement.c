@@ -59,8 +59,8 @@ static int set_up(void **state)
     snprintf(path, sizeof path, "%s:%s", folder, getenv("PATH"));
     setenv("PATH", path, 1);
     write_crm_simulate();
-    r->pacemaker->score.known = true;
-    r->pacemaker->score.published = 0;
+    r->pacemaker->score.published.is_known = true;
+    r->pacemaker->score.published.score = 0;
     ovnha_text_copy(r->instance->facts.settings.resource,
                     sizeof r->instance->facts.settings.resource, "ovndb");
     return 0;

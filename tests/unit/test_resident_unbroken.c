@@ -16,7 +16,10 @@ static int set_up(void **state)
     *state = r;
     r->instance->facts.server[0].answered = true;
     r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
-    r->instance->facts.lineage.candidacy = OVNHA_MAY;
+    ovnha_repl_attempt(&r->sync->record, "a", "g1");
+    ovnha_repl_open(&r->sync->record);
+    r->instance->marks_known = true;
+    r->instance->marks[0] = (struct ovnha_copy_marks){.generation = "g1"};
     r->sync->unbroken = true;
     return 0;
 }
@@ -26,8 +29,8 @@ static bool is_candidate(struct resident *r, bool node, bool all)
     r->viewer->view.n_nodes = 1;
     r->viewer->view.node[0] = (struct resident_view_node){"a", .is_unmanaged = !node};
     r->viewer->view.is_unmanaged = !all;
-    ovnha_resident_update_candidate(r);
-    return r->sync->candidate;
+    ovnha_decision_make(r, NULL);
+    return ovnha_decision_memory(r)->is_candidate;
 }
 
 /* Copies whose hosts lost power would wait for one that nobody promotes.  Where all is in
@@ -43,13 +46,12 @@ static void a_node_that_a_restart_recovers_is_not_ineligible(void **state)
 {
     struct resident *r = *state;
 
-    r->instance->marks_known = true;
-    r->instance->facts.lineage.candidacy = OVNHA_MAY_NOT;
-    ovnha_resident_update_candidate(r);
-    assert_true(r->sync->ineligible);
-    r->sync->needs_restart = true;
-    ovnha_resident_update_candidate(r);
-    assert_false(r->sync->ineligible);
+    r->instance->marks[0] = (struct ovnha_copy_marks){.generation = "g0"};
+    ovnha_decision_make(r, NULL);
+    assert_true(ovnha_decision_memory(r)->is_ineligible);
+    r->storage->files.open[0].relation = OVNHA_FILE_MOVED;
+    ovnha_decision_make(r, NULL);
+    assert_false(ovnha_decision_memory(r)->is_ineligible);
 }
 
 int main(void)

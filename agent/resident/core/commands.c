@@ -17,20 +17,12 @@
 
 static void judge(struct resident *r, struct ovnha_request *request)
 {
-    ovnha_resident_judge_anew(r);
-
-    json_t *judged = ovnha_resident_judgement_to_json(r);
-    char *text = json_dumps(judged, JSON_COMPACT);
-
-    ovnha_request_reply(request, text);
-    free(text);
-    json_decref(judged);
+    ovnha_reporting_ask(r, request, false);
 }
 
 static void say_status(struct resident *r, struct ovnha_request *request)
 {
-    ovnha_resident_judge_anew(r);
-    ovnha_resident_inquire(r, request, ovnha_resident_judgement_to_json(r));
+    ovnha_reporting_ask(r, request, true);
 }
 
 static void look(struct resident *r, struct ovnha_request *request)

@@ -8,6 +8,7 @@
 #include <ovnha/stall.h>
 
 #include "agent/base/helper_client.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -89,7 +90,7 @@ static void withdraw_if_unrecorded(struct resident *r)
 
     if ((is_being_struck_out(r) && active->beat.serves) ||
         (ovnha_instance_condition(r) == OVNHA_COPY_STOPPED &&
-         ovnha_pacemaker_holder_untracked_at(r))) {
+         ovnha_decision(r)->holder_untracked_at)) {
         ovnha_resident_withdraw(
             r, "this replica was stopped, but the active node still lists it as "
                "in sync");
@@ -120,7 +121,7 @@ void ovnha_resident_check_exit(struct resident *r)
     struct resident_exit *exit = &r->core->exit;
     const bool is_needed = exit->leaving && exit->may_vote && ovnha_peers_need_vote(r);
     const bool votes = is_needed && !ovnha_resident_serving_peer(r) &&
-                       !ovnha_pacemaker_holder_untracked_at(r);
+                       !ovnha_decision(r)->holder_untracked_at;
 
     end_if_lost(r);
     if (exit->votes_until && !exit->request &&
@@ -130,7 +131,7 @@ void ovnha_resident_check_exit(struct resident *r)
     }
     await_active_daemon(r);
     /* A score that arrives after the stop's own would outlive it. */
-    if (r->core->exit.request && !ovnha_pacemaker_is_publishing(r) && !is_restarting(r) &&
+    if (r->core->exit.request && !ovnha_pacemaker_published(r)->is_pending && !is_restarting(r) &&
         (votes ? ovnha_deadline_passed(exit->at - GOODBYE_MS + PEERS_MS, ovnha_now())
                : exit->votes_until || !is_being_struck_out(r) ||
                      ovnha_deadline_passed(exit->at, ovnha_now()))) {

@@ -74,7 +74,11 @@ static void look(struct resident *r)
 {
     ovnha_view_keep(r);
     ovnha_resident_sample_streams(r);
-    ovnha_resident_look_routinely(r);
+    if (ovnha_reporting_is_asked(r)) {
+        ovnha_resident_look(r);
+    } else {
+        ovnha_resident_look_routinely(r);
+    }
     ovnha_instance_service_observed(r, ovnha_resident_is_seen_serving(r));
     note_phase(r);
     ovnha_role_history_observe(r);
@@ -136,6 +140,7 @@ static void answer(struct resident *r)
     ovnha_resident_check_promotion(r);
     ovnha_resident_check_handover(r);
     ovnha_resident_update_gates(r);
+    ovnha_reporting_answer(r);
     ovnha_resident_check_exit(r);
 }
 
@@ -156,12 +161,14 @@ static void tidy_up(struct resident *r)
 void ovnha_resident_turn(struct resident *r)
 {
     r->core->woken = false;
+    r->core->turn_at = 0;
     if (ovnha_membership_lacks_corosync(r)) {
         if (!ovnha_membership_awaits_provider(r)) {
             ovnha_resident_stop_without_corosync(r);
         }
+        ovnha_reporting_refuse(r);
         ovnha_resident_check_exit(r);
-        ovnha_loop_timer_set(r->core->timer, CALM_MS);
+        ovnha_resident_turn_by(r, ovnha_deadline_after(ovnha_now(), CALM_MS));
         return;
     }
     look(r);
@@ -176,6 +183,6 @@ void ovnha_resident_turn(struct resident *r)
         tidy_up(r);
     }
     if (!r->core->woken) {
-        ovnha_loop_timer_set(r->core->timer, until_next_look(r, busy));
+        ovnha_resident_turn_by(r, ovnha_deadline_after(ovnha_now(), until_next_look(r, busy)));
     }
 }

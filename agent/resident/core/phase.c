@@ -46,47 +46,41 @@ struct ovnha_node_facts ovnha_resident_node_facts(const struct resident *r)
         .hands_over = ovnha_roles_barrier(r)[0] != '\0'};
 }
 
-static bool has_active_role(const struct resident *r)
+static enum ovnha_node_role role(const struct resident *r)
 {
-    return !awaits_generation(r) &&
-           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-           strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+    const struct ovnha_node_facts facts = ovnha_resident_node_facts(r);
+
+    return ovnha_node_role(&facts);
 }
 
 bool ovnha_resident_is_serving(const struct resident *r)
 {
-    return ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE && has_active_role(r);
+    return role(r) == OVNHA_NODE_SERVING;
 }
 
 bool ovnha_resident_is_seen_serving(const struct resident *r)
 {
-    return ovnha_resident_is_serving(r) ||
-           (has_active_role(r) && ovnha_busy_beside_active(ovnha_instance_facts(r)));
+    struct ovnha_node_facts facts = ovnha_resident_node_facts(r);
+
+    if (ovnha_busy_beside_active(ovnha_instance_facts(r))) {
+        facts.condition = OVNHA_COPY_ACTIVE;
+    }
+    return ovnha_node_role(&facts) == OVNHA_NODE_SERVING;
 }
 
 bool ovnha_resident_is_silent(const struct resident *r)
 {
-    return ovnha_instance_condition(r) == OVNHA_COPY_SILENT && ovnha_instance_served(r) &&
-           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-           !ovnha_roles_barrier(r)[0] &&
-           strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+    return role(r) == OVNHA_NODE_SILENT;
 }
 
 bool ovnha_resident_may_acknowledge(const struct resident *r)
 {
-    return ovnha_resident_is_serving(r) || ovnha_resident_is_silent(r);
+    return role(r) >= OVNHA_NODE_SILENT;
 }
 
 bool ovnha_resident_may_write(const struct resident *r)
 {
-    const enum ovnha_condition condition = ovnha_instance_condition(r);
-    const bool is_named =
-        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 ||
-        strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0;
-
-    return ovnha_condition_active_may_write(ovnha_instance_facts(r)) ||
-           (is_named &&
-            (condition == OVNHA_COPY_SELF_PROMOTED || condition == OVNHA_COPY_MIXED));
+    return role(r) >= OVNHA_NODE_WRITABLE;
 }
 
 bool ovnha_resident_is_restarting(const struct resident *r)
@@ -121,30 +115,23 @@ enum resident_phase ovnha_resident_phase(const struct resident *r)
     return ovnha_instance_attachment(r)[0] ? RESIDENT_FOLLOWING : RESIDENT_HELD;
 }
 
-/* clang-format off */
-static const struct {
-    const char *name;
-    bool may[RESIDENT_N_ACTIVITIES];
-} phases[RESIDENT_N_PHASES] = {
-    /*                                                 score  record attributes */
-    [RESIDENT_HELD]         = {"replication paused", {true,  true,  true}},
-    [RESIDENT_FOLLOWING]    = {"replicating",        {true,  true,  true}},
-    [RESIDENT_PROMOTING]    = {"promoting",          {true,  true,  false}},
-    [RESIDENT_SERVING]      = {"active",             {true,  true,  true}},
-    [RESIDENT_HANDING_OVER] = {"switchover",         {true,  true,  false}},
-    [RESIDENT_RESTARTING]   = {"restarting",         {false, false, false}},
-    [RESIDENT_LEAVING]      = {"stopping",           {false, true,  false}},
-};
-/* clang-format on */
-
 const char *ovnha_resident_phase_to_str(enum resident_phase phase)
 {
-    return phases[phase].name;
+    static const char *const names[] = {
+        [RESIDENT_HELD] = "replication paused", [RESIDENT_FOLLOWING] = "replicating",
+        [RESIDENT_PROMOTING] = "promoting",     [RESIDENT_SERVING] = "active",
+        [RESIDENT_HANDING_OVER] = "switchover", [RESIDENT_RESTARTING] = "restarting",
+        [RESIDENT_LEAVING] = "stopping"};
+
+    return names[phase];
 }
 
-bool ovnha_resident_may(const struct resident *r, enum resident_activity activity)
+bool ovnha_resident_is_steady(const struct resident *r)
 {
-    return phases[ovnha_resident_phase(r)].may[activity];
+    const enum resident_phase phase = ovnha_resident_phase(r);
+
+    return phase == RESIDENT_HELD || phase == RESIDENT_FOLLOWING ||
+           phase == RESIDENT_SERVING;
 }
 
 enum ovnha_tristate ovnha_resident_quorum(const struct resident *r)

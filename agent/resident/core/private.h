@@ -26,6 +26,7 @@ struct resident_core {
     struct ovnha_control_server *server;
     struct ovnha_loop_timer *timer; /* for the next turn */
     enum resident_phase phase;      /* as last logged */
+    ovnha_msec turn_at;             /* when it fires, or 0 */
     bool woken;                     /* a turn is due immediately */
     ovnha_msec stirred_at;          /* of the last event or wait */
     struct resident_exit exit;

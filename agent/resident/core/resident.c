@@ -92,6 +92,7 @@ static void tear_down(struct resident *r)
     ovnha_resident_end_where(r);
     ovnha_core_release_databases(r);
     ovnha_divergence_free(r);
+    ovnha_reporting_refuse(r);
     ovnha_control_server_close(r->core->server);
     ovnha_resident_forget_inquiry(r);
     ovnha_resident_leave_clients(r);

@@ -10,6 +10,14 @@ bool ovnha_resident_is_stirred(const struct resident *r)
     return !ovnha_deadline_passed(r->core->stirred_at + STIRRED_FOR_MS, ovnha_now());
 }
 
+void ovnha_resident_turn_by(struct resident *r, ovnha_msec deadline)
+{
+    if (!r->core->woken && (!r->core->turn_at || deadline < r->core->turn_at)) {
+        r->core->turn_at = deadline;
+        ovnha_loop_timer_set(r->core->timer, ovnha_deadline_left(deadline, ovnha_now()));
+    }
+}
+
 /* By the timer: libqb lets up to 50 ms pass before a job, when there is nothing else. */
 void ovnha_resident_hasten(struct resident *r)
 {

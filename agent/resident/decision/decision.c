@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Makes the decision. */
+/* Makes the decision, and has the facts observed that it finds missing. */
 #include "private.h"
 
 #include <stdlib.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
 
 struct resident_decision *ovnha_decision_create(void)
 {
@@ -11,6 +16,9 @@ struct resident_decision *ovnha_decision_create(void)
 
 void ovnha_decision_destroy(struct resident_decision *decision)
 {
+    if (decision) {
+        ovnha_task_abandon(&decision->holder.probe);
+    }
     free(decision);
 }
 
@@ -26,9 +34,29 @@ const struct ovnha_role_memory *ovnha_decision_memory(const struct resident *r)
 
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order)
 {
+    struct resident_decision *self = r->decision;
+    const bool was_candidate = self->memory.is_candidate;
     struct ovnha_role_facts facts;
 
     ovnha_decision_gather(r, &facts);
     facts.order = order;
-    ovnha_role_decide(&facts, &r->decision->memory, &r->decision->last);
+    ovnha_role_decide(&facts, &self->memory, &self->last);
+    ovnha_instance_judged(r, &self->last.verdict);
+    if (self->memory.is_candidate != was_candidate) {
+        ovnha_resident_tell(r);
+    }
+}
+
+void ovnha_decision_keep(struct resident *r)
+{
+    const struct resident_decision *self = r->decision;
+
+    ovnha_decision_make(r, NULL);
+    ovnha_decision_probe_holder(r);
+    if (self->last.verdict.candidacy != OVNHA_MAY_NOT) {
+        ovnha_sync_check_completeness(r);
+    }
+    if (self->last.asks_about != OVNHA_NO_PEER) {
+        ovnha_takeover_request_forecast(r, (size_t)self->last.asks_about);
+    }
 }

@@ -17,9 +17,6 @@
 #include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
 
-/* Longer than the gap between two heartbeats. */
-#define HEARD_MS 1600
-
 /* From when the group has settled until a new daemon has heard all others. */
 #define REPORTED_MS 500
 
@@ -41,8 +38,7 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .is_present = peer->state.present,
         .has_stopped = peer->stopped,
         .was_heard = peer->beat.at != 0,
-        .is_heard = peer->beat.at && peer->state.present &&
-                    !ovnha_deadline_passed(peer->beat.at + HEARD_MS, ovnha_now()),
+        .is_heard = peer->state.present && ovnha_peer_was_heard_lately(peer),
         .knows_generation = peer->beat.counter == record->generation.counter,
         .serves = peer->beat.serves,
         .holds_role = peer->beat.holds_role,
@@ -51,7 +47,10 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .is_unmanaged = in_view.is_unmanaged,
         .in_maintenance = ovnha_view_is_in_maintenance(r, record->active),
         .is_off = in_view.is_off};
-    ovnha_pacemaker_probe_result(r, facts);
+    if (strcmp(r->decision->holder.node, record->active) == 0) {
+        facts->answers = r->decision->holder.answers;
+        facts->alive_at = r->decision->holder.alive_at;
+    }
 }
 
 /* Earlier versions report `ineligible` only while they are not lagging, or not at all. */
@@ -146,7 +145,7 @@ void ovnha_decision_gather(struct resident *r, struct ovnha_role_facts *facts)
     *facts = (struct ovnha_role_facts){.now = ovnha_now(),
                                        .record = ovnha_sync_record(r),
                                        .replication = ovnha_sync_judgement(r),
-                                       .published = ovnha_pacemaker_published(r)};
+                                       .published = *ovnha_pacemaker_published(r)};
     gather_cluster(r, facts);
     gather_instance(r, facts);
     gather_storage(r, facts);

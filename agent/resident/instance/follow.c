@@ -15,6 +15,7 @@
 
 #include "agent/host/service/feeder_process.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
@@ -144,17 +145,17 @@ static void skip_backoff(struct resident *r)
 {
     /* Also during a job: a later disconnection has another cause, such as new ports. */
     if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
-        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+        r->instance->reconnected_for = ovnha_decision_memory(r)->generation_seen_at;
     }
-    if (r->instance->reconnected_for == ovnha_pacemaker_generation_seen_at(r) ||
+    if (r->instance->reconnected_for == ovnha_decision_memory(r)->generation_seen_at ||
         ovnha_pacemaker_job(r) != RESIDENT_IDLE ||
         r->instance->facts.memory.role != OVNHA_ROLE_BACKUP ||
         ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
         return;
     }
-    if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r)) &&
+    if (is_its_turn(r, ovnha_decision_memory(r)->generation_seen_at) &&
         ovnha_view_await(r) != OVNHA_UNKNOWN) {
-        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+        r->instance->reconnected_for = ovnha_decision_memory(r)->generation_seen_at;
         for (size_t i = 0;
              i < r->instance->facts.settings.n_dbs && ovnha_resident_is_managed(r); i++) {
             reconnect(r, i);
@@ -177,7 +178,7 @@ void ovnha_resident_keep_load_order(struct resident *r)
                                             NULL)) {
         qb_log(LOG_INFO, "starting the deferred resync from the active node");
         r->instance->loads_since = 0;
-        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+        r->instance->reconnected_for = ovnha_decision_memory(r)->generation_seen_at;
     }
 }
 

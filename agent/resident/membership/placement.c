@@ -84,7 +84,7 @@ static void take_answer(struct resident *r)
         placement->live = answer;
         placement->live.known = outcome.result == OVNHA_OK;
         placement->barred = outcome.result == OVNHA_OK &&
-                            ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
+                            ovnha_pacemaker_published(r)->score > OVNHA_SCORE_NEVER &&
                             ovnha_placement_barred(&answer, ovnha_instance_node(r));
     }
 }

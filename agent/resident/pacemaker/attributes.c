@@ -17,6 +17,7 @@
 
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
@@ -60,8 +61,8 @@ static void list_awaited(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
     const bool nobody_serves =
         !ovnha_resident_serving_peer(r) && !ovnha_resident_is_serving(r);
 
-    for (size_t i = 0; i < r->pacemaker->attributes.n_awaited && nobody_serves; i++) {
-        add_name(text, r->pacemaker->attributes.awaited[i]);
+    for (size_t i = 0; i < ovnha_decision(r)->verdict.n_awaited && nobody_serves; i++) {
+        add_name(text, ovnha_decision(r)->verdict.awaited[i]);
     }
 }
 
@@ -191,15 +192,15 @@ static bool awaits_demote(const struct resident *r)
 /* No role, record or score is being changed, here or anywhere. */
 static bool is_calm(const struct resident *r)
 {
-    return ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES) && !awaits_demote(r) &&
+    return ovnha_resident_is_steady(r) && !awaits_demote(r) &&
            !ovnha_pacemaker_is_promote_called(r) &&
            !ovnha_pacemaker_claim(r) && !ovnha_sync_record(r)->attempt_node[0] &&
-           strcmp(r->pacemaker->score.generation,
+           strcmp(ovnha_decision_memory(r)->generation,
                   ovnha_sync_record(r)->generation.uuid) == 0 &&
-           ovnha_deadline_passed(r->pacemaker->score.moved_at +
+           ovnha_deadline_passed(ovnha_decision_memory(r)->generation_seen_at +
                                      OVNHA_ANNOUNCEMENT_STEADY_MS,
                                  ovnha_now()) &&
-           !r->pacemaker->score.is_publishing;
+           !r->pacemaker->score.published.is_pending;
 }
 
 void ovnha_resident_write_attributes(struct resident *r)
@@ -237,18 +238,9 @@ void ovnha_resident_write_attributes(struct resident *r)
     }
 }
 
-void ovnha_resident_note_awaited(struct resident *r,
-                                 const struct ovnha_candidacy_verdict *verdict)
-{
-    r->pacemaker->attributes.n_awaited =
-        verdict->candidacy == OVNHA_MUST_WAIT ? verdict->n_awaited : 0;
-    memcpy(r->pacemaker->attributes.awaited, verdict->awaited,
-           sizeof r->pacemaker->attributes.awaited);
-}
-
 void ovnha_resident_publish_anew(struct resident *r)
 {
-    r->pacemaker->score.known = false;
+    r->pacemaker->score.published.is_known = false;
     for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         r->pacemaker->attributes.value[i].known = false;
     }

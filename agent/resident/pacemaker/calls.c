@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
@@ -19,9 +20,6 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
-#include "agent/resident/takeover.h"
-#include "agent/resident/view.h"
-#include "libovnha/rules/busy_rule.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
  * wait longer, because its own check is quick. */
@@ -37,9 +35,6 @@
 
 /* A look that is older is none: this loop has stood still. */
 #define FRESH_MS 2000
-
-/* A helper that has just begun has heard all others by then. */
-#define HEARD_MS 500
 
 /* From the start of the daemon to a heartbeat of the active node, at most. */
 #define FIRST_BEAT_MS 3000
@@ -220,7 +215,7 @@ static bool answer_with_failed_state(const struct resident *r, bool is_demote,
     const bool is_active =
         !is_demote && ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
     const char *failure = ovnha_storage_state_failure(r);
-    const bool blocks = *failure && (is_active ? ovnha_takeover_blocks_successor(r)
+    const bool blocks = *failure && (is_active ? ovnha_decision(r)->blocks_successor
                                                : ovnha_sync_record(r)->voters.n == 2);
 
     if (blocks) {
@@ -281,7 +276,6 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
         call->is_probe = invocation->is_probe;
         call->expects_promoted = call->operation.action == OVNHA_MONITOR &&
                                  invocation->expected == OVNHA_ROLE_ACTIVE;
-        r->pacemaker->calls.is_mistaken &= call->is_order;
     }
     call->called_at = ovnha_now();
     call->request = request;
@@ -297,7 +291,7 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
 {
     const bool is_monitor = strcmp(invocation->action, "monitor") == 0;
     const bool is_routine =
-        is_monitor && !r->pacemaker->calls.is_mistaken &&
+        is_monitor && !ovnha_decision_memory(r)->is_mistaken &&
         (invocation->expected == OVNHA_ROLE_ACTIVE) ==
             (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
 
@@ -363,15 +357,6 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
     }
 }
 
-/* A promotion that a helper which has just begun would refuse, for want of others. */
-static bool waits_for_others(const struct resident *r, enum ovnha_action action)
-{
-    return action == OVNHA_PROMOTE &&
-           ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MUST_WAIT &&
-           (!ovnha_peers_settled_at(r) ||
-            !ovnha_deadline_passed(ovnha_peers_settled_at(r) + HEARD_MS, ovnha_now()));
-}
-
 /* New parameters replace the daemon.  A replica must not leave its source for a port or
  * an address before it knows whether the active node has accepted that. */
 static bool waits_for_listeners(const struct resident *r, enum ovnha_action action)
@@ -385,31 +370,18 @@ static bool waits_for_listeners(const struct resident *r, enum ovnha_action acti
            !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
 }
 
-/* A promotion would be refused, because the server's marker cannot be read. */
-static bool waits_for_server(const struct resident *r)
-{
-    return ovnha_pacemaker_is_promote_called(r) &&
-           ovnha_busy_hides_roles(ovnha_instance_facts(r)) &&
-           !ovnha_deadline_passed(r->pacemaker->calls.call[0]->patience, ovnha_now());
-}
-
 /* Returns false if call `i` has been answered, or must wait. */
 static bool passes_review(struct resident *r, size_t i)
 {
     struct resident_call *call = r->pacemaker->calls.call[i];
-    ovnha_compare_order(r, call);
-    const enum old_response response = ovnha_pacemaker_review(r, call);
-
-    if (response != OLD_RESPONSE_WAIT || call->operation.action != OVNHA_MONITOR) {
-        ovnha_compare_response(r, (int)response);
-    }
+    const enum ovnha_response response = ovnha_pacemaker_review(r, call);
     const enum ovnha_ocf code =
         call->expects_promoted ? OVNHA_OCF_RUNNING_PROMOTED : OVNHA_OCF_SUCCESS;
 
-    if (response == OLD_RESPONSE_SKIP) {
+    if (response == OVNHA_RESPONSE_SKIP) {
         reply(take_request(r, i), code, "");
     }
-    return response == OLD_RESPONSE_RUN || response == OLD_RESPONSE_DEMOTE;
+    return response == OVNHA_RESPONSE_RUN || response == OVNHA_RESPONSE_DEMOTE;
 }
 
 static void begin_first(struct resident *r)
@@ -417,23 +389,6 @@ static void begin_first(struct resident *r)
     struct resident_call *call = r->pacemaker->calls.call[0];
     struct ovnha_helper_facts *known = &call->operation.helper;
 
-    if (ovnha_view_await_since(r, ovnha_membership_changed_at(r)) == OVNHA_UNKNOWN) {
-        return;
-    }
-    /* Before the first generation, a monitor may need the judgement too. */
-    if (call->operation.action == OVNHA_PROMOTE ||
-        !ovnha_repl_exists(ovnha_sync_record(r))) {
-        if (ovnha_view_await_since(r, call->called_at) == OVNHA_UNKNOWN) {
-            return;
-        }
-        ovnha_resident_judge_anew(r);
-        ovnha_pacemaker_watch_holder(r);
-    }
-    if (waits_for_others(r, call->operation.action) || waits_for_server(r)) {
-        ovnha_compare_order(r, call);
-        ovnha_compare_response(r, OLD_RESPONSE_WAIT);
-        return;
-    }
     if (waits_for_listeners(r, call->operation.action) ||
         ovnha_pacemaker_waits_for_ports(r, call) || !passes_review(r, 0)) {
         return;
@@ -446,9 +401,9 @@ static void begin_first(struct resident *r)
     known->lineage = ovnha_instance_facts(r)->lineage;
     ovnha_text_copy(known->active, OVNHA_NODE_SIZE, ovnha_sync_record(r)->active);
     if (call->operation.action == OVNHA_PROMOTE) {
-        known->active_state = ovnha_resident_active_state(r, call->operation.is_manual);
+        known->active_state = ovnha_decision(r)->active_state;
     } else if (call->operation.action != OVNHA_DEMOTE) {
-        known->announces_active = ovnha_pacemaker_holder_serves(r);
+        known->announces_active = ovnha_decision(r)->holder_serves;
     }
     (void)ovnha_resident_begin_job(r, RESIDENT_OPERATION, &call->operation,
                                    call->environment, answer_first);
@@ -549,7 +504,6 @@ void ovnha_resident_keep_calls(struct resident *r)
 {
     ovnha_resident_keep_job(r);
     forget_abandoned(r);
-    ovnha_pacemaker_watch_holder(r);
     yield_to_claim(r);
     ovnha_pacemaker_remind_of_role(r);
     ovnha_resident_follow_recorded_active(r);

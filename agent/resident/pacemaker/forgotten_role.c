@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Applies libovnha/rules/role_holder.h to the operations and the score of this instance.
- */
+/* Has the response to each operation decided, and reminds Pacemaker of a role that it has
+ * forgotten. */
 #include "private.h"
-
-#include <stdio.h>
-#include <string.h>
 
 #include <qb/qblog.h>
 
@@ -13,107 +10,80 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/operation/role_probe.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
-#include "libovnha/rules/busy_rule.h"
 
-/* Pacemaker moves the virtual IP for each promotion, so a claim that the holder has
- * ignored is not repeated sooner. */
-#define STAY_MS 300000
+/* A promote needs the CIB, which may be restarting. */
+#define CIB_MS 5000
 
 #define REMIND_MS     5000
 #define REMINDERS_MAX 3
 
-static enum ovnha_role role_if_healthy(const struct resident *r)
+/* An operation that can change the role needs the CIB as it was when it arrived.  Before
+ * the first generation, a monitor can too. */
+static bool awaits_view(struct resident *r, const struct resident_call *call)
 {
-    const struct ovnha_facts *facts = ovnha_instance_facts(r);
-    const enum ovnha_role role = facts->memory.role;
-    const bool is_healthy = role == OVNHA_ROLE_ACTIVE
-                                ? ovnha_resident_is_serving(r)
-                                : ovnha_instance_condition(r) == OVNHA_COPY_BACKUP;
+    const bool promotes = call->operation.action == OVNHA_PROMOTE;
+    const bool may_demote = call->is_order && call->operation.action == OVNHA_MONITOR &&
+                            !call->expects_promoted && ovnha_pacemaker_holds_role(r);
 
-    return is_healthy || ovnha_busy_role(facts) == role ? role : OVNHA_ROLE_UNKNOWN;
+    if (!promotes && !may_demote && ovnha_repl_exists(ovnha_sync_record(r))) {
+        return false;
+    }
+    const enum ovnha_tristate has_view = ovnha_view_await_since(r, call->called_at);
+
+    return has_view == OVNHA_UNKNOWN ||
+           (has_view == OVNHA_NO && promotes &&
+            !ovnha_deadline_passed(call->called_at + CIB_MS, ovnha_now()));
 }
 
-static struct old_ovnha_order_facts gather(struct resident *r,
-                                           const struct resident_call *call)
+enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)
 {
-    const struct resident_calls *calls = &r->pacemaker->calls;
-    struct old_ovnha_order_facts facts = {
+    const struct ovnha_role_decision *decision = ovnha_decision(r);
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct ovnha_order_facts order = {
         .action = call->operation.action,
+        .is_ordered = call->is_order,
+        .is_probe = call->is_probe,
+        .is_manual = call->operation.is_manual,
         .expects_promoted = call->expects_promoted,
         .is_overdue = ovnha_deadline_passed(call->patience, ovnha_now()),
-        .role = role_if_healthy(r),
-        .is_candidate = ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY,
-        .is_succeeded = calls->has_yielded ||
-                        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0,
-        .is_mistaken = calls->is_mistaken,
-        .holder = r->pacemaker->holder.facts};
+        .has_claimed = call->claims != 0,
+        .has_yielded = r->pacemaker->calls.has_yielded,
+        .awaits_view = awaits_view(r, call)};
 
-    facts.is_managed = !ovnha_view_is_unmanaged(r);
-    return facts;
-}
-
-enum old_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)
-{
-    if (!call->is_order) {
-        return OLD_RESPONSE_RUN;
+    if (!order.awaits_view &&
+        (order.action == OVNHA_PROMOTE || !ovnha_repl_exists(record))) {
+        ovnha_resident_look(r);
+        ovnha_sync_obey_shared(r);
+        ovnha_resident_live_through(r);
     }
-    const struct old_ovnha_order_facts facts = gather(r, call);
-    const enum old_response response = ovnha_order_respond(&facts);
-    const char *active = ovnha_sync_record(r)->active;
+    ovnha_decision_make(r, &order);
+    const enum ovnha_response response = decision->response;
+    const bool is_candidate = decision->verdict.candidacy == OVNHA_MAY;
 
-    if (facts.action == OVNHA_MONITOR && facts.role == OVNHA_ROLE_ACTIVE &&
-        !facts.expects_promoted &&
-        ovnha_view_await_since(r, call->called_at) == OVNHA_UNKNOWN) {
-        return OLD_RESPONSE_WAIT;
-    }
-    r->pacemaker->calls.is_mistaken = ovnha_order_leaves_mistaken(&facts);
-    if (response == OLD_RESPONSE_CLAIM && !call->claims) {
-        qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", active);
-    } else if (response == OLD_RESPONSE_SKIP && facts.action == OVNHA_PROMOTE) {
+    if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
+        qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", record->active);
+    } else if (response == OVNHA_RESPONSE_SKIP && order.action == OVNHA_PROMOTE) {
         qb_log(LOG_NOTICE, "skipping the promotion: %s %s",
-               facts.is_candidate ? active : "this node",
-               facts.is_candidate ? "is still active"
-                                  : ovnha_instance_facts(r)->lineage.reason);
-    } else if (response == OLD_RESPONSE_DEMOTE) {
+               is_candidate ? record->active : "this node",
+               is_candidate ? "is still active" : decision->verdict.reason);
+    } else if (response == OVNHA_RESPONSE_DEMOTE) {
         qb_log(LOG_NOTICE, "demoting: Pacemaker monitors this instance as unpromoted");
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */
         ovnha_text_copy(call->operation.name, sizeof call->operation.name, "demote");
     }
-    if (call->claims && facts.is_overdue) {
-        r->pacemaker->holder.stays_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
-    }
-    call->claims =
-        response == OLD_RESPONSE_CLAIM ? ovnha_sync_record(r)->generation.counter : 0;
+    call->claims = response == OVNHA_RESPONSE_CLAIM ? record->generation.counter : 0;
     return response;
-}
-
-void ovnha_pacemaker_withhold_score(const struct resident *r,
-                                    struct ovnha_eligibility *eligibility)
-{
-    const bool stays =
-        ovnha_holder_judge(&r->pacemaker->holder.facts) == OLD_HOLDER_STAYS;
-
-    if ((stays || r->pacemaker->calls.is_mistaken) &&
-        eligibility->score > OVNHA_SCORE_NEVER &&
-        eligibility->score < OVNHA_SCORE_ACTIVE) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 stays ? "leaves the role to %.128s, which Pacemaker cannot demote"
-                       : "is promoted only in Pacemaker; the last active node is %.128s",
-                 ovnha_sync_record(r)->active);
-    }
 }
 
 /* A demote that has failed is not repeated. */
 void ovnha_pacemaker_say_demote_need(struct resident *r, struct ovnha_request *request)
 {
-    const bool is_needed =
-        ovnha_pacemaker_holds_role(r) && role_if_healthy(r) == OVNHA_ROLE_ACTIVE;
+    const bool is_needed = ovnha_pacemaker_holds_role(r) &&
+                           ovnha_decision(r)->sound_role == OVNHA_ROLE_ACTIVE;
 
     ovnha_request_reply(request, is_needed ? "true" : "false");
 }

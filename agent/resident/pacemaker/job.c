@@ -17,6 +17,7 @@
 
 #include "agent/base/log_qb.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -407,7 +408,7 @@ bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kin
         operation->helper.controls_northd = ovnha_standby_controls_northd(r);
         operation->helper.announces_active =
             action == OVNHA_POST_PROMOTE ||
-            (action == OVNHA_LOAD_LATER && ovnha_pacemaker_holder_serves(r) &&
+            (action == OVNHA_LOAD_LATER && ovnha_decision(r)->holder_serves &&
              strcmp(ovnha_instance_facts(r)->memory.promoted,
                     ovnha_sync_record(r)->active) != 0);
         ovnha_text_copy(operation->helper.active, OVNHA_NODE_SIZE,

@@ -15,7 +15,7 @@ struct resident_pacemaker *ovnha_pacemaker_create(void)
     if (!pacemaker) {
         return NULL;
     }
-    pacemaker->score.published = OVNHA_SCORE_NEVER;
+    pacemaker->score.published.score = OVNHA_SCORE_NEVER;
     pacemaker->calls.since = ovnha_now();
     return pacemaker;
 }
@@ -59,11 +59,6 @@ bool ovnha_pacemaker_is_stopping(const struct resident *r)
     return r->pacemaker->calls.is_stopping;
 }
 
-bool ovnha_pacemaker_score_known(const struct resident *r)
-{
-    return r->pacemaker->score.known;
-}
-
 bool ovnha_pacemaker_doubts_carrier(const struct resident *r)
 {
     return r->pacemaker->carrier.is_doubtful;
@@ -97,41 +92,10 @@ const char *ovnha_pacemaker_gate_obstacle(const struct resident *r)
                : "";
 }
 
-int ovnha_pacemaker_score(const struct resident *r)
-{
-    return r->pacemaker->score.published;
-}
-
-bool ovnha_pacemaker_is_publishing(const struct resident *r)
-{
-    return r->pacemaker->score.is_publishing;
-}
-
-const char *ovnha_pacemaker_generation(const struct resident *r)
-{
-    return r->pacemaker->score.generation;
-}
-
-ovnha_msec ovnha_pacemaker_generation_seen_at(const struct resident *r)
-{
-    return r->pacemaker->score.moved_at;
-}
-
-size_t ovnha_pacemaker_n_awaited(const struct resident *r)
-{
-    return r->pacemaker->attributes.n_awaited;
-}
-
-const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i)
-{
-    return r->pacemaker->attributes.awaited[i];
-}
-
 void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
     ovnha_task_abandon(&r->pacemaker->attributes.task);
     ovnha_task_abandon(&r->pacemaker->certificate.task);
-    ovnha_task_abandon(&r->pacemaker->holder.probe);
     ovnha_task_abandon(&r->pacemaker->calls.reminder);
     ovnha_task_kill(&r->pacemaker->readiness.task);
 }
@@ -147,16 +111,6 @@ bool ovnha_pacemaker_holds_role(const struct resident *r)
 uint64_t ovnha_pacemaker_claim(const struct resident *r)
 {
     return r->pacemaker->calls.n > 0 ? r->pacemaker->calls.call[0]->claims : 0;
-}
-
-bool ovnha_pacemaker_holder_serves(const struct resident *r)
-{
-    return ovnha_holder_serves(&r->pacemaker->holder.facts);
-}
-
-ovnha_msec ovnha_pacemaker_holder_untracked_at(const struct resident *r)
-{
-    return r->pacemaker->holder.facts.is_unmanaged ? r->pacemaker->holder.alive_at : 0;
 }
 
 bool ovnha_pacemaker_changes_ports(const struct resident *r)
@@ -182,19 +136,9 @@ bool ovnha_pacemaker_is_promote_called(const struct resident *r)
            r->pacemaker->calls.call[0]->operation.action == OVNHA_PROMOTE;
 }
 
-struct ovnha_published_score ovnha_pacemaker_published(const struct resident *r)
+const struct ovnha_published_score *ovnha_pacemaker_published(const struct resident *r)
 {
-    const struct resident_score *score = &r->pacemaker->score;
-
-    return (struct ovnha_published_score){score->published, score->known,
-                                          score->is_publishing, false};
-}
-
-void ovnha_pacemaker_probe_result(const struct resident *r,
-                                  struct ovnha_holder_facts *facts)
-{
-    facts->answers = r->pacemaker->holder.facts.answers;
-    facts->alive_at = r->pacemaker->holder.alive_at;
+    return &r->pacemaker->score.published;
 }
 
 bool ovnha_pacemaker_awaits_first_check(const struct resident *r)

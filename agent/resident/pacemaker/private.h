@@ -3,7 +3,6 @@
 #define OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
 
 #include <ovnha/announcement.h>
-#include <ovnha/eligibility.h>
 
 #include "agent/loop/task.h"
 #include "agent/host/checks/tls_note.h"
@@ -12,7 +11,6 @@
 #include "agent/resident/pacemaker.h"
 #include "libovnha/rules/carrier.h"
 #include "libovnha/rules/takeover.h"
-#include "libovnha/rules/role_holder.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -55,7 +53,6 @@ struct resident_calls {
     /* forgotten_role.c */
     bool was_demoted; /* a demote has ended since the last promote, even in failure */
     bool has_yielded; /* ... or has begun because of a claim */
-    bool is_mistaken; /* Pacemaker takes this replica for promoted */
     struct ovnha_task reminder;
     ovnha_msec remind_at;
     unsigned n_reminders; /* in a row */
@@ -65,29 +62,12 @@ struct resident_calls {
     ovnha_msec port_job_due;
 };
 
-/* Written in holder.c. */
-struct resident_holder {
-    char node[OVNHA_NODE_SIZE];
-    struct old_ovnha_holder_facts facts;
-    bool is_unmanaged, in_maintenance; /* according to the CIB */
-    ovnha_msec stays_until;            /* after a claim that it has ignored */
-    ovnha_msec read_at;
-    struct ovnha_task probe;
-    ovnha_msec probe_due;
-    /* The start of the last probe with a response, or else of the first with an open
-     * port; 0 if there is no server. */
-    ovnha_msec alive_at;
-};
-
 struct resident_score {
-    bool is_publishing, was_early;
-    int pending; /* the score that is being published */
-    bool known;
-    int published;
-    char generation[OVNHA_UUID_SIZE];
-    ovnha_msec moved_at;   /* when `generation` was first seen */
-    ovnha_msec again_at;   /* when to publish again; 0: never */
-    ovnha_msec demoted_at; /* the recorded active node is a replica since then; or 0 */
+    struct ovnha_published_score published;
+    int pending;          /* the score that is being published */
+    ovnha_msec again_at;  /* when to publish again; 0: never */
+    ovnha_msec stored_by; /* a later view must have the score */
+    int n_restores;       /* since a view last had it */
 };
 
 enum resident_attribute {
@@ -106,11 +86,9 @@ struct resident_attributes {
     struct ovnha_announcement value[RESIDENT_N_ATTRIBUTES];
     struct ovnha_task task;
     enum resident_attribute writing; /* by the child */
-    size_t n_awaited;
-    char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
-    size_t set_aside;    /* preserved databases that have not been reviewed */
-    ovnha_msec count_at; /* when they are counted again */
-    int64_t held_since;  /* in s since 1970; 0 unless clients are blocked */
+    size_t set_aside;                /* preserved databases that have not been reviewed */
+    ovnha_msec count_at;             /* when they are counted again */
+    int64_t held_since;              /* in s since 1970; 0 unless clients are blocked */
 };
 
 /* Written in certificate.c. */
@@ -153,23 +131,18 @@ struct resident_pacemaker {
     struct resident_carrier carrier;
     struct resident_job job;
     struct resident_calls calls;
-    struct resident_holder holder;
     struct resident_score score;
     struct resident_attributes attributes;
     struct resident_certificate certificate;
 };
 
-/* Whether a replica's `score` has to wait for the first readiness check. */
-bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Why clients would reject this node's certificate, or "". */
 const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
-void ovnha_pacemaker_watch_holder(struct resident *r);
 
-/* forgotten_role.c.  The review of a call that has not begun can turn it into a demote.
- */
-enum old_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call);
-void ovnha_pacemaker_withhold_score(const struct resident *r,
-                                    struct ovnha_eligibility *eligibility);
+/* forgotten_role.c.  Has the response to a call that has not begun decided.  The call
+ * may become a demote. */
+enum ovnha_response ovnha_pacemaker_review(struct resident *r,
+                                           struct resident_call *call);
 void ovnha_pacemaker_remind_of_role(struct resident *r);
 
 /* port_change.c: whether `call` must not begin yet; and the work of each turn. */
@@ -189,11 +162,5 @@ void ovnha_resident_keep_job(struct resident *r);
 
 /* Whether the current job makes this replica replicate from the active node. */
 bool ovnha_pacemaker_connects_replica(const struct resident *r);
-
-/* compare.c: the old stages' results against the new decision. */
-void ovnha_compare_score(struct resident *r, bool has_judged,
-                         const struct ovnha_eligibility *score, bool publishes);
-void ovnha_compare_response(struct resident *r, int response);
-void ovnha_compare_order(struct resident *r, const struct resident_call *call);
 
 #endif

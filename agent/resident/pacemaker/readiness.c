@@ -190,12 +190,6 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
  * The consequences.
  */
 
-bool ovnha_pacemaker_awaits_check(const struct resident *r, int score)
-{
-    return score > OVNHA_SCORE_NEVER && score < OVNHA_SCORE_ACTIVE &&
-           !r->pacemaker->readiness.is_known;
-}
-
 /* Running servers may still use earlier TLS files.  After a refusal they would not start
  * again, and the other nodes may be unable to promote without this one's vote. */
 static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)

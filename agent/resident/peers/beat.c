@@ -21,6 +21,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -28,7 +29,6 @@
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
-#include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
 #include "agent/state/writer.h"
 
@@ -221,7 +221,7 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
-    const ovnha_msec untracked_at = ovnha_pacemaker_holder_untracked_at(r);
+    const ovnha_msec untracked_at = ovnha_decision(r)->holder_untracked_at;
     const bool is_tracked = active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
                             (active->beat.serves || active->beat.measures);
     const bool active_is_serving =
@@ -330,7 +330,7 @@ static bool a_replica_keeps_up(const struct resident *r)
 
         if (entry && peer->present && !peer->slow &&
             strcmp(entry->attachment, peer->attachment) == 0 &&
-            !ovnha_takeover_is_impeded(r, i)) {
+            !ovnha_decision(r)->is_impeded[i]) {
             return true;
         }
     }
@@ -415,7 +415,7 @@ static json_t *beat_to_json(const struct resident *r)
         "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
-        "ineligible", ovnha_sync_is_ineligible(r), "failed",
+        "ineligible", ovnha_decision_memory(r)->is_ineligible, "failed",
         (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_lag_never_bars(r),
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),

@@ -25,7 +25,6 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
-#include "agent/resident/view.h"
 
 /* Positions are exchanged once a second, so a replica that keeps up can appear to be two
  * seconds behind. */
@@ -437,69 +436,4 @@ bool ovnha_peers_is_outdated(const struct resident *r)
 
     return active && active->beat.outdated &&
            active->beat.counter == record->generation.counter;
-}
-
-/* While a node serves or restarts in place, the replica keeps its score for a failover.
- */
-static bool has_active(const struct resident *r)
-{
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        const struct resident_peer *peer = &r->peers->peer[i];
-
-        if (peer->state.present && (peer->beat.serves || peer->beat.measures)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A node that is in sync, is a cluster member and has not reported that it cannot be
- * promoted or that its promotion failed; NULL if there is none.  Its daemon need not run.
- */
-static const char *find_better_node(const struct resident *r, bool *is_candidate)
-{
-    const char *better = NULL;
-
-    for (size_t i = 0; i < ovnha_membership_nodes(r)->n && !*is_candidate; i++) {
-        const struct ovnha_cluster_node *node = &ovnha_membership_nodes(r)->node[i];
-        const struct resident_peer *peer = ovnha_resident_peer(r, node->name);
-        const bool present = peer && peer->state.present;
-
-        if (ovnha_repl_is_current(ovnha_sync_record(r), node->name) &&
-            ovnha_resident_is_cluster_member(r, node->id) &&
-            !(present && peer->beat.ineligible) &&
-            !(peer && peer->beat.failed_turn > 0)) {
-            better = node->name;
-            *is_candidate = present && peer->report.candidate;
-        }
-    }
-    return better;
-}
-
-/* A replica that has completed this generation's handover lacks nothing. */
-bool ovnha_resident_defer_if_lagging(struct resident *r,
-                                     struct ovnha_candidacy_verdict *verdict)
-{
-    const bool applies =
-        verdict->candidacy == OVNHA_MAY &&
-        ovnha_repl_is_lagging(ovnha_sync_record(r), ovnha_instance_node(r)) &&
-        !has_active(r) &&
-        strcmp(ovnha_roles_completed_in(r), ovnha_sync_record(r)->generation.uuid) != 0;
-    bool is_candidate = false;
-    const char *better = applies ? find_better_node(r, &is_candidate) : NULL;
-    const int patience = better ? ovnha_peers_recovery_ms(r) : 0;
-    const bool has_expired = ovnha_resident_lasts(
-        &r->peers->deferral.since, better && !ovnha_view_is_unmanaged(r), patience);
-
-    r->peers->deferral.waits = better && (is_candidate || !has_expired);
-    if (r->peers->deferral.waits) {
-        *verdict = (struct ovnha_candidacy_verdict){.candidacy = OVNHA_MUST_WAIT,
-                                                    .n_awaited = 1};
-        ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, better);
-        snprintf(verdict->reason, sizeof verdict->reason,
-                 "is waiting for %.128s, which may have writes that this lagging "
-                 "replica lacks",
-                 better);
-    }
-    return r->peers->deferral.waits;
 }

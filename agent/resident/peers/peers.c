@@ -14,6 +14,9 @@
 #include "agent/resident/sync.h"
 #include "libovnha/protocol/majority.h"
 
+/* Longer than the gap between two heartbeats. */
+#define HEARD_MS 1600
+
 struct resident_peers *ovnha_peers_create(void)
 {
     return calloc(1, sizeof(struct resident_peers));
@@ -96,9 +99,9 @@ const char *ovnha_peers_withdrawn(const struct resident *r)
     return r->peers->beat.withdrawn;
 }
 
-bool ovnha_peers_awaits_better_node(const struct resident *r)
+bool ovnha_peer_was_heard_lately(const struct resident_peer *peer)
 {
-    return r->peers->deferral.waits;
+    return peer->beat.at && !ovnha_deadline_passed(peer->beat.at + HEARD_MS, ovnha_now());
 }
 
 void ovnha_peers_expect_reports(struct resident *r, int ms)

@@ -35,12 +35,6 @@ struct resident_beat {
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 
-/* A lagging replica's wait for a node that has more writes. */
-struct resident_deferral {
-    bool waits;       /* by the last verdict */
-    ovnha_msec since; /* such a node is a member and no node serves; or 0 */
-};
-
 struct resident_peers {
     struct ovnha_group *group;
     bool told_serving; /* in the last state message */
@@ -49,7 +43,6 @@ struct resident_peers {
     size_t n_peers;
     struct resident_peer peer[OVNHA_NODES_MAX];
     struct resident_beat beat;
-    struct resident_deferral deferral;
     struct resident_periods periods;
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     uint64_t opened_stamp[OVNHA_DB_MAX]; /* when this node last opened a generation */

@@ -10,6 +10,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -27,17 +28,18 @@ void ovnha_resident_tell(struct resident *r)
         "s:b,s:b,s:b,s:b}",
         "protocol", RESIDENT_PROTOCOL, "node", ovnha_instance_node(r), "record", record,
         "serving", serving, "stopped", ovnha_core_has_stopped(r), "unbroken",
-        ovnha_sync_is_unbroken(r), "candidate", ovnha_sync_is_candidate(r), "looked",
-        ovnha_instance_content_known(r) && !ovnha_sync_unreadable(r)[0], "populated",
-        ovnha_instance_is_populated(r), "content", ovnha_instance_content(r),
+        ovnha_sync_is_unbroken(r), "candidate", ovnha_decision_memory(r)->is_candidate,
+        "looked", ovnha_instance_content_known(r) && !ovnha_sync_unreadable(r)[0],
+        "populated", ovnha_instance_is_populated(r), "content", ovnha_instance_content(r),
         "attachment", ovnha_instance_attachment(r), "confirmed",
         ovnha_instance_is_confirmed(r) ? ovnha_instance_attachment(r) : "", "barrier",
         ovnha_roles_barrier(r), "barrier-seen", ovnha_instance_barrier_seen(r), "tails",
         ovnha_resident_tails_to_json(ovnha_roles_tails(r)), "completed",
         ovnha_roles_completed(r), "version", PACKAGE_VERSION, "unreadable",
         ovnha_sync_unreadable(r), "member", ovnha_membership_voter_id(r), "leaving",
-        ovnha_core_is_leaving(r), "offered", ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER,
-        "unwritable", *ovnha_resident_write_trouble(r) != '\0', "kept-power",
+        ovnha_core_is_leaving(r), "offered",
+        ovnha_pacemaker_published(r)->score > OVNHA_SCORE_NEVER, "unwritable",
+        *ovnha_resident_write_trouble(r) != '\0', "kept-power",
         ovnha_sync_has_kept_power(r), "ranks-lagging", true);
 
     json_object_set_new(message, "no-carrier",

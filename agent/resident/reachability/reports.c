@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/takeover.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/rules/relay_rule.h"
 
@@ -85,7 +85,7 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
     return json_pack("{s:s,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation",
                      self->generation, "turn", (json_int_t)self->search.trial.turn,
                      "failed", (json_int_t)self->search.trial.n_failed, "eligible",
-                     ovnha_takeover_is_withheld(r), "no-address",
+                     ovnha_decision(r)->is_withheld, "no-address",
                      self->outage == OVNHA_STAY_ADDRESS, "tls-doubt",
                      ovnha_pacemaker_may_hold_expired(r), "ports", ports, "relay-state",
                      own_relay_state(r), "relay",

@@ -6,16 +6,16 @@
 #include <string.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
 
 static bool is_active(const struct resident *r)
 {
-    return ovnha_resident_may_acknowledge(r) && !ovnha_takeover_is_leaving(r);
+    return ovnha_resident_may_acknowledge(r) && !ovnha_decision(r)->has_given_way;
 }
 
 static uint32_t last_turn(const struct resident *r)
@@ -119,7 +119,7 @@ unsigned ovnha_reachability_impediments(const struct resident *r)
         return relay;
     }
     if (ovnha_search_withholds(search, ovnha_now()) ||
-        (ovnha_resident_may_acknowledge(r) && ovnha_takeover_is_leaving(r))) {
+        (ovnha_resident_may_acknowledge(r) && ovnha_decision(r)->has_given_way)) {
         return relay | OVNHA_FAILED_CLIENTS;
     }
     return relay | ovnha_impediment_if(!ovnha_resident_may_write(r), OVNHA_WAS_TRIED);
@@ -196,7 +196,7 @@ bool ovnha_reachability_can_release(const struct resident *r, const char *node)
                    ovnha_reports_can_release(r, p);
         }
     }
-    return strcmp(node, ovnha_instance_node(r)) == 0 && ovnha_takeover_is_withheld(r);
+    return strcmp(node, ovnha_instance_node(r)) == 0 && ovnha_decision(r)->is_withheld;
 }
 
 json_t *ovnha_reachability_list_withheld(const struct resident *r)

@@ -24,6 +24,7 @@
 #include "agent/host/service/run_northd.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -33,7 +34,6 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
-#include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/wall_clock.h"
@@ -262,10 +262,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
     json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));
     json_object_set_new(answer, "spare-port", ovnha_reachability_describe_spare(r));
-    json_object_set_new(answer, "stays",
-                        json_string(*ovnha_takeover_obstacle(r)
-                                        ? ovnha_takeover_obstacle(r)
-                                        : ovnha_reachability_reason_to_stay(r)));
+    json_object_set_new(answer, "stays", ovnha_reporting_reason_to_stay(r));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
     json_object_set_new(answer, "flush-ms",
@@ -279,9 +276,11 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         json_object_set_new(answer, "reason",
                             json_string(ovnha_instance_facts(r)->lineage.reason));
         json_object_set_new(answer, "reason-code",
-                            json_string(ovnha_reason_name(ovnha_sync_reason(r))));
+                            json_string(ovnha_reason_name(ovnha_decision(r)->code)));
         json_object_set_new(answer, "unverified",
-                            json_boolean(ovnha_sync_is_unverified(r)));
+                            json_boolean(!ovnha_resident_is_serving(r) &&
+                                         ovnha_promotion_is_unverified(
+                                             ovnha_sync_judgement(r))));
     }
     if (ovnha_divergence_explain(r, trouble)) {
         json_object_set_new(answer, "reason", json_string(trouble));
@@ -301,8 +300,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         json_object_set(answer, "change", r->reporting->change);
     }
     json_object_set_new(answer, "role-change", ovnha_role_history_to_json(r));
-    if (ovnha_pacemaker_score_known(r)) {
-        json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_score(r)));
+    if (ovnha_pacemaker_published(r)->is_known) {
+        json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_published(r)->score));
     }
     return answer;
 }

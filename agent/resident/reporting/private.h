@@ -115,7 +115,17 @@ struct resident_changes {
     struct ovnha_northd_stall stall;
 };
 
+#define RESIDENT_ASKERS_MAX 32
+
+struct resident_asker {
+    struct ovnha_request *request;
+    bool of_all;
+    ovnha_msec at;
+};
+
 struct resident_reporting {
+    size_t n_askers;
+    struct resident_asker asker[RESIDENT_ASKERS_MAX]; /* the oldest is the first */
     struct resident_changes changes;
     struct resident_clients clients;
     struct resident_relay_clients relay_clients;
@@ -134,5 +144,11 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r);
 
 /* {"ms", "failing"} on the active node, and otherwise null. */
 json_t *ovnha_reporting_northd_stall(const struct resident *r);
+
+/* Collects all nodes' reports, for at most a second.  Takes `judged`. */
+void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
+                            json_t *judged);
+/* Why this active node keeps the role although it would give way, or "". */
+json_t *ovnha_reporting_reason_to_stay(const struct resident *r);
 
 #endif

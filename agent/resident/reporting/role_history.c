@@ -435,8 +435,7 @@ json_t *ovnha_role_history_run(struct resident *r)
     time_northd(r, h);
     take_outcome(h);
     if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
-        !ovnha_sync_record(r)->attempt_node[0] &&
-        ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES)) {
+        !ovnha_sync_record(r)->attempt_node[0] && ovnha_resident_is_steady(r)) {
         start_writing(r);
     }
     return take_news(h);

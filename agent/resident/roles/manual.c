@@ -8,8 +8,8 @@
 
 #include <ovnha/condition.h>
 
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
@@ -21,27 +21,6 @@
 
 #define RETRY_MS  5000
 #define FOLLOW_MS 20000
-
-enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual)
-{
-    const char *active = ovnha_sync_record(r)->active;
-    const struct resident_peer *peer = ovnha_resident_peer(r, active);
-    const struct ovnha_cluster_node *node =
-        ovnha_nodes_find(ovnha_membership_nodes(r), active);
-
-    if (!active[0] || !node || strcmp(active, ovnha_instance_node(r)) == 0 ||
-        (peer && peer->stopped)) {
-        return OVNHA_ACTIVE_RETIRED;
-    }
-    if (peer && peer->state.present) {
-        return peer->beat.serves ? OVNHA_ACTIVE_SERVING : OVNHA_ACTIVE_RETIRED;
-    }
-    /* Pacemaker has dealt with a node outside the membership before it promotes. */
-    return ovnha_resident_is_cluster_member(r, node->id) ||
-                   (is_manual && !ovnha_view_node(r, active).is_off)
-               ? OVNHA_ACTIVE_UNHEARD
-               : OVNHA_ACTIVE_RETIRED;
-}
 
 static bool has_missed_promotion(const struct resident *r)
 {
@@ -71,9 +50,9 @@ void ovnha_resident_follow_recorded_active(struct resident *r)
         return;
     }
     if (ovnha_pacemaker_n_calls(r) > 0 || !ovnha_resident_may_begin(r) ||
-        strcmp(ovnha_pacemaker_generation(r), ovnha_sync_record(r)->generation.uuid) !=
-            0 ||
-        !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + NOTIFIED_MS,
+        strcmp(ovnha_decision_memory(r)->generation,
+               ovnha_sync_record(r)->generation.uuid) != 0 ||
+        !ovnha_deadline_passed(ovnha_decision_memory(r)->generation_seen_at + NOTIFIED_MS,
                                now) ||
         !ovnha_deadline_passed(r->roles->follow_at, now) ||
         ovnha_view_await(r) == OVNHA_UNKNOWN) {

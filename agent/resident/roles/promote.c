@@ -18,6 +18,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
@@ -101,7 +102,7 @@ static bool make_attempt(struct resident *r, struct ovnha_repl_state *fresh,
                          ovnha_sync_record(r)->active);
         return false;
     }
-    ovnha_resident_judge(r);
+    ovnha_decision_make(r, NULL);
     const bool may = ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY;
 
     if (may && ovnha_promotion_newest(facts, fresh)) {

@@ -19,6 +19,7 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -192,7 +193,7 @@ static bool is_still_the_active(const struct resident *r)
 
 static bool may_resume(struct resident *r)
 {
-    ovnha_resident_judge(r);
+    ovnha_decision_make(r, NULL);
     return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
            ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY &&
            !*ovnha_resident_write_trouble(r) && ovnha_resident_may_begin(r) &&

@@ -49,18 +49,12 @@ struct resident_sync {
     bool lived_through;
 
     struct ovnha_promotion_facts judgement;
-    enum ovnha_reason reason; /* of the last verdict */
-    bool needs_restart; /* the last verdict holds only until the instance is restarted */
 
     /* unbroken.c */
     bool unbroken;
     bool kept_power;
-    bool candidate;
-    bool ineligible;
 
     /* power_wait.c */
-    ovnha_msec silent_since; /* an awaited node has not reported; or 0 */
-    bool reports_overdue;
     bool had_final_barrier;            /* as the other nodes were last told */
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
 
@@ -93,13 +87,5 @@ void ovnha_sync_gather_reports(const struct resident *r,
 /* Sets the facts for the wait of a node that lost power.  Add the reports first. */
 void ovnha_sync_add_power_facts(const struct resident *r,
                                 struct ovnha_promotion_facts *facts);
-/* Call before each verdict.  Updates `reports_overdue` and `had_final_barrier`. */
-void ovnha_sync_time_power_wait(struct resident *r);
-/* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
- * can be slow, so call it only after a verdict to wait. */
-void ovnha_sync_check_completeness(struct resident *r);
-/* The facts point into the modules' state. */
-void ovnha_resident_judgement_facts(const struct resident *r,
-                                    struct ovnha_promotion_facts *facts);
 
 #endif

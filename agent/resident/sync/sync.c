@@ -53,16 +53,6 @@ bool ovnha_sync_is_unbroken(const struct resident *r)
     return r->sync->unbroken;
 }
 
-bool ovnha_sync_is_candidate(const struct resident *r)
-{
-    return r->sync->candidate;
-}
-
-bool ovnha_sync_is_ineligible(const struct resident *r)
-{
-    return r->sync->ineligible;
-}
-
 void ovnha_sync_storage_returned(struct resident *r)
 {
     r->sync->unkept = r->sync->unkept || ovnha_repl_exists(&r->sync->record);

@@ -141,8 +141,8 @@ static bool may_not_record(const struct resident *r, const struct ovnha_duty *ta
     return !ovnha_peers_settled_at(r) ||
            !(task->is_urgent ||
              ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now())) ||
-           !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD) ||
-           ovnha_synchronous_is_recovering(r) || *ovnha_instance_hung_disk(r);
+           ovnha_resident_is_restarting(r) || ovnha_synchronous_is_recovering(r) ||
+           *ovnha_instance_hung_disk(r);
 }
 
 void ovnha_resident_update_gates(struct resident *r)
@@ -209,7 +209,7 @@ void ovnha_resident_restore_marker(struct resident *r)
     struct ovnha_err err;
     bool missing = false;
 
-    if (!ovnha_resident_may(r, RESIDENT_CHANGE_RECORD)) {
+    if (ovnha_resident_is_restarting(r)) {
         return; /* a restart in place writes the next one */
     }
     for (size_t i = 0;

@@ -8,6 +8,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -39,13 +40,6 @@ static unsigned read_cib(const struct resident *r, size_t p)
     return in_cib(r, ovnha_peers_at(r, p)->state.node);
 }
 
-unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p, enum forecast_age age)
-{
-    const unsigned found = read_cib(r, p);
-
-    return found || age == FORECAST_NONE ? found : ovnha_takeover_forecast(r, p, age);
-}
-
 /*
  * What the daemons know.
  */
@@ -54,12 +48,13 @@ unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p, enum forecas
 static bool is_taking_over(const struct resident *r, const char *node)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct ovnha_role_memory *memory = ovnha_decision_memory(r);
 
     return strcmp(record->attempt_node, node) == 0 ||
            (strcmp(record->active, node) == 0 &&
-            (strcmp(ovnha_pacemaker_generation(r), record->generation.uuid) != 0 ||
-             !ovnha_deadline_passed(
-                 ovnha_pacemaker_generation_seen_at(r) + TAKING_OVER_MS, ovnha_now())));
+            (strcmp(memory->generation, record->generation.uuid) != 0 ||
+             !ovnha_deadline_passed(memory->generation_seen_at + TAKING_OVER_MS,
+                                    ovnha_now())));
 }
 
 /* A lagging node of an earlier version would keep waiting for this one. */
@@ -114,34 +109,25 @@ static struct ovnha_contender of_self(const struct resident *r)
 /* An older schema can rarely replicate from a newer one.  The data comes first, so a peer
  * counts only if it could take over, and has not lost power. */
 static bool would_leave_behind(const struct resident *r,
-                               const struct ovnha_takeover_facts *facts, size_t p)
+                               const struct ovnha_role_facts *facts, size_t p)
 {
     const struct resident_peer *peer = ovnha_peers_at(r, p);
 
     return ovnha_peers_has_older_schema(r, peer) && peer->report.unbroken &&
-           !ovnha_takeover_obstacles(OVNHA_IS_UPGRADED, &facts->self, &facts->peer[p]);
-}
-
-void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts *facts)
-{
-    *facts = (struct ovnha_takeover_facts){.self = of_self(r),
-                                           .n_peers = ovnha_peers_count(r)};
-    for (size_t p = 0; p < facts->n_peers; p++) {
-        facts->peer[p] = of_peer(r, p);
-        facts->self.impediments |=
-            ovnha_impediment_if(would_leave_behind(r, facts, p), OVNHA_IS_UPGRADED);
-    }
+           !ovnha_takeover_obstacles(OVNHA_IS_UPGRADED, &facts->self,
+                                     &facts->peer[p].contender);
 }
 
 void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts *facts)
 {
-    struct ovnha_takeover_facts all;
-
-    ovnha_takeover_gather(r, &all);
-    facts->self = all.self;
-    facts->is_barred = ovnha_takeover_is_barred(r);
-    for (size_t p = 0; p < all.n_peers; p++) {
-        facts->peer[p].contender = all.peer[p];
+    facts->self = of_self(r);
+    facts->is_barred = ovnha_membership_is_banned_by_rule(r) ||
+                       facts->self.impediments & OVNHA_IS_UNFIT ||
+                       in_cib(r, ovnha_instance_node(r));
+    for (size_t p = 0; p < facts->n_peers; p++) {
+        facts->peer[p].contender = of_peer(r, p);
+        facts->self.impediments |=
+            ovnha_impediment_if(would_leave_behind(r, facts, p), OVNHA_IS_UPGRADED);
         facts->peer[p].in_cib =
             read_cib(r, p) |
             ovnha_impediment_if(!ovnha_view(r)->is_known, OVNHA_LACKS_FORECAST);
@@ -165,12 +151,6 @@ static bool is_impeded(const struct resident *r, size_t p, enum ovnha_impediment
     return ovnha_takeover_obstacles(motive, &self, &peer);
 }
 
-bool ovnha_takeover_is_impeded(const struct resident *r, size_t p)
-{
-    return is_impeded(r, p, OVNHA_IS_STOPPED, 0) || read_cib(r, p) ||
-           !ovnha_view(r)->is_known;
-}
-
 enum resident_successor ovnha_takeover_find(struct resident *r,
                                             enum ovnha_impediment motive)
 {
@@ -181,8 +161,9 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
         if (is_impeded(r, p, motive, 0)) {
             continue;
         }
-        const unsigned more =
-            ovnha_takeover_ask_pacemaker(r, p, has_role ? FORECAST_KEPT : FORECAST_NONE);
+        const unsigned more = read_cib(r, p) || !has_role
+                                  ? read_cib(r, p)
+                                  : ovnha_takeover_forecast(r, p, FORECAST_KEPT);
 
         if (!is_impeded(r, p, motive, more)) {
             return SUCCESSOR_FOUND;
@@ -235,11 +216,4 @@ void ovnha_takeover_prepare(struct resident *r)
             return;
         }
     }
-}
-
-bool ovnha_takeover_is_barred(const struct resident *r)
-{
-    return ovnha_membership_is_banned_by_rule(r) ||
-           ovnha_pacemaker_readiness(r) & OVNHA_IS_UNFIT ||
-           in_cib(r, ovnha_instance_node(r));
 }

@@ -167,3 +167,8 @@ unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age
     }
     return is_usable(r, p, age) ? self->prospect[p].in_forecast : OVNHA_LACKS_ADDRESS;
 }
+
+void ovnha_takeover_request_forecast(struct resident *r, size_t p)
+{
+    (void)ovnha_takeover_forecast(r, p, FORECAST_FRESH);
+}

@@ -29,26 +29,13 @@ struct resident_takeover {
     bool is_in_advance;
     struct cib_version forecast_version, version; /* the latter before the last pause */
     ovnha_msec prepare_due;
-
-    struct ovnha_vacancy vacancy;
-    bool has_amended; /* the last verdict */
-
-    char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */
-    bool is_withheld, blocks_successor;
-    struct ovnha_err obstacle;
 };
 
 enum forecast_age {
-    FORECAST_NONE, /* this node has no role that it could keep instead */
     FORECAST_FRESH,
     FORECAST_KEPT,    /* clients are waiting, so one for the same CIB will do */
     FORECAST_ADVANCE, /* nothing waits for it yet */
 };
-
-/* facts.c.  Only ovnha_takeover_ask_pacemaker() waits for the CIB. */
-void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts *facts);
-unsigned ovnha_takeover_ask_pacemaker(struct resident *r, size_t p,
-                                      enum forecast_age age);
 
 /* forecast.c.  Returns the impediments that the scheduler finds in a move to peer `p`.
  * It is asked in the background, and until it has answered the move counts as impeded. */

@@ -3,16 +3,17 @@
 
 agent_libhelper_a_SOURCES += \
 	agent/resident/accept.h \
+	agent/resident/base.h \
+	agent/resident/base/phase.c \
+	agent/resident/base/state.c \
+	agent/resident/base/wake.c \
 	agent/resident/core.h \
 	agent/resident/core/allocate.c \
 	agent/resident/core/commands.c \
-	agent/resident/core/core.c \
 	agent/resident/core/exit.c \
 	agent/resident/core/loop.c \
-	agent/resident/core/phase.c \
 	agent/resident/core/private.h \
 	agent/resident/core/resident.c \
-	agent/resident/core/wake.c \
 	agent/resident/decision.h \
 	agent/resident/decision/decision.c \
 	agent/resident/decision/gather.c \
@@ -20,6 +21,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/decision/private.h \
 	agent/resident/instance.h \
 	agent/resident/instance/attachment.c \
+	agent/resident/instance/certificate.c \
 	agent/resident/instance/content.c \
 	agent/resident/instance/content_fetch.c \
 	agent/resident/instance/content_fetch.h \
@@ -52,26 +54,26 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/membership/membership.c \
 	agent/resident/membership/nodes.c \
 	agent/resident/membership/outage.h \
-	agent/resident/membership/placement.c \
 	agent/resident/membership/private.h \
+	agent/resident/messages.h \
+	agent/resident/messages/group.c \
+	agent/resident/messages/heartbeat.c \
+	agent/resident/messages/private.h \
+	agent/resident/messages/state.c \
 	agent/resident/pacemaker.h \
 	agent/resident/pacemaker/attributes.c \
 	agent/resident/pacemaker/calls.c \
-	agent/resident/pacemaker/carrier.c \
-	agent/resident/pacemaker/certificate.c \
 	agent/resident/pacemaker/forgotten_role.c \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
 	agent/resident/pacemaker/port_change.c \
 	agent/resident/pacemaker/private.h \
-	agent/resident/pacemaker/readiness.c \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \
 	agent/resident/peers/failures.c \
-	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/lag.c \
 	agent/resident/peers/listeners.c \
@@ -81,10 +83,11 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/peers.c \
 	agent/resident/peers/periods.c \
 	agent/resident/peers/periods.h \
+	agent/resident/peers/placement.c \
 	agent/resident/peers/private.h \
 	agent/resident/peers/schemas.c \
+	agent/resident/peers/send.c \
 	agent/resident/peers/switchover.c \
-	agent/resident/peers/tell.c \
 	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
@@ -109,6 +112,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/reporting.c \
 	agent/resident/reporting/role_history.c \
 	agent/resident/reporting/role_history.h \
+	agent/resident/reporting/stay.c \
 	agent/resident/reporting/verdict.c \
 	agent/resident/reporting/verify.c \
 	agent/resident/reporting/verify.h \
@@ -171,9 +175,11 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous/supervise.c \
 	agent/resident/synchronous/synchronous.c \
 	agent/resident/takeover.h \
+	agent/resident/takeover/carrier.c \
 	agent/resident/takeover/facts.c \
 	agent/resident/takeover/forecast.c \
 	agent/resident/takeover/private.h \
+	agent/resident/takeover/readiness.c \
 	agent/resident/takeover/takeover.c \
 	agent/resident/view.h \
 	agent/resident/view/private.h \

@@ -2,13 +2,12 @@
 #ifndef OVNHA_AGENT_RESIDENT_DECISION_H
 #define OVNHA_AGENT_RESIDENT_DECISION_H
 
-#include "agent/resident/resident.h"
-#include "libovnha/protocol/role_decision.h"
+#include "agent/resident/base.h"
 
 /* Gathers the facts for libovnha/protocol/role_decision.h, and keeps its result. */
 
 /* Returns NULL if out of memory. */
-struct resident_decision *ovnha_decision_create(void);
+struct resident_decision *ovnha_decision_create(struct resident_base *base);
 void ovnha_decision_destroy(struct resident_decision *decision);
 
 /* Call on every turn.  Also starts the probes and forecasts that the decision asks for.
@@ -17,9 +16,5 @@ void ovnha_decision_keep(struct resident *r);
 /* Call before anything that needs a verdict on the latest facts.  * `order` is NULL
  * unless the caller acts on the response. */
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order);
-
-/* The last decision, and what it has left for the next. */
-const struct ovnha_role_decision *ovnha_decision(const struct resident *r);
-const struct ovnha_role_memory *ovnha_decision_memory(const struct resident *r);
 
 #endif

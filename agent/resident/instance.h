@@ -6,24 +6,20 @@
 #include "agent/host/operation/gather.h"
 #include "agent/resident/instance/divergence.h"
 #include "agent/resident/instance/summary.h"
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 #include "libovnha/protocol/promotion.h"
 
 /* The local servers and ovn-northd: their observed state, and this replica's
  * attachment to the active node. */
 
 /* Returns NULL if out of memory. */
-struct resident_instance *ovnha_instance_create(void);
+struct resident_instance *ovnha_instance_create(struct resident_base *base);
 void ovnha_instance_destroy(struct resident_instance *instance);
 /* Gathers the facts for the first time, without following the attachment. */
 void ovnha_instance_start(struct resident *r);
 
 /* State. */
 
-/* The results of the last check. */
-const struct ovnha_facts *ovnha_instance_facts(const struct resident *r);
-const char *ovnha_instance_node(const struct resident *r);
-const struct ovnha_settings *ovnha_instance_settings(const struct resident *r);
 ovnha_msec ovnha_instance_checked_at(const struct resident *r);
 /* A file or directory on the hung disk that a server is blocked on, or "". */
 const char *ovnha_instance_hung_disk(const struct resident *r);
@@ -51,9 +47,6 @@ enum ovnha_northd_status ovnha_instance_northd_reply(const struct resident *r);
  * the lock takes to arrive after a promotion. */
 bool ovnha_instance_northd_lacks_lock(const struct resident *r);
 bool ovnha_instance_northd_unanswered(const struct resident *r);
-enum ovnha_condition ovnha_instance_condition(const struct resident *r);
-/* The ID of the current attachment (replication session), or "". */
-const char *ovnha_instance_attachment(const struct resident *r);
 const char *ovnha_instance_attached_to(const struct resident *r);
 ovnha_msec ovnha_instance_attached_at(const struct resident *r);
 const struct ovnha_attachments *ovnha_instance_attachments(const struct resident *r);
@@ -167,5 +160,18 @@ void ovnha_resident_keep_load_order(struct resident *r);
 void ovnha_resident_keep_link(struct resident *r);
 /* Restarts a replica's dead servers, and connects them to the active node again. */
 void ovnha_resident_restart_replica(struct resident *r);
+
+/* The TLS certificates. */
+
+/* Makes the servers load renewed TLS files, in a task. */
+void ovnha_resident_watch_certificate(struct resident *r);
+/* For the status: why the files are not loaded or unfit for replicas, or null. */
+json_t *ovnha_instance_describe_tls(const struct resident *r);
+/* Whether a certificate in the chain that a server has loaded has expired. */
+bool ovnha_instance_may_hold_expired(const struct resident *r);
+/* Why clients would reject this node's certificate, or "". */
+const char *ovnha_instance_certificate_hindrance(const struct resident *r);
+/* The value of the attribute "certificate-ends", or NULL if it is not known. */
+const char *ovnha_instance_certificate_end(const struct resident *r);
 
 #endif

@@ -2,17 +2,15 @@
 #ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
 
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 
-/* The cluster as Corosync and the CIB describe it: nodes, quorum and configuration,
- * and this node's voter ID. */
+/* The cluster as Corosync describes it: nodes and quorum; and this node's voter ID. */
 
 #define OVNHA_MACHINE_SIZE 64
 
 /* Returns NULL if out of memory. */
 struct resident_membership *ovnha_membership_create(void);
 void ovnha_membership_destroy(struct resident_membership *membership);
-void ovnha_membership_stop_placement(struct resident *r);
 
 /* State. */
 
@@ -27,9 +25,6 @@ bool ovnha_membership_lacks_corosync(const struct resident *r);
 bool ovnha_membership_is_known(const struct resident *r);
 /* When that or the quorum last changed. */
 ovnha_msec ovnha_membership_changed_at(const struct resident *r);
-/* Where the configuration lets instances run. */
-const struct ovnha_placement *ovnha_membership_placement(const struct resident *r);
-bool ovnha_membership_is_banned_by_rule(const struct resident *r);
 
 /* Events. */
 
@@ -38,8 +33,16 @@ void ovnha_membership_corosync_lost(struct resident *r);
 
 /* Quorum and membership events, which wake the loop. */
 
-enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+struct resident_cluster_events {
+    void (*quorum_changed)(struct resident *r);
+    void (*members_changed)(struct resident *r);
+    void (*lost)(struct resident *r); /* the connection to Corosync */
+};
+
+enum ovnha_result
+ovnha_resident_watch_quorum(struct resident *r,
+                            const struct resident_cluster_events *events,
+                            struct ovnha_err *err) OVNHA_MUST_USE;
 /* Call on every turn.  Detects a loss of quorum before Corosync reports it. */
 void ovnha_resident_check_ring(struct resident *r);
 /* Whether the node is a Corosync member, with or without a daemon. */
@@ -70,12 +73,5 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
 void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE]);
 /* This node's name in the record if it was renamed since, otherwise "". */
 const char *ovnha_resident_former_name(const struct resident *r);
-
-/* Placement, for which a child runs Pacemaker's scheduler. */
-
-void ovnha_resident_keep_placement(struct resident *r);
-void ovnha_resident_placement_changed(struct resident *r);
-/* The node to which this instance must give way (cluster/relocation.h), or NULL. */
-const char *ovnha_membership_relocation_target(const struct resident *r);
 
 #endif

@@ -2,44 +2,28 @@
 #ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_H
 #define OVNHA_AGENT_RESIDENT_PACEMAKER_H
 
-#include "agent/host/operation/operation.h"
-#include "agent/resident/resident.h"
-#include "libovnha/protocol/role_decision.h"
+#include "agent/resident/base.h"
 
 /* The interface to Pacemaker: its operations, the jobs that execute them, the
  * promotion score and node attributes. */
-
-enum resident_job_kind {
-    RESIDENT_IDLE,
-    RESIDENT_OPERATION,       /* requested by the resource agent */
-    RESIDENT_RESTART,         /* restart in place */
-    RESIDENT_NORTHD,          /* recovery of ovn-northd */
-    RESIDENT_FOLLOW,          /* connecting to the active node, or over another link */
-    RESIDENT_RESTART_REPLICA, /* restart of a replica's dead servers */
-};
 
 /* Called when a job has ended and the next one may start. */
 typedef void resident_job_over(struct resident *r,
                                const struct ovnha_operation *operation);
 
 /* Returns NULL if out of memory. */
-struct resident_pacemaker *ovnha_pacemaker_create(void);
+struct resident_pacemaker *ovnha_pacemaker_create(struct resident_base *base);
 void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker);
 void ovnha_pacemaker_stop_attributes(struct resident *r);
 
 /* State. */
 
-/* The current job.  The operation is meaningful unless the job is RESIDENT_IDLE. */
-enum resident_job_kind ovnha_pacemaker_job(const struct resident *r);
-const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r);
 /* The deadline of the job's last step that changes the record. */
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r);
 /* Whether Pacemaker has told the running operation that it will promote no node. */
 bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 /* The number of operations that are running or queued. */
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
-/* Whether the agent is stopping the resource, so that no job may start. */
-bool ovnha_pacemaker_is_stopping(const struct resident *r);
 /* Whether this instance was promoted, and has been neither demoted nor stopped since. */
 bool ovnha_pacemaker_holds_role(const struct resident *r);
 /* The number of the generation whose active node must hand over to this one, or 0. */
@@ -47,8 +31,6 @@ uint64_t ovnha_pacemaker_claim(const struct resident *r);
 /* Whether this node is giving a replication port to another database, or is a replica
  * that is held for that. */
 bool ovnha_pacemaker_changes_ports(const struct resident *r);
-const struct ovnha_published_score *ovnha_pacemaker_published(const struct resident *r);
-bool ovnha_pacemaker_awaits_first_check(const struct resident *r);
 /* Whether a promote is running or is the next operation. */
 bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 
@@ -90,35 +72,5 @@ void ovnha_resident_publish_if_changed(struct resident *r);
 void ovnha_resident_write_attributes(struct resident *r);
 /* Forgets what was published, so that everything is written again. */
 void ovnha_resident_publish_anew(struct resident *r);
-/* Makes the servers load renewed TLS files, in a task. */
-void ovnha_resident_watch_certificate(struct resident *r);
-/* For the status: why the files are not loaded or unfit for replicas, or null. */
-json_t *ovnha_pacemaker_describe_tls(const struct resident *r);
-/* The value of the attribute "certificate-ends", or null if it is not known yet. */
-json_t *ovnha_pacemaker_certificate_end(const struct resident *r);
-
-/* Repeats the checks of a start in a task. */
-void ovnha_pacemaker_watch_readiness(struct resident *r);
-/* Why this node could not serve after a promotion or a restart in place, or "". */
-const char *ovnha_pacemaker_hindrance(const struct resident *r);
-/* The impediments that the checks have found.  An unfit node gets no score, because the
- * restart after its failed promotion could fail too, and Pacemaker would then ban it
- * beyond the end of the cause. */
-unsigned ovnha_pacemaker_readiness(const struct resident *r);
-/* Whether a certificate in the chain that a server has loaded has expired. */
-bool ovnha_pacemaker_may_hold_expired(const struct resident *r);
-/* Why the gates of this replica could not start, or "". */
-const char *ovnha_pacemaker_gate_obstacle(const struct resident *r);
-
-/* The carrier of the virtual IP's interface (libovnha/rules/carrier.h). */
-void ovnha_pacemaker_watch_carrier(struct resident *r);
-bool ovnha_pacemaker_doubts_carrier(const struct resident *r);
-/* Whether the node should leave the active role to one that has a carrier. */
-bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
-/* The name of that interface; and the same, but "" while it has a carrier. */
-const char *ovnha_pacemaker_interface(const struct resident *r);
-const char *ovnha_pacemaker_down_interface(const struct resident *r);
-/* Whether master_ip has been on an interface of this host since the daemon started. */
-bool ovnha_pacemaker_had_address(const struct resident *r);
 
 #endif

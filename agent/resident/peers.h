@@ -5,8 +5,8 @@
 #include <ovnha/progress.h>
 
 #include "agent/host/listeners/stream.h"
-#include "agent/resident/resident.h"
-#include "agent/resident/roles.h"
+#include "agent/resident/base.h"
+#include "agent/resident/instance/summary.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
 #include "libovnha/rules/takeover.h"
@@ -106,7 +106,7 @@ bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters 
 /* The same for a revision of `record`, which may be changing its voters. */
 bool ovnha_peers_can_commit_record(const struct resident *r,
                                    const struct ovnha_repl_state *record);
-const struct ovnha_group *ovnha_peers_group(const struct resident *r);
+struct ovnha_group *ovnha_peers_group(const struct resident *r);
 /* When all peers have had time to report; 0 before the group is joined. */
 ovnha_msec ovnha_peers_settled_at(const struct resident *r);
 /* Whether the last state message reported this node as serving. */
@@ -177,19 +177,39 @@ bool ovnha_peers_need_vote(const struct resident *r);
 
 /* Checks periodically whether an absent voter was removed from the cluster. */
 void ovnha_resident_keep_members(struct resident *r);
-void ovnha_resident_members_changed(struct resident *r);
 void ovnha_resident_all_nodes(const struct resident *r, struct ovnha_voters *nodes);
 /* All nodes except those on which Pacemaker never runs an instance. */
 void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *nodes);
 /* Asks Pacemaker about absent nodes, if a decision depends on them. */
 void ovnha_resident_look_for_absent(struct resident *r);
 
-/* State messages.  Each has the node's whole state, so only the last one matters. */
+/* Placement, for which a child runs Pacemaker's scheduler. */
 
-/* Joins the Corosync group of the daemons. */
-enum ovnha_result ovnha_resident_join(struct resident *r,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
-void ovnha_resident_tell(struct resident *r);
+void ovnha_resident_keep_placement(struct resident *r);
+void ovnha_resident_placement_changed(struct resident *r);
+bool ovnha_peers_is_banned_by_rule(const struct resident *r);
+/* The node to which this instance must give way (cluster/relocation.h), or NULL. */
+const char *ovnha_peers_relocation_target(const struct resident *r);
+
+/* Messages. */
+
+enum ovnha_result ovnha_peers_join(struct resident *r,
+                                   const struct ovnha_group_callbacks *callbacks,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_peers_send_state(struct resident *r, json_t *message,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+/* Adds the members of this module, and `urgent`, to the heartbeat.  Takes both. */
+void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent);
+/* Whether the last heartbeat had these members, and nothing else is urgent. */
+bool ovnha_peers_has_told(const struct resident *r, const json_t *urgent);
+void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message);
+/* The node's daemon has left the group. */
+void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
+/* Returns false if the message is not a heartbeat. */
+bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message);
+/* A new object {NODE: FAILURE}. */
+json_t *ovnha_peers_failures_to_json(const struct resident *r);
+json_t *ovnha_peers_schemas_to_json(const struct resident *r);
 
 /* Heartbeats, with which replicas report once a second how far they have read. */
 
@@ -201,10 +221,6 @@ bool ovnha_peers_voter_is_storing(const struct resident *r);
 /* Call before a check of the servers, and ovnha_resident_beat() after it. */
 void ovnha_resident_sample_streams(struct resident *r);
 void ovnha_resident_beat(struct resident *r);
-/* Sends one now, even if none is due. */
-void ovnha_resident_tell_beat(struct resident *r);
-/* Sends one with an extra key, which older daemons ignore.  Takes `value`. */
-void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value);
 /* Declares the record's entry for this replica invalid. */
 void ovnha_resident_withdraw(struct resident *r, const char *why);
 /* Discards the samples because the attachment has changed. */

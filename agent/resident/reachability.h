@@ -4,7 +4,7 @@
 
 #include <ovnha/announcement.h>
 
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 #include "libovnha/rules/takeover.h"
 
 /* Whether clients are served.  Every node tries the client ports of the active node, and

@@ -4,7 +4,7 @@
 
 #include "agent/resident/reporting/role_history.h"
 #include "agent/resident/reporting/verify.h"
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 
 /* Information for administrators and clients: status, history, verification, and
  * notification of a failover. */

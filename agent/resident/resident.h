@@ -24,6 +24,7 @@ struct resident {
     qb_loop_t *const loop;
     const struct ovnha_provider *const cluster;
 
+    struct resident_base *const base;
     struct resident_core *const core;
     struct resident_membership *const membership;
     struct resident_viewer *const viewer;

@@ -3,36 +3,21 @@
 #define OVNHA_AGENT_RESIDENT_ROLES_H
 
 #include "agent/resident/instance/summary.h"
-#include "agent/resident/resident.h"
-#include "agent/host/operation/operation.h"
+#include "agent/resident/base.h"
 
 /* Role changes: promotion, switchover, restart in place, and becoming read-only. */
 
-/* The rows that the active node wrote between its barrier and becoming read-only; or all
- * rows, if those cannot be determined. */
-struct ovnha_tails {
-    bool known;
-    json_t *rows[OVNHA_DB_MAX]; /* NULL: none */
-    /* {TABLE: [COLUMN, ...]} of the digest, or NULL for all.  An upgraded replica has
-     * more. */
-    json_t *columns[OVNHA_DB_MAX];
-    struct ovnha_row_digest digest[OVNHA_DB_MAX];
-};
-
 /* Returns NULL if out of memory. */
-struct resident_roles *ovnha_roles_create(void);
+struct resident_roles *ovnha_roles_create(struct resident_base *base);
 void ovnha_roles_destroy(struct resident_roles *roles);
 /* Refuses the requests that are still waiting. */
 void ovnha_roles_stop(struct resident *r);
 
 /* State. */
 
-/* Whether a promotion waits for enough voters to store its record. */
-bool ovnha_roles_promotion_pending(const struct resident *r);
 /* The record that the last promotion wrote; empty if there is none. */
 const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r);
-/* This node's barrier, or "", and the rows that were written after it. */
-const char *ovnha_roles_barrier(const struct resident *r);
+/* The rows that were written after this node's barrier. */
 const struct ovnha_tails *ovnha_roles_tails(const struct resident *r);
 /* {"generation": UUID, "barrier": UUID, "attachments": {NODE: UUID}} for the replicas
  * whose sessions proved them complete in this node's last switchover; or NULL. */
@@ -43,8 +28,6 @@ bool ovnha_roles_is_catching_up(const struct resident *r);
 const char *ovnha_roles_completed(const struct resident *r);
 /* The last generation of which this node has all writes, by a switchover. */
 const char *ovnha_roles_completed_in(const struct resident *r);
-/* Until when the loop waits for more servers to exit, or 0. */
-ovnha_msec ovnha_roles_crash_expected_until(const struct resident *r);
 bool ovnha_roles_recovery_postponed(const struct resident *r);
 /* Whether the active node is read-only because it lost quorum. */
 bool ovnha_roles_awaits_quorum(const struct resident *r);

@@ -3,7 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_STORAGE_H
 
 #include "agent/host/database/file_sync.h"
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 #include "agent/resident/storage/final_state.h"
 
 /* The local database files: flushing, compaction, repair, detection of replaced files,

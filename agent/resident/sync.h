@@ -2,20 +2,18 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNC_H
 #define OVNHA_AGENT_RESIDENT_SYNC_H
 
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
 
 /* The replication state (the record): which nodes are in sync. */
 
 /* Returns NULL if out of memory. */
-struct resident_sync *ovnha_sync_create(void);
+struct resident_sync *ovnha_sync_create(struct resident_base *base);
 void ovnha_sync_destroy(struct resident_sync *sync);
 
 /* State. */
 
-/* The newest accepted record, as in the file. */
-const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r);
 /* The record in the CIB when it was last read. */
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r);
 /* Whether that record belongs to another cluster (promotion.h). */
@@ -24,6 +22,10 @@ bool ovnha_sync_shared_is_foreign(const struct resident *r);
 const char *ovnha_sync_unreadable(const struct resident *r);
 /* Whether the last write of the record file failed. */
 bool ovnha_sync_is_unsaved(const struct resident *r);
+/* Whether this node can store the record. */
+bool ovnha_resident_can_vote(const struct resident *r);
+/* Why a database or the record cannot be written, or "". */
+const char *ovnha_resident_write_trouble(const struct resident *r);
 /* The facts on which the last verdict was based. */
 const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *r);
 /* Whether the host has kept its power since the instance was last in sync. */
@@ -49,8 +51,6 @@ void ovnha_sync_note_opening(struct resident *r);
 /* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
  * needs the peers' reports. */
 void ovnha_sync_continuity_lost(struct resident *r);
-/* The state directory was hidden or unmounted, and is back: stores the state again. */
-void ovnha_sync_storage_returned(struct resident *r);
 /* Updates ovnha_sync_judgement(). */
 void ovnha_sync_update_judgement(struct resident *r);
 

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_H
 #define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_H
 
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 #include "libovnha/protocol/duty.h"
 
 /* Synchronous mode: supervises the gates of the active node, and tells them which
@@ -10,7 +10,7 @@
  * (agent/host/service/gate_process.h).  With the mode off, these functions do nothing. */
 
 /* Returns NULL if out of memory. */
-struct resident_synchronous *ovnha_synchronous_create(void);
+struct resident_synchronous *ovnha_synchronous_create(struct resident_base *base);
 void ovnha_synchronous_destroy(struct resident_synchronous *synchronous);
 enum ovnha_result ovnha_synchronous_start(struct resident *r,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
@@ -19,9 +19,6 @@ void ovnha_synchronous_stop(struct resident *r);
 
 /* State. */
 
-/* Whether the parameters name a synchronous database, or a gate runs although they do
- * not. */
-bool ovnha_synchronous_is_on(const struct resident *r);
 /* What the gates report about the peer with index `p`. */
 enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p);
 /* Whether a gate is being started or stopped outside a plan, so that no job may begin. */

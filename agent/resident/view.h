@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_VIEW_H
 #define OVNHA_AGENT_RESIDENT_VIEW_H
 
-#include "agent/resident/resident.h"
+#include "agent/resident/base.h"
 
 /* The cluster view: all that the daemon knows of the CIB.  A child process reads it every
  * two seconds and on request, so the loop never waits for a read. */
@@ -83,5 +83,8 @@ void ovnha_view_read_saved(struct resident *r);
 enum ovnha_result ovnha_view_swap_record(struct resident *r,
                                          const struct ovnha_repl_state *fresh,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Quorum, taking no-quorum-policy=ignore into account. */
+enum ovnha_tristate ovnha_resident_quorum(const struct resident *r);
 
 #endif

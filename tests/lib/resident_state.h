@@ -7,6 +7,7 @@
 #include "agent/resident/decision/private.h"
 #include "agent/resident/instance/private.h"
 #include "agent/resident/membership/private.h"
+#include "agent/resident/messages.h"
 #include "agent/resident/pacemaker/private.h"
 #include "agent/resident/peers/private.h"
 #include "agent/resident/reachability/private.h"

@@ -724,7 +724,7 @@ static void place_copies(size_t n, const char *never)
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].helper) {
             struct ovnha_placement *possible =
-                &hosts[i].helper->membership->placement.possible;
+                &hosts[i].helper->peers->placement.possible;
 
             *possible = (struct ovnha_placement){.known = true, .copies = n};
             possible->n_never = *never ? 1 : 0;

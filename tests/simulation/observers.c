@@ -111,7 +111,7 @@ bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound
     return (path_of(here)->taken | clients.unlisted) & port_of(port);
 }
 
-MOCK(bool, ovnha_pacemaker_may_hold_expired, const struct resident *r)
+MOCK(bool, ovnha_instance_may_hold_expired, const struct resident *r)
 {
     (void)r;
     return path_of(here)->has_expired || path_of(here)->holds_expired;

@@ -337,7 +337,7 @@ static void manage_host(struct host *host)
     } else if (managed->role == ROLE_STOPPED && !is_to_stop && !host->helper) {
         call(host, "start");
     } else if (managed->role == ROLE_STOPPED && !is_to_stop &&
-               ovnha_core_has_stopped(host->helper)) {
+               host->helper->core->exit.stopped) {
         /* A start first ends a daemon that has stayed to vote. */
         here = host;
         host->command(ovnha_request_new(NULL, NULL), "ovnha/exit", "", host->helper);

@@ -473,7 +473,7 @@ static void a_replica_that_is_not_ready_refuses_a_switchover(void **state)
     (void)state;
     start_in(ASYNCHRONOUS, 3);
     others[0]->has_taken_port = true;
-    others[0]->helper->pacemaker->readiness.due_at = ovnha_now() + SETTLE_MS;
+    others[0]->helper->takeover->readiness.due_at = ovnha_now() + SETTLE_MS;
     (void)begin_promotion(false);
     assert_serves_within(5000);
     assert_ptr_not_equal(the_active(), others[0]);

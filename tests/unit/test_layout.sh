@@ -55,6 +55,8 @@ plant lib/high/value.c "" 'int value = 1;'
 plant lib/low/call.c "" "$(calling call a)"
 plant lib/low/data.c "" 'extern int value; int data(void) { return value; }'
 plant lib/low/include.c "" '#include "../high/high.h"'
+plant lib/low/excepted.c "" "$(calling excepted b)"
+plant lib/low/waking.c "" "$(calling waking c)"
 plant lib/other/stray.c "" 'int stray;'
 plant lib/low/removed.c "" "$(calling removed a)"
 plant tool/good.c program- '#include "lib/high/message.h"' "$(calling good call)"
@@ -64,6 +66,8 @@ violations=$(tests/lib/layers "$work/source" "$work/build" <<-'RULES'
 	order .: tool lib
 	order lib: high low
 	only tool: lib/low lib/high/message.h
+	except lib/low/excepted.c: lib/high lib/other
+	anywhere lib/high/c.c: c
 RULES
 )
 is "a cycle is found" "$(found cycle)" "lib/high/a.c lib/high/b.c lib/high/c.c"
@@ -72,6 +76,7 @@ is "an upward call, variable and include are found, and a call outside the allow
 lib/low/data.c -> lib/high/value.c (value)
 lib/low/include.c -> lib/high/high.h (#include)
 tool/bad.c -> lib/high/a.c (a)"
+is "an exception that nothing needs is found" "$(found "unused exception")" "lib/low/excepted.c -> lib/other"
 is "a folder without a layer is found" "$(found "in no layer")" lib/other/stray.c
 is "a file that was not compiled is found" "$(found "no object file")" lib/low/unbuilt.c
 finish

@@ -82,13 +82,13 @@ static void wait_for_answer(void)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), 60000);
 
-    while (ovnha_task_is_pending(&r->membership->placement.task) &&
+    while (ovnha_task_is_pending(&r->peers->placement.task) &&
            !ovnha_deadline_passed(deadline, ovnha_now())) {
-        r->membership->placement.due = deadline;
+        r->peers->placement.due = deadline;
         ovnha_resident_keep_placement(r);
         usleep(10000);
     }
-    assert_false(ovnha_task_is_pending(&r->membership->placement.task));
+    assert_false(ovnha_task_is_pending(&r->peers->placement.task));
 }
 
 /* Nobody serves for a moment then, and clients wait. */
@@ -97,11 +97,11 @@ static void the_scheduler_is_not_asked_in_a_move(void **state)
     (void)state;
     r->peers->n_peers = 1;
     r->peers->peer[0].state.present = r->peers->peer[0].beat.serves = true;
-    r->membership->placement.due = 1;
+    r->peers->placement.due = 1;
     ovnha_resident_keep_placement(r);
     r->peers->peer[0].beat.serves = false;
     ovnha_resident_keep_placement(r);
-    assert_false(ovnha_task_is_pending(&r->membership->placement.task));
+    assert_false(ovnha_task_is_pending(&r->peers->placement.task));
     r->peers->n_peers = 0;
 }
 
@@ -109,32 +109,32 @@ static void the_scheduler_is_not_asked_in_a_move(void **state)
 static void the_helper_goes_on_meanwhile(void **state)
 {
     (void)state;
-    r->membership->placement.due = 1;
+    r->peers->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(ovnha_task_is_pending(&r->membership->placement.task));
-    assert_false(r->membership->placement.barred);
+    assert_true(ovnha_task_is_pending(&r->peers->placement.task));
+    assert_false(r->peers->placement.barred);
     FILE *file = fopen(go_on, "w");
 
     assert_non_null(file);
     assert_int_equal(fclose(file), 0);
     wait_for_answer();
-    assert_true(r->membership->placement.barred);
+    assert_true(r->peers->placement.barred);
 }
 
 /* There is no CIB here to ask about. */
 static void what_is_not_known_stays_as_it_was(void **state)
 {
     (void)state;
-    r->membership->placement.possible.known = true;
-    r->membership->placement.possible.copies = 2;
+    r->peers->placement.possible.known = true;
+    r->peers->placement.possible.copies = 2;
     r->membership->configured.n = 1;
     ovnha_text_copy(r->membership->configured.node[0].name, OVNHA_NODE_SIZE, "w");
-    r->membership->placement.due = 1;
+    r->peers->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(ovnha_task_is_pending(&r->membership->placement.task));
+    assert_true(ovnha_task_is_pending(&r->peers->placement.task));
     wait_for_answer();
-    assert_true(r->membership->placement.possible.known);
-    assert_int_equal(r->membership->placement.possible.copies, 2);
+    assert_true(r->peers->placement.possible.known);
+    assert_int_equal(r->peers->placement.possible.copies, 2);
 }
 
 int main(void)

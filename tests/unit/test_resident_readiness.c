@@ -44,8 +44,8 @@ static void add_voter(const char *node)
 static int set_up(void **state)
 {
     r = *state = new_resident("a");
-    r->pacemaker->readiness.tls_stamp = ovnha_readiness_tls_stamp(&r->context->params);
-    r->pacemaker->readiness.due_at = OVNHA_NO_DEADLINE;
+    r->takeover->readiness.tls_stamp = ovnha_readiness_tls_stamp(&r->context->params);
+    r->takeover->readiness.due_at = OVNHA_NO_DEADLINE;
     r->sync->record.voters = (struct ovnha_voters){3, {{"a", ""}, {"b", ""}, {"c", ""}}};
     add_voter("b");
     has_successor = true;
@@ -67,13 +67,13 @@ static bool refuses_promotion(bool is_about_tls)
 static void peers_learn_of_a_changed_cause(void **state)
 {
     (void)state;
-    ovnha_pacemaker_watch_readiness(r);
-    ovnha_pacemaker_watch_readiness(r);
-    assert_int_equal(ovnha_pacemaker_readiness(r), OVNHA_LACKS_RELAY);
+    ovnha_takeover_watch_readiness(r);
+    ovnha_takeover_watch_readiness(r);
+    assert_int_equal(ovnha_takeover_readiness(r), OVNHA_LACKS_RELAY);
     assert_int_equal(told, 1);
     r->storage->files.state_failure = (struct ovnha_err){.text = "I/O error"};
-    ovnha_pacemaker_watch_readiness(r);
-    assert_true(ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY);
+    ovnha_takeover_watch_readiness(r);
+    assert_true(ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY);
     assert_int_equal(told, 2);
 }
 

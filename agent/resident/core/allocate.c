@@ -34,33 +34,37 @@ static void destroy_modules(const struct resident *r)
     ovnha_peers_destroy(r->peers);
     ovnha_view_destroy(r->viewer);
     ovnha_membership_destroy(r->membership);
-    ovnha_core_destroy(r->core);
+    free(r->core);
 }
 
 struct resident *ovnha_resident_allocate(qb_loop_t *loop)
 {
-    struct resident_core *core = ovnha_core_create();
+    struct resident_core *core = calloc(1, sizeof *core);
 
     if (!core) {
         return NULL;
     }
+    core->lock = -1;
+    core->base.exit = &core->exit;
+    core->base.deadline = &core->context.deadline;
     const struct resident parts = {
         .context = &core->context,
         .loop = loop,
         .cluster = &core->cluster,
+        .base = &core->base,
         .core = core,
         .membership = ovnha_membership_create(),
         .viewer = ovnha_view_create(),
         .peers = ovnha_peers_create(),
-        .instance = ovnha_instance_create(),
+        .instance = ovnha_instance_create(&core->base),
         .storage = ovnha_storage_create(&core->context),
-        .sync = ovnha_sync_create(),
-        .synchronous = ovnha_synchronous_create(),
-        .roles = ovnha_roles_create(),
-        .pacemaker = ovnha_pacemaker_create(),
+        .sync = ovnha_sync_create(&core->base),
+        .synchronous = ovnha_synchronous_create(&core->base),
+        .roles = ovnha_roles_create(&core->base),
+        .pacemaker = ovnha_pacemaker_create(&core->base),
         .reachability = ovnha_reachability_create(),
         .takeover = ovnha_takeover_create(),
-        .decision = ovnha_decision_create(),
+        .decision = ovnha_decision_create(&core->base),
         .reporting = ovnha_reporting_create(),
     };
     struct resident *r = malloc(sizeof *r);

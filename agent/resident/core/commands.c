@@ -13,7 +13,6 @@
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 
 static void judge(struct resident *r, struct ovnha_request *request)
 {

@@ -8,14 +8,12 @@
 #include <ovnha/stall.h>
 
 #include "agent/base/helper_client.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
+#include "agent/resident/view.h"
 
 /* A stop waits this long for the record to do without the copy that was stopped. */
 #define GOODBYE_MS 3000

@@ -9,6 +9,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/membership/outage.h"
+#include "agent/resident/messages.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
@@ -17,6 +18,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
 
 /* Between looks: while all is as it should be; when something has happened lately, and
@@ -46,10 +48,21 @@ static bool is_awaiting(const struct resident *r)
 static int until_next_look(struct resident *r, bool busy)
 {
     if (busy || is_awaiting(r)) {
-        r->core->stirred_at = ovnha_now();
+        r->base->stirred_at = ovnha_now();
         return BUSY_MS;
     }
     return ovnha_resident_is_stirred(r) ? STIRRED_MS : CALM_MS;
+}
+
+static const char *phase_to_str(enum resident_phase phase)
+{
+    static const char *const names[] = {
+        [RESIDENT_HELD] = "replication paused", [RESIDENT_FOLLOWING] = "replicating",
+        [RESIDENT_PROMOTING] = "promoting",     [RESIDENT_SERVING] = "active",
+        [RESIDENT_HANDING_OVER] = "switchover", [RESIDENT_RESTARTING] = "restarting",
+        [RESIDENT_LEAVING] = "stopping"};
+
+    return names[phase];
 }
 
 static void note_phase(struct resident *r)
@@ -58,8 +71,8 @@ static void note_phase(struct resident *r)
 
     if (phase != r->core->phase) {
         qb_log(LOG_INFO, "state changed to '%s' (was '%s')",
-               ovnha_resident_phase_to_str(phase),
-               ovnha_resident_phase_to_str(r->core->phase));
+               phase_to_str(phase),
+               phase_to_str(r->core->phase));
         r->core->phase = phase;
     }
 }
@@ -106,8 +119,8 @@ static void keep_servers(struct resident *r)
 static void learn_of_others(struct resident *r)
 {
     ovnha_resident_check_ring(r);
-    ovnha_pacemaker_watch_carrier(r);
-    ovnha_pacemaker_watch_readiness(r);
+    ovnha_takeover_watch_carrier(r);
+    ovnha_takeover_watch_readiness(r);
     ovnha_reachability_run(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */
@@ -124,6 +137,7 @@ static bool keep_record(struct resident *r)
 {
     ovnha_resident_share_record(r);
     ovnha_resident_beat(r);
+    ovnha_messages_tell_changes(r);
     ovnha_resident_tell_where(r);
     ovnha_resident_publish_if_changed(r);
     const bool busy = ovnha_resident_keep_up(r);
@@ -160,8 +174,8 @@ static void tidy_up(struct resident *r)
 
 void ovnha_resident_turn(struct resident *r)
 {
-    r->core->woken = false;
-    r->core->turn_at = 0;
+    r->base->woken = false;
+    r->base->turn_at = 0;
     if (ovnha_membership_lacks_corosync(r)) {
         if (!ovnha_membership_awaits_provider(r)) {
             ovnha_resident_stop_without_corosync(r);
@@ -182,7 +196,7 @@ void ovnha_resident_turn(struct resident *r)
     if (!r->core->exit.votes_until) {
         tidy_up(r);
     }
-    if (!r->core->woken) {
+    if (!r->base->woken) {
         ovnha_resident_turn_by(r, ovnha_deadline_after(ovnha_now(), until_next_look(r, busy)));
     }
 }

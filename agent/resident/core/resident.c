@@ -10,6 +10,7 @@
 #include "agent/base/helper_lock.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/messages.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
@@ -31,7 +32,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
     enum ovnha_result result = ovnha_helper_lock_take(r->context, &r->core->lock, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_loop_timer_open(r->loop, turn, r, &r->core->timer, err);
+        result = ovnha_loop_timer_open(r->loop, turn, r, &r->base->timer, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_resident_know_nodes(r, err);
@@ -43,7 +44,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         const struct ovnha_invocation *invocation = r->context->invocation;
 
         ovnha_resident_load_id(r, invocation->proxied ? invocation->machine : machine);
-        result = ovnha_resident_watch_quorum(r, err);
+        result = ovnha_messages_watch_cluster(r, err);
     }
     /* First of what may stand still: the next one to start finds us by the socket. */
     if (result == OVNHA_OK) {
@@ -99,10 +100,9 @@ static void tear_down(struct resident *r)
     ovnha_peers_leave(r);
     ovnha_resident_watch_end(r);
     ovnha_resident_forget_nodes(r);
-    ovnha_membership_stop_placement(r);
     ovnha_view_stop(r);
     r->cluster->ops->close(&r->core->cluster);
-    ovnha_loop_timer_close(r->core->timer);
+    ovnha_loop_timer_close(r->base->timer);
     if (r->core->lock >= 0) {
         close(r->core->lock);
     }

@@ -5,13 +5,18 @@
 #include <stdlib.h>
 
 #include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
 
-struct resident_decision *ovnha_decision_create(void)
+struct resident_decision *ovnha_decision_create(struct resident_base *base)
 {
-    return calloc(1, sizeof(struct resident_decision));
+    struct resident_decision *self = calloc(1, sizeof *self);
+
+    if (self) {
+        base->decision = &self->last;
+        base->memory = &self->memory;
+    }
+    return self;
 }
 
 void ovnha_decision_destroy(struct resident_decision *decision)
@@ -20,16 +25,6 @@ void ovnha_decision_destroy(struct resident_decision *decision)
         ovnha_task_abandon(&decision->holder.probe);
     }
     free(decision);
-}
-
-const struct ovnha_role_decision *ovnha_decision(const struct resident *r)
-{
-    return &r->decision->last;
-}
-
-const struct ovnha_role_memory *ovnha_decision_memory(const struct resident *r)
-{
-    return &r->decision->memory;
 }
 
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order)

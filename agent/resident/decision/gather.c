@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
@@ -108,10 +106,6 @@ static void gather_instance(const struct resident *r, struct ovnha_role_facts *f
     facts->is_stopping = ovnha_resident_phase(r) == RESIDENT_LEAVING;
     facts->awaits_quorum = ovnha_roles_awaits_quorum(r);
     facts->awaits_handover = ovnha_resident_awaits_handover(r);
-    facts->awaits_check = ovnha_pacemaker_awaits_first_check(r);
-    facts->interface = ovnha_pacemaker_interface(r);
-    facts->gate_obstacle = ovnha_pacemaker_gate_obstacle(r);
-    facts->hindrance = ovnha_pacemaker_hindrance(r);
 }
 
 static void gather_storage(struct resident *r, struct ovnha_role_facts *facts)

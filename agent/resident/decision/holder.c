@@ -7,10 +7,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/operation/role_probe.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 #define PROBE_EVERY_MS 900
 

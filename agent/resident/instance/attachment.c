@@ -17,9 +17,12 @@ struct resident_attachment {
     bool confirmed;
 };
 
-struct resident_attachment *ovnha_instance_attachment_create(void)
+struct resident_attachment *ovnha_instance_attachment_create(struct resident_base *base)
 {
-    return calloc(1, sizeof(struct resident_attachment));
+    struct resident_attachment *self = calloc(1, sizeof *self);
+
+    base->attachment = self ? self->id : NULL;
+    return self;
 }
 
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
@@ -44,11 +47,6 @@ void ovnha_instance_attachment_ended(struct resident *r)
 {
     r->instance->attachment->id[0] = '\0';
     r->instance->attachment->confirmed = false;
-}
-
-const char *ovnha_instance_attachment(const struct resident *r)
-{
-    return r->instance->attachment->id;
 }
 
 const char *ovnha_instance_attached_to(const struct resident *r)

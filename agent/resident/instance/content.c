@@ -6,9 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
-
 /* Rows that clients keep changing count as known while they are read again.  A database
  * that was empty does not. */
 void ovnha_instance_update_content(struct resident *r)

@@ -13,7 +13,6 @@
 #include <ovnha/text.h>
 
 #include "agent/state/writer.h"
-#include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 

@@ -5,10 +5,8 @@
  * A wrong guess costs one recompute; standby.c keeps it from costing more. */
 #include "private.h"
 
-#include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 /* Corosync delivers no message from the loss of a node until the new membership.  Every
  * daemon sends a heartbeat each second, or up to half a second later. */

@@ -12,8 +12,6 @@
 
 #include "agent/host/preserve/overwrite.h"
 #include "agent/host/service/feeder_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "libovnha/base/patience.h"
 

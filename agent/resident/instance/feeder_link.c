@@ -11,9 +11,7 @@
 
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
-#include "agent/resident/core.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 /* The position in a status is at most this old, which overstates the lag by as much. */
 #define WAIT_MS "200"

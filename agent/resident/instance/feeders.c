@@ -15,12 +15,9 @@
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/service/feeder_notes.h"
 #include "agent/host/service/feeder_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
 

@@ -14,12 +14,9 @@
 #include <ovnha/recovery.h>
 
 #include "agent/host/service/feeder_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 /* What is smaller is loaded before a client could notice. */

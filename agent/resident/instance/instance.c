@@ -10,7 +10,7 @@
 #include "agent/host/database/database_file.h"
 #include "agent/host/service/feeder_notes.h"
 
-struct resident_instance *ovnha_instance_create(void)
+struct resident_instance *ovnha_instance_create(struct resident_base *base)
 {
     struct resident_instance *instance = calloc(1, sizeof *instance);
 
@@ -18,11 +18,13 @@ struct resident_instance *ovnha_instance_create(void)
         return NULL;
     }
     instance->watch.netlink = -1;
-    instance->attachment = ovnha_instance_attachment_create();
+    instance->attachment = ovnha_instance_attachment_create(base);
     if (!instance->attachment) {
         free(instance);
         return NULL;
     }
+    base->facts = &instance->facts;
+    base->has_served = &instance->served;
     return instance;
 }
 
@@ -31,24 +33,10 @@ void ovnha_instance_destroy(struct resident_instance *instance)
     if (instance) {
         ovnha_task_kill(&instance->content_reader.task);
         ovnha_task_kill(&instance->schema_reader);
+        ovnha_task_abandon(&instance->certificate.task);
         free(instance->attachment);
     }
     free(instance);
-}
-
-const struct ovnha_facts *ovnha_instance_facts(const struct resident *r)
-{
-    return &r->instance->facts;
-}
-
-const char *ovnha_instance_node(const struct resident *r)
-{
-    return r->instance->facts.self;
-}
-
-const struct ovnha_settings *ovnha_instance_settings(const struct resident *r)
-{
-    return &r->instance->facts.settings;
 }
 
 ovnha_msec ovnha_instance_checked_at(const struct resident *r)
@@ -228,11 +216,6 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i)
     }
     return json_pack("{s:s,s:s}", "feeder", ovnha_feeder_text(feeder, "state"), "problem",
                      problem);
-}
-
-enum ovnha_condition ovnha_instance_condition(const struct resident *r)
-{
-    return ovnha_condition(&r->instance->facts);
 }
 
 void ovnha_instance_service_observed(struct resident *r, bool serving)

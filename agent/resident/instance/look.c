@@ -15,7 +15,6 @@
 
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/operation/gather.h"
-#include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"

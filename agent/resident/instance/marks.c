@@ -5,9 +5,6 @@
 #include <ovnha/marks.h>
 #include <ovnha/ovsdb.h>
 
-#include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
-
 /* The loop must not stand still for a server that does not answer. */
 #define ANSWER_MS 500
 

@@ -18,10 +18,7 @@
 #include <ovnha/log_line.h>
 
 #include "agent/host/service/northd_silence.h"
-#include "agent/resident/core.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
 

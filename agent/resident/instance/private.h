@@ -4,6 +4,7 @@
 
 #include <ovnha/recovery.h>
 
+#include "agent/host/checks/tls_note.h"
 #include "agent/host/service/northd_lock.h"
 #include "agent/host/service/server_log.h"
 #include "agent/loop/control_link.h"
@@ -113,6 +114,17 @@ struct resident_hashes {
     ovnha_msec heard_at, due;
 };
 
+/* Written in certificate.c. */
+struct resident_certificate {
+    bool known;
+    int64_t until; /* the first expiry in the servers' chains, in s since 1970 */
+    char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
+    struct ovnha_tls_report report;
+    ovnha_msec due;
+    uint64_t stamp;         /* of the files and servers at the last check */
+    struct ovnha_task task; /* runs openssl */
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -148,6 +160,7 @@ struct resident_instance {
     struct ovnha_announced tried; /* last, since this replica fell out of sync */
 
     struct resident_replica_restart replica_restart;
+    struct resident_certificate certificate;
     struct resident_watch watch;
     struct resident_northd northd;
     struct resident_standby standby;
@@ -201,7 +214,7 @@ bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *so
                               const char *excluded);
 
 /* Returns NULL if out of memory.  Release with free(). */
-struct resident_attachment *ovnha_instance_attachment_create(void);
+struct resident_attachment *ovnha_instance_attachment_create(struct resident_base *base);
 /* All servers replicate from `source`. */
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
                                      const char *source);

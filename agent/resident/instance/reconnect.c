@@ -8,7 +8,6 @@
 
 #include "agent/host/database/ask.h"
 #include "agent/host/preserve/overwrite.h"
-#include "agent/resident/core.h"
 
 /* The event loop blocks for this long at most.  An exit gets no second attempt. */
 #define RECONNECT_MS 200

@@ -12,10 +12,8 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/restart_limits.h"
 

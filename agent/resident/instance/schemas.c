@@ -8,9 +8,6 @@
 #include <ovnha/schema.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/peers.h"
-
 #define ANSWER_MS 10000
 #define RETRY_MS  1000
 

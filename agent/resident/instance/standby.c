@@ -22,10 +22,6 @@
 #include <ovnha/process_handle.h>
 
 #include "agent/host/service/run_northd.h"
-#include "agent/resident/core.h"
-#include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/view.h"
 
 /* Limits the attempts if another client keeps stealing the lock. */

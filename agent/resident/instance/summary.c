@@ -8,7 +8,6 @@
 
 #include "agent/host/database/file_stamp.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "libovnha/base/hash.h"
 #include "content_fetch.h"

@@ -11,7 +11,16 @@
 /* Reads rows of the local databases in a task, because that takes longer the larger they
  * are.  The task has no time limit, and ends if a server is hung. */
 
-struct ovnha_tails;
+/* The rows that the active node wrote between its barrier and becoming read-only; or all
+ * rows, if those cannot be determined. */
+struct ovnha_tails {
+    bool known;
+    json_t *rows[OVNHA_DB_MAX]; /* NULL: none */
+    /* {TABLE: [COLUMN, ...]} of the digest, or NULL for all.  An upgraded replica has
+     * more. */
+    json_t *columns[OVNHA_DB_MAX];
+    struct ovnha_row_digest digest[OVNHA_DB_MAX];
+};
 
 struct ovnha_summary {
     struct ovnha_row_digest digest[OVNHA_DB_MAX]; /* of the rows that tails list */

@@ -7,10 +7,8 @@
  * preserves their files before they replicate again. */
 #include "private.h"
 
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 #define HOLD_MS 10000

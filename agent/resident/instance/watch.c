@@ -20,7 +20,6 @@
 #include <ovnha/process_handle.h>
 
 #include "agent/host/service/ovs_monitor.h"
-#include "agent/resident/core.h"
 
 /* From a process's letting go of its locks, which a look sees, to its end. */
 #define END_MS 100

@@ -9,21 +9,13 @@
 
 #include <ovnha/log_line.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/pacemaker.h"
-#include "agent/resident/peers.h"
-#include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "outage.h"
 
 static void set_quorate(struct resident *r, bool quorate)
 {
     r->membership->quorate = quorate ? OVNHA_YES : OVNHA_NO;
     r->membership->changed_at = ovnha_now();
-    /* It may be back before the next look. */
-    if (ovnha_resident_quorum(r) != OVNHA_YES) {
-        ovnha_sync_continuity_lost(r);
-    }
+    r->membership->events->quorum_changed(r);
     qb_log(LOG_NOTICE, OVNHA_LINE_QUORUM, ovnha_tristate_to_str(r->membership->quorate));
     ovnha_resident_wake(r);
 }
@@ -34,8 +26,7 @@ static void quorum_changed(bool quorate, const uint32_t *members, size_t n, void
 
     r->membership->n_members = n < OVNHA_NODES_MAX ? n : OVNHA_NODES_MAX;
     memcpy(r->membership->member, members, r->membership->n_members * sizeof *members);
-    ovnha_peers_membership_changed(r);
-    ovnha_resident_members_changed(r);
+    r->membership->events->members_changed(r);
     set_quorate(r, quorate);
 }
 
@@ -49,7 +40,7 @@ static int32_t quorum_readable(int32_t fd, int32_t events, void *aux)
         qb_log(LOG_ERR, OVNHA_LINE_COROSYNC_GONE, err.text);
         /* To return -1 is not enough: libqb would sleep whenever epoll names it. */
         qb_loop_poll_del(r->loop, fd);
-        ovnha_resident_lose_corosync(r);
+        r->membership->events->lost(r);
     }
     return 0;
 }
@@ -97,10 +88,14 @@ void ovnha_resident_check_ring(struct resident *r)
     }
 }
 
-enum ovnha_result ovnha_resident_watch_quorum(struct resident *r, struct ovnha_err *err)
+enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
+                                              const struct resident_cluster_events *events,
+                                              struct ovnha_err *err)
 {
     bool quorate;
     int fd;
+
+    r->membership->events = events;
     const enum ovnha_result result =
         r->cluster->ops->quorum_track(r->cluster, quorum_changed, r, &quorate, &fd, err);
 

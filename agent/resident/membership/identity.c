@@ -13,9 +13,6 @@
 #include <uuid/uuid.h>
 
 #include "agent/state/record_file.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
 #include "agent/state/writer.h"
 
 /* Where this disk was when it had its id: "MACHINE NAME". */

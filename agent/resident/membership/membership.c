@@ -44,16 +44,6 @@ bool ovnha_membership_is_known(const struct resident *r)
     return r->membership->n_members > 0;
 }
 
-const struct ovnha_placement *ovnha_membership_placement(const struct resident *r)
-{
-    return &r->membership->placement.possible;
-}
-
-bool ovnha_membership_is_banned_by_rule(const struct resident *r)
-{
-    return r->membership->placement.barred;
-}
-
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid)
 {
     for (size_t i = 0; i < r->membership->n_members; i++) {
@@ -68,9 +58,4 @@ void ovnha_membership_corosync_lost(struct resident *r)
 {
     r->membership->without_corosync = true;
     r->membership->quorate = OVNHA_UNKNOWN;
-}
-
-void ovnha_membership_stop_placement(struct resident *r)
-{
-    ovnha_task_abandon(&r->membership->placement.task);
 }

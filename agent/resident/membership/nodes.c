@@ -9,8 +9,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-
 /* Nobody has done it yet, and nothing here works without: longer than a quorum device may
  * take to vote. */
 #define FIRST_LOOK_UP_MS 60000

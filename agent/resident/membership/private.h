@@ -13,17 +13,8 @@ struct resident_nodes {
     struct ovnha_task lookup;
 };
 
-struct resident_placement {
-    struct ovnha_placement possible; /* by the configuration alone */
-    bool barred;                     /* a rule prevents this node's promotion */
-    struct ovnha_task task;
-    bool asks_whether_barred; /* the child determines `barred`, not `possible` */
-    ovnha_msec due;
-    ovnha_msec stalled_at;       /* since when no node can be promoted, or 0 */
-    struct ovnha_placement live; /* the last answer about the cluster in that time */
-};
-
 struct resident_membership {
+    const struct resident_cluster_events *events;
     enum ovnha_tristate quorate;
     ovnha_msec changed_at;
     bool without_corosync;
@@ -32,7 +23,6 @@ struct resident_membership {
     char id[OVNHA_UUID_SIZE];
     struct ovnha_cluster_nodes configured;
     struct resident_nodes nodes; /* updates `configured` */
-    struct resident_placement placement;
 };
 
 #endif

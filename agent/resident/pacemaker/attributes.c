@@ -16,13 +16,10 @@
 #include <ovnha/text.h>
 
 #include "agent/host/preserve/set_aside.h"
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
 #define WRITE_MS 5000
@@ -79,7 +76,7 @@ static void count_set_aside(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZ
 static void say_when_certificate_ends(struct resident *r,
                                       char text[OVNHA_ANNOUNCEMENT_SIZE])
 {
-    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, r->pacemaker->certificate.ends);
+    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_instance_certificate_end(r));
 }
 
 static void describe_synchronous(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
@@ -209,7 +206,7 @@ void ovnha_resident_write_attributes(struct resident *r)
     bool free_to_write = take_written(r);
 
     for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
-        if (i == RESIDENT_CERTIFICATE && !r->pacemaker->certificate.known) {
+        if (i == RESIDENT_CERTIFICATE && !ovnha_instance_certificate_end(r)) {
             continue; /* no database here uses one */
         }
         if (i == RESIDENT_SYNCHRONOUS && !ovnha_synchronous_attribute(r)) {

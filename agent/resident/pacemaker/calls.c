@@ -11,10 +11,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -98,7 +95,7 @@ static void read_invocation(char *action, json_t *environment,
 
 static bool is_fresh(const struct resident *r)
 {
-    return !ovnha_core_is_woken(r) && r->pacemaker->calls.n == 0 &&
+    return !r->base->woken && r->pacemaker->calls.n == 0 &&
            r->pacemaker->job.kind == RESIDENT_IDLE && !ovnha_resident_is_dying(r) &&
            !ovnha_deadline_passed(ovnha_instance_checked_at(r) + FRESH_MS, ovnha_now());
 }
@@ -169,7 +166,7 @@ static void say_how_it_is(const struct resident *r,
 static bool answer_with_relocation(const struct resident *r,
                                    struct ovnha_request *request)
 {
-    const char *target = ovnha_membership_relocation_target(r);
+    const char *target = ovnha_peers_relocation_target(r);
     char reason[OVNHA_ERR_SIZE];
 
     if (target) {

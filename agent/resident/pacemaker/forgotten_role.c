@@ -9,7 +9,6 @@
 
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/operation/role_probe.h"
-#include "agent/resident/core.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"

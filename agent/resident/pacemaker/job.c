@@ -16,13 +16,11 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log_qb.h"
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* For what its plan has for the case of a failure, after it was ended. */
@@ -209,6 +207,26 @@ static void recorded(bool refused, const char *text, void *aux)
     end_recording(r, refused ? OVNHA_ERR_REFUSED : OVNHA_OK, text);
 }
 
+/* Running servers may still use earlier TLS files.  After a refusal they would not start
+ * again, and the other nodes may be unable to promote without this one's vote. */
+static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)
+{
+    return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
+            ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
+           ovnha_takeover_find(r, OVNHA_IS_NOT_READY) >= SUCCESSOR_PENDING;
+}
+
+void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request)
+{
+    const struct ovnha_readiness *readiness = &r->pacemaker->job.operation->readiness;
+
+    if (readiness->hindrance.text[0] && refusal_helps(r, readiness)) {
+        ovnha_request_refuse(request, readiness->hindrance.text);
+    } else {
+        ovnha_resident_attempt(r, request);
+    }
+}
+
 /* The attempt is refused while a busy server's marker cannot be read. */
 static void attempt_recorded(bool refused, const char *text, void *aux)
 {
@@ -364,8 +382,8 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
     r->pacemaker->job.environment = environment;
     r->pacemaker->job.over = over;
     *r->pacemaker->job.operation = *operation;
-    r->pacemaker->job.operation->readiness = (struct ovnha_readiness){
-        .tls_stamp = r->pacemaker->readiness.checked.host.tls_stamp};
+    r->pacemaker->job.operation->readiness =
+        (struct ovnha_readiness){.tls_stamp = ovnha_takeover_checked_tls(r)};
     r->pacemaker->job.knows_hung_disk = *ovnha_instance_hung_disk(r) != '\0';
     r->pacemaker->job.operation->helper.announced = *ovnha_peers_active_listeners(r);
     add_disk_facts(r, &r->pacemaker->job.operation->helper);

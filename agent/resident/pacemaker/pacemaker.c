@@ -6,9 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "agent/resident/instance.h"
-
-struct resident_pacemaker *ovnha_pacemaker_create(void)
+struct resident_pacemaker *ovnha_pacemaker_create(struct resident_base *base)
 {
     struct resident_pacemaker *pacemaker = calloc(1, sizeof *pacemaker);
 
@@ -17,22 +15,16 @@ struct resident_pacemaker *ovnha_pacemaker_create(void)
     }
     pacemaker->score.published.score = OVNHA_SCORE_NEVER;
     pacemaker->calls.since = ovnha_now();
+    base->job = &pacemaker->job.kind;
+    base->operation = &pacemaker->job.operation;
+    base->is_stopping = &pacemaker->calls.is_stopping;
+    base->published = &pacemaker->score.published;
     return pacemaker;
 }
 
 void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker)
 {
     free(pacemaker);
-}
-
-enum resident_job_kind ovnha_pacemaker_job(const struct resident *r)
-{
-    return r->pacemaker->job.kind;
-}
-
-const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r)
-{
-    return r->pacemaker->job.operation;
 }
 
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r)
@@ -54,50 +46,10 @@ size_t ovnha_pacemaker_n_calls(const struct resident *r)
     return r->pacemaker->calls.n;
 }
 
-bool ovnha_pacemaker_is_stopping(const struct resident *r)
-{
-    return r->pacemaker->calls.is_stopping;
-}
-
-bool ovnha_pacemaker_doubts_carrier(const struct resident *r)
-{
-    return r->pacemaker->carrier.is_doubtful;
-}
-
-const char *ovnha_pacemaker_hindrance(const struct resident *r)
-{
-    return r->pacemaker->readiness.hindrance.text;
-}
-
-unsigned ovnha_pacemaker_readiness(const struct resident *r)
-{
-    const struct resident_readiness *readiness = &r->pacemaker->readiness;
-
-    return readiness->impediment |
-           ovnha_impediment_if(readiness->checked.host.is_fatal, OVNHA_IS_UNFIT) |
-           ovnha_impediment_if(*ovnha_pacemaker_gate_obstacle(r), OVNHA_LACKS_GATE);
-}
-
-bool ovnha_pacemaker_may_hold_expired(const struct resident *r)
-{
-    const int64_t until = r->pacemaker->certificate.until;
-
-    return until && until <= time(NULL);
-}
-
-const char *ovnha_pacemaker_gate_obstacle(const struct resident *r)
-{
-    return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP
-               ? r->pacemaker->readiness.checked.gate.text
-               : "";
-}
-
 void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
     ovnha_task_abandon(&r->pacemaker->attributes.task);
-    ovnha_task_abandon(&r->pacemaker->certificate.task);
     ovnha_task_abandon(&r->pacemaker->calls.reminder);
-    ovnha_task_kill(&r->pacemaker->readiness.task);
 }
 
 bool ovnha_pacemaker_holds_role(const struct resident *r)
@@ -134,14 +86,4 @@ bool ovnha_pacemaker_is_promote_called(const struct resident *r)
 {
     return r->pacemaker->calls.n > 0 &&
            r->pacemaker->calls.call[0]->operation.action == OVNHA_PROMOTE;
-}
-
-const struct ovnha_published_score *ovnha_pacemaker_published(const struct resident *r)
-{
-    return &r->pacemaker->score.published;
-}
-
-bool ovnha_pacemaker_awaits_first_check(const struct resident *r)
-{
-    return !r->pacemaker->readiness.is_known;
 }

@@ -9,11 +9,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/listeners/port_check.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/connections.h"
 #include "libovnha/rules/replica_port.h"

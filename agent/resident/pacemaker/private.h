@@ -5,12 +5,8 @@
 #include <ovnha/announcement.h>
 
 #include "agent/loop/task.h"
-#include "agent/host/checks/tls_note.h"
 #include "agent/host/operation/worker.h"
-#include "agent/host/listeners/interface.h"
 #include "agent/resident/pacemaker.h"
-#include "libovnha/rules/carrier.h"
-#include "libovnha/rules/takeover.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -91,53 +87,12 @@ struct resident_attributes {
     int64_t held_since;              /* in s since 1970; 0 unless clients are blocked */
 };
 
-/* Written in certificate.c. */
-struct resident_certificate {
-    bool known;
-    int64_t until; /* the first expiry in the servers' chains, in s since 1970 */
-    char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
-    struct ovnha_tls_report report;
-    ovnha_msec due;
-    uint64_t stamp;         /* of the files and servers at the last check */
-    struct ovnha_task task; /* runs openssl */
-};
-
-struct resident_carrier {
-    struct ovnha_interface interface;
-    ovnha_msec find_at;
-    struct ovnha_carrier history;
-    bool is_doubtful; /* as the other nodes were told */
-};
-
-struct resident_checked {
-    struct ovnha_readiness host;
-    struct ovnha_err gate; /* why a gate could not start, or "" */
-};
-
-/* Written in readiness.c. */
-struct resident_readiness {
-    struct ovnha_task task;
-    ovnha_msec due_at;
-    uint64_t tls_stamp; /* of the files at the last turn */
-    bool had_active;    /* the daemon of the active node was present then */
-    bool is_known;      /* the first check has ended, or is overdue */
-    struct resident_checked checked;
-    unsigned impediment;        /* as the other nodes were told, or 0 */
-    struct ovnha_err hindrance; /* its cause */
-};
-
 struct resident_pacemaker {
-    struct resident_readiness readiness;
-    struct resident_carrier carrier;
     struct resident_job job;
     struct resident_calls calls;
     struct resident_score score;
     struct resident_attributes attributes;
-    struct resident_certificate certificate;
 };
-
-/* Why clients would reject this node's certificate, or "". */
-const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
 
 /* forgotten_role.c.  Has the response to a call that has not begun decided.  The call
  * may become a demote. */

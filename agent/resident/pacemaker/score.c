@@ -8,9 +8,7 @@
 
 #include <ovnha/log_line.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/decision.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/view.h"
 
 /* By then attrd's instances have come to agree.  A value that is there already costs

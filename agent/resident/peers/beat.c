@@ -20,15 +20,8 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
-#include "agent/resident/reachability.h"
-#include "agent/resident/reporting.h"
-#include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 #include "agent/state/writer.h"
 
@@ -382,105 +375,6 @@ static void watch_peers(struct resident *r)
  * Telling and hearing.
  */
 
-static json_t *streams_to_json(const struct resident *r)
-{
-    json_t *streams = json_array();
-
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        json_array_append_new(streams,
-                              json_pack("[s,I]", r->peers->beat.stream[i].name,
-                                        (json_int_t)r->peers->beat.stream[i].read));
-    }
-    return streams;
-}
-
-static json_t *late_to_json(const struct resident *r)
-{
-    json_t *late = json_object();
-
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        if (r->peers->peer[i].state.late) {
-            json_object_set_new(late, r->peers->peer[i].state.node,
-                                json_string(r->peers->peer[i].state.attachment));
-        }
-    }
-    return late;
-}
-
-static json_t *beat_to_json(const struct resident *r)
-{
-    return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b,"
-        "s:I,s:b,s:b,s:o*}}",
-        "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
-        "streams", streams_to_json(r),
-        "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
-        "ineligible", ovnha_decision_memory(r)->is_ineligible, "failed",
-        (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_lag_never_bars(r),
-        "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
-        ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
-        "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
-        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
-        "storing", ovnha_sync_is_storing(r),
-        "changes-ports", ovnha_pacemaker_changes_ports(r),
-        "forgotten-role", ovnha_pacemaker_holds_role(r), "claim",
-        (json_int_t)ovnha_pacemaker_claim(r), "unmanaged",
-        ovnha_view_is_unmanaged(r), "rival", ovnha_view_has_rival(r),
-        "relay-keys", ovnha_feeders_relay_keys(r));
-}
-
-/* Without it, replicas would assume that a dead container's servers still acknowledge
- * writes, and withdraw. */
-void ovnha_peers_set_last_beat(const struct resident *r)
-{
-    if (r->cluster->ops->group_set_will) {
-        r->cluster->ops->group_set_will(
-            r->peers->group, json_pack("{s:{s:i,s:b,s:[],s:{}}}", "beat", "at", 0,
-                                       "serves", false, "streams", "late"));
-    }
-}
-
-static bool has_lag_to_tell(const struct resident *r)
-{
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        if (r->peers->peer[i].lag.entry[0]) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Replicas need them before Pacemaker's notification. */
-static bool has_new_listeners(const struct resident *r)
-{
-    const struct ovnha_memory *memory = &ovnha_instance_facts(r)->memory;
-
-    return memory->role == OVNHA_ROLE_ACTIVE &&
-           memcmp(r->peers->beat.told_listeners, memory->remote, sizeof memory->remote) !=
-               0;
-}
-
-void ovnha_resident_tell_beat(struct resident *r)
-{
-    memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
-           sizeof r->peers->beat.told_listeners);
-    r->peers->beat.told_port_change = ovnha_pacemaker_changes_ports(r);
-    r->peers->beat.told_role = ovnha_pacemaker_holds_role(r);
-    r->peers->beat.told_claim = ovnha_pacemaker_claim(r);
-    r->peers->beat.told_lag = has_lag_to_tell(r);
-    r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
-    r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
-    r->cluster->ops->group_try_send(r->peers->group, beat_to_json(r));
-}
-
-void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
-{
-    json_t *message = beat_to_json(r);
-
-    json_object_set_new(message, key, value);
-    r->cluster->ops->group_try_send(r->peers->group, message);
-}
-
 void ovnha_resident_beat(struct resident *r)
 {
     const bool is_beat = is_due(r);
@@ -497,13 +391,7 @@ void ovnha_resident_beat(struct resident *r)
     } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
         take_sample(r);
         ovnha_resident_tell_beat(r);
-    } else if ((ovnha_peers_owes_positions(r) && take_sample(r)) ||
-               r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
-               r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
-               r->peers->beat.told_port_change != ovnha_pacemaker_changes_ports(r) ||
-               r->peers->beat.told_role != ovnha_pacemaker_holds_role(r) ||
-               r->peers->beat.told_claim != ovnha_pacemaker_claim(r) ||
-               r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
+    } else if (ovnha_peers_owes_positions(r) && take_sample(r)) {
         ovnha_resident_tell_beat(r);
     }
 }
@@ -592,7 +480,6 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.storing_until = json_is_true(json_object_get(beat, "storing"))
                                            ? ovnha_deadline_after(ovnha_now(), OVNHA_HUNG_MS)
                                            : 0;
-            ovnha_reachability_hear(r, i, json_object_get(beat, "reach"));
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);
@@ -605,7 +492,6 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             }
         }
     }
-    ovnha_role_history_observe(r);
     return true;
 }
 

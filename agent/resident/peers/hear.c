@@ -9,9 +9,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
@@ -152,7 +150,6 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
                                               ovnha_instance_node(r))));
     ovnha_resident_obey_record(r, &record,
                                told.serving && strcmp(record.active, told.node) == 0);
-    ovnha_role_history_observe(r);
 }
 
 void ovnha_resident_lose(struct resident *r, uint32_t nodeid)

@@ -18,13 +18,8 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
-#include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
 
 /* Positions are exchanged once a second, so a replica that keeps up can appear to be two
  * seconds behind. */

@@ -6,8 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
 #include "libovnha/rules/connections.h"
 
 json_t *ovnha_peers_listeners_to_json(const struct resident *r)

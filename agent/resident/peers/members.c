@@ -8,21 +8,11 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 /* A node may be removed from the cluster long after it was lost. */
 #define NODES_MS 30000
-
-void ovnha_resident_members_changed(struct resident *r)
-{
-    ovnha_resident_placement_changed(r);
-    ovnha_resident_look_up_nodes(r);
-}
 
 static bool a_member_is_absent(const struct resident *r)
 {
@@ -99,7 +89,7 @@ void ovnha_resident_all_nodes(const struct resident *r, struct ovnha_voters *nod
 
 void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *nodes)
 {
-    const struct ovnha_placement *placement = ovnha_membership_placement(r);
+    const struct ovnha_placement *placement = &r->peers->placement.possible;
 
     ovnha_resident_all_nodes(r, nodes);
     for (size_t i = 0; i < placement->n_never && placement->known; i++) {

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 
 static uint16_t source_port(const struct ovnha_server_facts *server)

@@ -6,8 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/instance.h"
-
 static struct resident_peer *find(const struct resident *r, const char *node)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {

@@ -8,10 +8,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/protocol/majority.h"
 
 /* Longer than the gap between two heartbeats. */
@@ -26,6 +24,7 @@ void ovnha_peers_destroy(struct resident_peers *peers)
 {
     if (peers) {
         ovnha_periods_free(&peers->periods);
+        json_decref(peers->beat.told);
     }
     free(peers);
 }
@@ -69,7 +68,7 @@ bool ovnha_peers_can_commit_record(const struct resident *r,
            (record->before.n == 0 || ovnha_peers_can_commit(r, &record->before));
 }
 
-const struct ovnha_group *ovnha_peers_group(const struct resident *r)
+struct ovnha_group *ovnha_peers_group(const struct resident *r)
 {
     return r->peers->group;
 }

@@ -12,7 +12,6 @@
 #include <ovnha/ovsdb.h>
 
 #include "agent/host/preserve/undo_store.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"

@@ -4,6 +4,7 @@
 
 #include "libovnha/protocol/withdrawal.h"
 
+#include "agent/loop/task.h"
 #include "agent/resident/peers.h"
 #include "agent/state/bounded_io.h"
 #include "client_stamp.h"
@@ -18,21 +19,28 @@ struct resident_withdrawal_file {
 };
 
 struct resident_beat {
-    ovnha_msec due;       /* of the next heartbeat */
-    bool told_serving;    /* in the last heartbeat */
-    bool told_lag;        /* the last heartbeat reported a replica's lag */
-    uint32_t told_failed; /* ovnha_sync_failed_turn() in the last heartbeat */
-    bool sampled;         /* the last sample succeeded */
-    bool sessionless;     /* and a server had no connection, despite its sync-status */
+    ovnha_msec due;   /* of the next heartbeat */
+    json_t *told;     /* the urgent members of the last heartbeat */
+    bool told_lag;    /* the last heartbeat reported a replica's lag */
+    bool sampled;     /* the last sample succeeded */
+    bool sessionless; /* and a server had no connection, despite its sync-status */
     struct resident_stream sample[OVNHA_DB_MAX];
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
     struct ovnha_withdrawal withdrawal;
     char withdrawn[OVNHA_UUID_SIZE];
     struct resident_withdrawal_file file;
-    bool told_port_change, told_role;
-    uint64_t told_claim;
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
+};
+
+struct resident_placement {
+    struct ovnha_placement possible; /* by the configuration alone */
+    bool barred;                     /* a rule prevents this node's promotion */
+    struct ovnha_task task;
+    bool asks_whether_barred; /* the child determines `barred`, not `possible` */
+    ovnha_msec due;
+    ovnha_msec stalled_at;       /* since when no node can be promoted, or 0 */
+    struct ovnha_placement live; /* the last answer about the cluster in that time */
 };
 
 struct resident_peers {
@@ -42,6 +50,7 @@ struct resident_peers {
     ovnha_msec nodes_due; /* of the next check for removed nodes */
     size_t n_peers;
     struct resident_peer peer[OVNHA_NODES_MAX];
+    struct resident_placement placement;
     struct resident_beat beat;
     struct resident_periods periods;
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
@@ -50,11 +59,6 @@ struct resident_peers {
 
 /* Finds or adds an entry.  Returns NULL if the table is full. */
 struct resident_peer *ovnha_resident_add_peer(struct resident *r, const char *node);
-void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message);
-/* The node's daemon has left the group. */
-void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
-/* Returns false if the message is not a heartbeat. */
-bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message);
 /* max_lag, or the smallest lag that heartbeats can measure. */
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
 /* Whether the gates hold their clients while no replica is in sync. */
@@ -69,9 +73,6 @@ enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i)
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);
 
-/* Leaves a heartbeat with the cluster provider that says that nothing serves here. */
-void ovnha_peers_set_last_beat(const struct resident *r);
-
 /* switchover.c */
 void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *peer,
                               const json_t *drained);
@@ -79,8 +80,6 @@ void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *pe
  */
 bool ovnha_peers_owes_positions(const struct resident *r);
 
-/* schemas.c */
-json_t *ovnha_peers_schemas_to_json(const struct resident *r);
 void ovnha_peers_take_schemas(struct resident_peer *peer, const json_t *versions);
 
 /* listeners.c */
@@ -89,8 +88,6 @@ void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *method
 
 /* `failure` is from a heartbeat, and may be NULL. */
 void ovnha_peers_take_failure(struct resident_peer *peer, const json_t *failure);
-/* A new object {NODE: FAILURE}. */
-json_t *ovnha_peers_failures_to_json(const struct resident *r);
 
 /* Takes the members of a heartbeat that concern a role change. */
 void ovnha_peers_take_role(struct resident *r, struct resident_peer *peer,

@@ -4,9 +4,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
 void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *peer,

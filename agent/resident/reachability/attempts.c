@@ -8,8 +8,6 @@
 
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/readiness_check.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 
 #define EVERY_MS 3000

@@ -2,8 +2,6 @@
 /* On the active node: watches the real clients of a port. */
 #include "private.h"
 
-#include "agent/resident/instance.h"
-
 /* Listing the sessions takes the kernel some milliseconds. */
 #define CALM_MS 5000
 

@@ -7,9 +7,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 struct resident_reachability *ovnha_reachability_create(void)
 {

@@ -4,12 +4,8 @@
 
 #include <string.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/rules/relay_rule.h"
 
@@ -87,7 +83,7 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                      "failed", (json_int_t)self->search.trial.n_failed, "eligible",
                      ovnha_decision(r)->is_withheld, "no-address",
                      self->outage == OVNHA_STAY_ADDRESS, "tls-doubt",
-                     ovnha_pacemaker_may_hold_expired(r), "ports", ports, "relay-state",
+                     ovnha_instance_may_hold_expired(r), "ports", ports, "relay-state",
                      own_relay_state(r), "relay",
                      self->relay.number ? json_pack("[i,b]", self->relay.number,
                                                     self->relay.protocol == OVNHA_SSL)

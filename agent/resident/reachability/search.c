@@ -5,12 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 static bool is_active(const struct resident *r)

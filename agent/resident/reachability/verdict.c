@@ -10,9 +10,7 @@
 #include "agent/base/file_limit.h"
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/synchronous.h"
@@ -235,7 +233,7 @@ static enum ovnha_fault find_fault(const struct resident *r,
         return OVNHA_FAULT_ROWS;
     }
     /* No node can see what its peers' servers hold, and certificates expire together. */
-    const bool may_have_expired = ovnha_pacemaker_may_hold_expired(r);
+    const bool may_have_expired = ovnha_instance_may_hold_expired(r);
 
     if (facts->is_stale || facts->lacks_listener ||
         (facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED &&

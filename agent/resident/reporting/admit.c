@@ -8,11 +8,8 @@
 
 #include "agent/host/listeners/client_stall.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/disk_wait.h"
 
 /* Only chassis come in crowds that download a whole database.  A load balancer would take

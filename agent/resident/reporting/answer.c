@@ -23,17 +23,15 @@
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/preserve/set_aside.h"
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/wall_clock.h"
@@ -254,17 +252,18 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                        "databases", databases, "replicas", replicas_to_json(r));
     json_object_set_new(answer, "in-doubt", json_integer((json_int_t)in_doubt));
     json_object_set_new(answer, "down-interface",
-                        json_string(ovnha_pacemaker_down_interface(r)));
-    json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));
-    json_object_set_new(answer, "tls", ovnha_pacemaker_describe_tls(r));
-    json_object_set_new(answer, "certificate-ends", ovnha_pacemaker_certificate_end(r));
+                        json_string(ovnha_takeover_down_interface(r)));
+    json_object_set_new(answer, "not-ready", json_string(ovnha_takeover_hindrance(r)));
+    json_object_set_new(answer, "tls", ovnha_instance_describe_tls(r));
+    json_object_set_new(answer, "certificate-ends",
+                        json_pack("s?", ovnha_instance_certificate_end(r)));
     json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
     json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
     json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));
     json_object_set_new(answer, "spare-port", ovnha_reachability_describe_spare(r));
     json_object_set_new(answer, "stays", ovnha_reporting_reason_to_stay(r));
     json_object_set_new(answer, "lacks-address",
-                        json_boolean(!ovnha_pacemaker_had_address(r)));
+                        json_boolean(!ovnha_takeover_had_address(r)));
     json_object_set_new(answer, "flush-ms",
                         json_integer(ovnha_storage_synced_now(r, 0).flush_ms));
     json_object_set_new(answer, "last-backup",
@@ -295,6 +294,10 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
 
         json_object_set_new(answer, "synchronous",
                             ovnha_synchronous_to_json(r, json_string_value(version)));
+        if (*ovnha_takeover_gate_obstacle(r)) {
+            json_object_set_new(json_object_get(answer, "synchronous"), "obstacle",
+                                json_string(ovnha_takeover_gate_obstacle(r)));
+        }
     }
     if (r->reporting->change) {
         json_object_set(answer, "change", r->reporting->change);

@@ -15,10 +15,7 @@
 #include "agent/host/listeners/relay_mute.h"
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
 #define WOKEN_AT_ONCE 1000

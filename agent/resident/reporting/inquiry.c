@@ -12,7 +12,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 

@@ -5,7 +5,6 @@
 #include <qb/qblog.h>
 
 #include "agent/host/service/northd_progress.h"
-#include "agent/resident/core.h"
 
 #define EVERY_MS 5000
 

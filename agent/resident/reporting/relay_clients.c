@@ -11,11 +11,9 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/reachability.h"
-#include "agent/resident/sync.h"
 
 /* About as many as a relay that shares its CPU can resume in one step. */
 #define WOKEN_RESUMING 20

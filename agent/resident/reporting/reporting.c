@@ -4,8 +4,6 @@
 
 #include <stdlib.h>
 
-#include "agent/resident/peers.h"
-
 struct resident_reporting *ovnha_reporting_create(void)
 {
     return calloc(1, sizeof(struct resident_reporting));

@@ -14,12 +14,11 @@
 #include <ovnha/text.h>
 
 #include "agent/loop/task.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
 #include "northd_timer.h"

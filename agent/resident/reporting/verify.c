@@ -12,7 +12,6 @@
 
 #include "agent/host/verify/verify_steps.h"
 #include "agent/loop/child.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"

@@ -7,11 +7,8 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 /* Another one when a key goes or changes its meaning. */
 #define SCHEMA 1

@@ -17,14 +17,13 @@
 
 #include "agent/host/operation/execute.h"
 #include "agent/resident/accept.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 #define ACCEPT_MS 8000
 

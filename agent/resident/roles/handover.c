@@ -18,7 +18,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"

@@ -8,11 +8,9 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 /* After a promotion by Pacemaker its notification arrives within this time, and the CIB

@@ -17,7 +17,6 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

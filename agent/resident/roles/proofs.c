@@ -21,7 +21,6 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/earlier.h"
 
 /* Without progress.  No client is served meanwhile. */
@@ -382,16 +381,4 @@ void ovnha_proofs_answer(struct resident *r)
         complete(r, asking->barrier);
         ovnha_final_state_remember(r, asking->barrier, &asking->tails);
     }
-}
-
-bool ovnha_roles_is_catching_up(const struct resident *r)
-{
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
-
-        if (!server->answered && server->stalled == OVNHA_BUSY) {
-            return true;
-        }
-    }
-    return ovnha_task_is_pending(&r->roles->handover.reader.task);
 }

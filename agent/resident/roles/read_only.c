@@ -11,11 +11,9 @@
 #include <ovnha/log_line.h>
 
 #include "agent/host/operation/execute.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 

@@ -17,9 +17,9 @@
 #include <ovnha/log_line.h>
 
 #include "agent/host/preserve/succession.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/view.h"
 
 /* Whether it may be the first generation, candidacy.h judges before an attempt. */
 static bool has_no_history(const struct resident *r)

@@ -18,10 +18,8 @@
 #include <ovnha/log_line.h>
 
 #include "agent/host/database/database_file.h"
-#include "agent/resident/core.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
@@ -84,7 +82,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
     /* A node that is not ready gives way at the end of its restart. */
     const bool has_choice = verdict->recovery != alone.recovery ||
                             (alone.recovery == OVNHA_RECOVERY_RESTART &&
-                             ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY);
+                             ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY);
     const enum ovnha_impediment motive = prefers_move ? OVNHA_IS_ABSENT : OVNHA_IS_STOPPED;
     const enum resident_successor successor =
         has_choice ? ovnha_takeover_find(r, motive) : SUCCESSOR_FOUND;

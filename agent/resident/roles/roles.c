@@ -4,11 +4,18 @@
 
 #include <stdlib.h>
 
-#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
 
-struct resident_roles *ovnha_roles_create(void)
+struct resident_roles *ovnha_roles_create(struct resident_base *base)
 {
-    return calloc(1, sizeof(struct resident_roles));
+    struct resident_roles *self = calloc(1, sizeof *self);
+
+    if (self) {
+        base->barrier = self->handover.barrier;
+        base->promoting = &self->promoting;
+        base->crash_expected_until = &self->restart.near_until;
+    }
+    return self;
 }
 
 void ovnha_roles_destroy(struct resident_roles *roles)
@@ -21,19 +28,9 @@ void ovnha_roles_destroy(struct resident_roles *roles)
     free(roles);
 }
 
-bool ovnha_roles_promotion_pending(const struct resident *r)
-{
-    return r->roles->promoting != NULL;
-}
-
 const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r)
 {
     return &r->roles->promotion;
-}
-
-const char *ovnha_roles_barrier(const struct resident *r)
-{
-    return r->roles->handover.barrier;
 }
 
 const struct ovnha_tails *ovnha_roles_tails(const struct resident *r)
@@ -54,11 +51,6 @@ const char *ovnha_roles_completed(const struct resident *r)
 const char *ovnha_roles_completed_in(const struct resident *r)
 {
     return r->roles->handover.completed_in;
-}
-
-ovnha_msec ovnha_roles_crash_expected_until(const struct resident *r)
-{
-    return r->roles->restart.near_until;
 }
 
 bool ovnha_roles_recovery_postponed(const struct resident *r)
@@ -82,4 +74,16 @@ void ovnha_roles_stop(struct resident *r)
     ovnha_resident_refuse(&r->roles->handover.at_barrier, "the ovnha daemon is stopping");
     ovnha_resident_refuse(&r->roles->handover.handing_over,
                           "the ovnha daemon is stopping");
+}
+
+bool ovnha_roles_is_catching_up(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
+
+        if (!server->answered && server->stalled == OVNHA_BUSY) {
+            return true;
+        }
+    }
+    return ovnha_task_is_pending(&r->roles->handover.reader.task);
 }

@@ -10,12 +10,9 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
-#include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
 /* Next to a node that serves, no promotion is legitimate, and a restore opens its own

@@ -15,10 +15,7 @@
 
 #include "agent/host/preserve/set_aside.h"
 #include "libovnha/base/subprocess.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "previous_job.h"
 
 #define SETTLE_EVERY_MS 3000

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "agent/host/database/disk_probe.h"
-#include "agent/resident/instance.h"
 #include "libovnha/rules/disk_rule.h"
 
 /* Several rounds of the flushing child, and on a slow disk the flushes of one round. */

@@ -13,7 +13,6 @@
 #include "agent/state/writer.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_FINAL_STATE)

@@ -5,10 +5,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/preserve/foreign_file.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 static enum ovnha_file_relation relation(const struct resident *r, size_t i)
 {
@@ -93,8 +90,6 @@ void ovnha_storage_check_open_files(struct resident *r)
                "are left unchanged until the instance is restarted",
                r->context->database_dir);
     } else if (had_moved && !ovnha_storage_has_moved(r)) {
-        /* If the volume has returned, it lacks the state that was stored meanwhile. */
-        ovnha_sync_storage_returned(r);
         r->storage->files.has_returned = true;
     }
 }

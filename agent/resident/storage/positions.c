@@ -9,12 +9,8 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/roles.h"
-#include "agent/resident/sync.h"
 #include "libovnha/copies/inheritance.h"
 
 /* A server that does not respond must not block the main loop. */

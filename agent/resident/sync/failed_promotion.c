@@ -11,8 +11,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/state/writer.h"

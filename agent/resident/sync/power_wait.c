@@ -6,10 +6,10 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/view.h"
 
 static bool is_complete(const struct resident *r)
 {

@@ -36,6 +36,7 @@ struct resident_sync {
     struct ovnha_repl_state record; /* as in the file */
     char unreadable[OVNHA_UNREADABLE_SIZE];
     bool unkept;         /* the last write of the file failed */
+    bool had_moved;      /* a mount hid the state directory in the last turn */
     bool unshared;       /* the CIB may lack a record that this node made */
     ovnha_msec share_at; /* the earliest time to write it there */
 

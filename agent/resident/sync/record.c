@@ -17,9 +17,6 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/resident/view.h"
 #include "agent/state/record_file.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 
@@ -310,6 +307,10 @@ void ovnha_resident_share_record(struct resident *r)
 {
     struct ovnha_err err;
 
+    /* If the volume has returned, it lacks the state that was stored meanwhile. */
+    r->sync->unkept |= r->sync->had_moved && !ovnha_storage_has_moved(r) &&
+                       ovnha_repl_exists(&r->sync->record);
+    r->sync->had_moved = ovnha_storage_has_moved(r);
     ovnha_sync_continue_storing(r, 0);
     if (r->sync->unkept && ovnha_sync_store(r, &r->sync->record, &err) == OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s is writable again", r->context->paths.record);

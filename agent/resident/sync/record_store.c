@@ -15,9 +15,6 @@
 #include <ovnha/stall.h>
 
 #include "agent/host/repair/promotion_ban.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
@@ -186,11 +183,6 @@ void ovnha_sync_obey_shared(struct resident *r)
 void ovnha_sync_await_storing(struct resident *r)
 {
     ovnha_sync_continue_storing(r, OVNHA_BUSY_MAX_MS);
-}
-
-bool ovnha_sync_is_storing(const struct resident *r)
-{
-    return ovnha_io_job_runs(&r->sync->store.job) && !r->sync->unkept;
 }
 
 bool ovnha_sync_is_superseded(const struct resident *r)

@@ -6,10 +6,10 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/view.h"
 
 static void add_report(struct ovnha_promotion_facts *facts,
                        const struct ovnha_node_report *report,

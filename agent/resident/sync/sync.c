@@ -5,22 +5,22 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "agent/resident/instance.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/view.h"
 
-struct resident_sync *ovnha_sync_create(void)
+struct resident_sync *ovnha_sync_create(struct resident_base *base)
 {
-    return calloc(1, sizeof(struct resident_sync));
+    struct resident_sync *self = calloc(1, sizeof *self);
+
+    if (self) {
+        base->record = &self->record;
+    }
+    return self;
 }
 
 void ovnha_sync_destroy(struct resident_sync *sync)
 {
     free(sync);
-}
-
-const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r)
-{
-    return &r->sync->record;
 }
 
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r)
@@ -53,11 +53,6 @@ bool ovnha_sync_is_unbroken(const struct resident *r)
     return r->sync->unbroken;
 }
 
-void ovnha_sync_storage_returned(struct resident *r)
-{
-    r->sync->unkept = r->sync->unkept || ovnha_repl_exists(&r->sync->record);
-}
-
 void ovnha_sync_continuity_lost(struct resident *r)
 {
     r->sync->lived_through = false;
@@ -67,4 +62,24 @@ void ovnha_sync_continuity_established(struct resident *r)
 {
     assert(ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r)));
     r->sync->lived_through = true;
+}
+
+const char *ovnha_resident_write_trouble(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (*ovnha_storage_write_trouble(r, i)) {
+            return ovnha_storage_write_trouble(r, i);
+        }
+    }
+    return ovnha_resident_can_vote(r) ? "" : "the replication state cannot be saved";
+}
+
+bool ovnha_resident_can_vote(const struct resident *r)
+{
+    return !ovnha_sync_is_unsaved(r) && !*ovnha_storage_state_failure(r);
+}
+
+bool ovnha_sync_is_storing(const struct resident *r)
+{
+    return ovnha_io_job_runs(&r->sync->store.job) && !r->sync->unkept;
 }

@@ -17,7 +17,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/peers.h"
 #include "agent/state/writer.h"
 
 /* A new daemon reads what the previous one has stored.  A start that finds a torn

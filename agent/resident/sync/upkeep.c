@@ -9,7 +9,6 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"

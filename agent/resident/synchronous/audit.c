@@ -4,8 +4,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/core.h"
-
 #define AUDIT_MS 5000
 
 /* The gate is busiest right after a promotion. */

@@ -8,8 +8,6 @@
 #include <qb/qblog.h>
 
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/pacemaker.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
 #define POLL_MS      200

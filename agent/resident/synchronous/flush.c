@@ -8,8 +8,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"

@@ -13,7 +13,6 @@
 #include "agent/host/checks/ordering_probe.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/listeners/local_sockets.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 
 #define TASK_MS  3000

@@ -6,8 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/instance.h"
-
 /* A server that has just started needs the CPU. */
 #define DELAY_MS 5000
 

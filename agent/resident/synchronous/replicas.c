@@ -6,10 +6,7 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 
 static struct gate_session session_of(const struct resident_gate *gate, size_t p)
 {

@@ -5,11 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/sync.h"
 #include "libovnha/protocol/lag.h"
 
 /* Longer than clients wait for a replica that can be excluded, by default. */
@@ -202,10 +198,6 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
                             json_string(version ? version : "?"));
         json_object_set_new(report, "probe",
                             json_string(r->synchronous->probe.problem.text));
-    }
-    if (*ovnha_pacemaker_gate_obstacle(r)) {
-        json_object_set_new(report, "obstacle",
-                            json_string(ovnha_pacemaker_gate_obstacle(r)));
     }
     if (strcmp(find_state(r), "blocked") == 0) {
         explain_block(r, report);

@@ -9,9 +9,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"

@@ -8,8 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
 #include "agent/state/writer.h"
 
 /* A gate answers within milliseconds, also under load. */
@@ -19,19 +17,19 @@
  * that have lost their sessions stop offering themselves for promotion. */
 #define RECOVERY_MS 5000
 
-struct resident_synchronous *ovnha_synchronous_create(void)
+struct resident_synchronous *ovnha_synchronous_create(struct resident_base *base)
 {
-    return calloc(1, sizeof(struct resident_synchronous));
+    struct resident_synchronous *self = calloc(1, sizeof *self);
+
+    if (self) {
+        base->n_gates = &self->n_gates;
+    }
+    return self;
 }
 
 void ovnha_synchronous_destroy(struct resident_synchronous *synchronous)
 {
     free(synchronous);
-}
-
-bool ovnha_synchronous_is_on(const struct resident *r)
-{
-    return r->synchronous->n_gates > 0;
 }
 
 enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p)

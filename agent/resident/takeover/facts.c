@@ -7,11 +7,7 @@
 #include <ovnha/recovery.h>
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/sync.h"
@@ -100,8 +96,8 @@ static struct ovnha_contender of_self(const struct resident *r)
             ovnha_impediment_if(ovnha_peers_is_outdated(r), OVNHA_IS_OUTDATED) |
             ovnha_impediment_if(*ovnha_resident_write_trouble(r), OVNHA_IS_UNWRITABLE) |
             ovnha_impediment_if(ovnha_synchronous_has_failed(r), OVNHA_FAILED_GATE) |
-            ovnha_impediment_if(ovnha_pacemaker_lacks_carrier(r), OVNHA_LACKS_CARRIER) |
-            ovnha_pacemaker_readiness(r) | ovnha_reachability_impediments(r),
+            ovnha_impediment_if(ovnha_takeover_lacks_carrier(r), OVNHA_LACKS_CARRIER) |
+            ovnha_takeover_readiness(r) | ovnha_reachability_impediments(r),
         .failed_turn = failed_turn,
         .trial = ovnha_reachability_trial(r)};
 }
@@ -121,7 +117,11 @@ static bool would_leave_behind(const struct resident *r,
 void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts *facts)
 {
     facts->self = of_self(r);
-    facts->is_barred = ovnha_membership_is_banned_by_rule(r) ||
+    facts->awaits_check = !r->takeover->readiness.is_known;
+    facts->interface = r->takeover->carrier.interface.name;
+    facts->gate_obstacle = ovnha_takeover_gate_obstacle(r);
+    facts->hindrance = ovnha_takeover_hindrance(r);
+    facts->is_barred = ovnha_peers_is_banned_by_rule(r) ||
                        facts->self.impediments & OVNHA_IS_UNFIT ||
                        in_cib(r, ovnha_instance_node(r));
     for (size_t p = 0; p < facts->n_peers; p++) {
@@ -187,7 +187,7 @@ static bool crash_may_move(const struct resident *r)
     const enum ovnha_on_crash on_crash = ovnha_instance_settings(r)->on_crash;
 
     return on_crash == OVNHA_ON_CRASH_MOVE ||
-           ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY ||
+           ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY ||
            (on_crash != OVNHA_ON_CRASH_RESTART &&
             ovnha_instance_database_bytes(r) * OVNHA_LOAD_MS_PER_MB / 1000000 >=
                 OVNHA_MOVE_MS - OVNHA_RESTART_MS);

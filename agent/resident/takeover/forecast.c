@@ -7,7 +7,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/return_path.h"
-#include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/view.h"

@@ -2,8 +2,10 @@
 #ifndef OVNHA_AGENT_RESIDENT_TAKEOVER_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_TAKEOVER_PRIVATE_H
 
+#include "agent/host/listeners/interface.h"
 #include "agent/loop/task.h"
 #include "agent/resident/takeover.h"
+#include "libovnha/rules/carrier.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -21,7 +23,33 @@ struct resident_prospect {
     struct ovnha_err objection; /* of the forecast, or "" */
 };
 
+struct resident_carrier {
+    struct ovnha_interface interface;
+    ovnha_msec find_at;
+    struct ovnha_carrier history;
+    bool is_doubtful; /* as the other nodes were told */
+};
+
+struct resident_checked {
+    struct ovnha_readiness host;
+    struct ovnha_err gate; /* why a gate could not start, or "" */
+};
+
+/* Written in readiness.c. */
+struct resident_readiness {
+    struct ovnha_task task;
+    ovnha_msec due_at;
+    uint64_t tls_stamp; /* of the files at the last turn */
+    bool had_active;    /* the daemon of the active node was present then */
+    bool is_known;      /* the first check has ended, or is overdue */
+    struct resident_checked checked;
+    unsigned impediment;        /* as the other nodes were told, or 0 */
+    struct ovnha_err hindrance; /* its cause */
+};
+
 struct resident_takeover {
+    struct resident_readiness readiness;
+    struct resident_carrier carrier;
     struct resident_prospect prospect[OVNHA_NODES_MAX]; /* by the index of the peer */
     struct ovnha_task forecast;
     size_t forecast_peer;

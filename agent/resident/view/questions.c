@@ -4,8 +4,7 @@
 
 #include <string.h>
 
-#include "agent/resident/instance.h"
-#include "agent/resident/sync.h"
+#include "agent/resident/membership.h"
 
 const struct resident_view *ovnha_view(const struct resident *r)
 {
@@ -63,4 +62,12 @@ const char *ovnha_view_former_active(const struct resident *r)
                    ovnha_settings_have(&facts->settings, "sb")
                ? ovnha_view(r)->former_active
                : "";
+}
+
+enum ovnha_tristate ovnha_resident_quorum(const struct resident *r)
+{
+    return ovnha_membership_quorate(r) == OVNHA_NO &&
+                   strcmp(ovnha_view(r)->no_quorum_policy, "ignore") == 0
+               ? OVNHA_YES
+               : ovnha_membership_quorate(r);
 }

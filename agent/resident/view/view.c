@@ -10,10 +10,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/sync.h"
 
 #define READ_EVERY_MS 2000
 

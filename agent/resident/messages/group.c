@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Joins the Corosync group of the daemons, and dispatches its messages. */
-#include "private.h"
+/* Passes Corosync's events, and the messages of the daemons' group, to the modules. */
+#include "agent/resident/membership.h"
+#include "agent/resident/messages.h"
 
 #include <poll.h>
 #include <string.h>
@@ -9,14 +10,13 @@
 
 #include <ovnha/log_line.h>
 
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 
 /* Peers report within milliseconds of a join.  Until this time has passed, a missing
@@ -27,6 +27,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
 {
     struct resident *r = aux;
     const char *target = json_string_value(json_object_get(message, "prepare"));
+    const bool is_own = nodeid == ovnha_peers_group(r)->self;
     const bool is_prepare = target && strcmp(target, ovnha_instance_node(r)) == 0;
 
     ovnha_early_hear(r, is_prepare);
@@ -34,14 +35,27 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         ovnha_instance_warm_northd(r);
         ovnha_reachability_release(r);
     }
-    ovnha_feeder_answers_hear(r, message, nodeid == r->peers->group->self);
-    ovnha_feeder_hashes_hear(r, message, nodeid, nodeid == r->peers->group->self);
+    ovnha_feeder_answers_hear(r, message, is_own);
+    ovnha_feeder_hashes_hear(r, message, nodeid, is_own);
     ovnha_feeders_hear(r, message);
-    if (ovnha_resident_hear_inquiry(r, nodeid, message) ||
-        ovnha_resident_hear_beat(r, nodeid, message) || nodeid == r->peers->group->self) {
+    if (ovnha_resident_hear_inquiry(r, nodeid, message)) {
+        return;
+    }
+    if (ovnha_resident_hear_beat(r, nodeid, message)) {
+        for (size_t p = 0; p < ovnha_peers_count(r) && !is_own; p++) {
+            if (ovnha_peers_at(r, p)->nodeid == nodeid) {
+                ovnha_reachability_hear(
+                    r, p, json_object_get(json_object_get(message, "beat"), "reach"));
+                ovnha_role_history_observe(r);
+            }
+        }
+        return;
+    }
+    if (is_own) {
         return;
     }
     ovnha_resident_hear(r, nodeid, message);
+    ovnha_role_history_observe(r);
     ovnha_resident_check_promotion(r);
     ovnha_resident_check_handover(r);
     ovnha_resident_wake(r);
@@ -77,7 +91,7 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
     struct resident *r = aux;
 
     (void)events;
-    if (r->cluster->ops->group_dispatch(r->peers->group) != OVNHA_OK) {
+    if (r->cluster->ops->group_dispatch(ovnha_peers_group(r)) != OVNHA_OK) {
         qb_log(LOG_ERR, OVNHA_LINE_COROSYNC_GONE,
                "the process group of the ovnha daemons cannot be read");
         qb_loop_poll_del(r->loop, fd);
@@ -90,17 +104,13 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
 {
     static const struct ovnha_group_callbacks callbacks = {
         .message = heard, .left = lost, .joined = joined};
-    const enum ovnha_result result =
-        r->cluster->ops->group_join(r->cluster, ovnha_instance_settings(r)->resource,
-                                    &callbacks, r, &r->peers->group, err);
+    const enum ovnha_result result = ovnha_peers_join(r, &callbacks, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
-    ovnha_peers_set_last_beat(r);
-
-    const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, r->peers->group->fd, POLLIN, r,
-                                    group_readable);
+    const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, ovnha_peers_group(r)->fd,
+                                    POLLIN, r, group_readable);
 
     return rc == 0 ? OVNHA_OK
                    : ovnha_fail_errno(err, -rc,
@@ -108,7 +118,25 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
                                       "group of the ovnha daemons");
 }
 
-void ovnha_peers_leave(struct resident *r)
+/* Quorum may be back before the next turn. */
+static void quorum_changed(struct resident *r)
 {
-    r->cluster->ops->group_leave(r->peers->group);
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        ovnha_sync_continuity_lost(r);
+    }
+}
+
+static void members_changed(struct resident *r)
+{
+    ovnha_peers_membership_changed(r);
+    ovnha_resident_placement_changed(r);
+    ovnha_resident_look_up_nodes(r);
+}
+
+enum ovnha_result ovnha_messages_watch_cluster(struct resident *r, struct ovnha_err *err)
+{
+    static const struct resident_cluster_events events = {quorum_changed, members_changed,
+                                                          ovnha_resident_lose_corosync};
+
+    return ovnha_resident_watch_quorum(r, &events, err);
 }

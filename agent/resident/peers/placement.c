@@ -7,10 +7,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/cluster/relocation.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/pacemaker.h"
-#include "agent/resident/peers.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
@@ -36,7 +33,7 @@ static enum ovnha_result ask(const struct ovnha_task_call *call)
         return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     const enum ovnha_result result = own.ops->get_placement(
-        &own, r->membership->placement.asks_whether_barred, call->data, call->err);
+        &own, r->peers->placement.asks_whether_barred, call->data, call->err);
 
     own.ops->close(&own);
     return result;
@@ -57,8 +54,8 @@ static void start_asking(struct resident *r, bool whether_barred)
 {
     struct ovnha_err err;
 
-    r->membership->placement.asks_whether_barred = whether_barred;
-    if (ovnha_task_start(&r->membership->placement.task, &placement_task, r, &err) !=
+    r->peers->placement.asks_whether_barred = whether_barred;
+    if (ovnha_task_start(&r->peers->placement.task, &placement_task, r, &err) !=
         OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
@@ -67,7 +64,7 @@ static void start_asking(struct resident *r, bool whether_barred)
 /* Pacemaker calls a copy barred, too, whose own score says so. */
 static void take_answer(struct resident *r)
 {
-    struct resident_placement *placement = &r->membership->placement;
+    struct resident_placement *placement = &r->peers->placement;
     struct ovnha_task_outcome outcome;
     struct ovnha_placement answer;
 
@@ -93,8 +90,8 @@ static void take_answer(struct resident *r)
 static bool awaits_configured(const struct resident *r)
 {
     for (size_t i = 0;
-         i < r->membership->configured.n && ovnha_sync_record(r)->voters.n == 0; i++) {
-        if (!ovnha_resident_is_there(r, r->membership->configured.node[i].name)) {
+         i < ovnha_membership_nodes(r)->n && ovnha_sync_record(r)->voters.n == 0; i++) {
+        if (!ovnha_resident_is_there(r, ovnha_membership_nodes(r)->node[i].name)) {
             return true;
         }
     }
@@ -121,9 +118,9 @@ static bool is_stalled(const struct resident *r)
            newest.generation.uuid[0];
 }
 
-const char *ovnha_membership_relocation_target(const struct resident *r)
+const char *ovnha_peers_relocation_target(const struct resident *r)
 {
-    const struct resident_placement *placement = &r->membership->placement;
+    const struct resident_placement *placement = &r->peers->placement;
     struct ovnha_repl_state newest;
 
     if (!placement->stalled_at || !placement->live.known ||
@@ -136,7 +133,7 @@ const char *ovnha_membership_relocation_target(const struct resident *r)
 
 void ovnha_resident_placement_changed(struct resident *r)
 {
-    r->membership->placement.due = ovnha_deadline_after(ovnha_now(), FIRST_MS);
+    r->peers->placement.due = ovnha_deadline_after(ovnha_now(), FIRST_MS);
 }
 
 void ovnha_resident_keep_placement(struct resident *r)
@@ -146,21 +143,25 @@ void ovnha_resident_keep_placement(struct resident *r)
     const bool is_needed =
         awaits || (!ovnha_resident_serving_peer(r) && !ovnha_resident_may_acknowledge(r));
     const bool stalled =
-        ovnha_resident_lasts(&r->membership->placement.stalled_at, is_stalled(r), 0);
+        ovnha_resident_lasts(&r->peers->placement.stalled_at, is_stalled(r), 0);
 
     if (!stalled) {
-        r->membership->placement.live.known = false;
+        r->peers->placement.live.known = false;
     }
     /* In a move nobody serves for a moment, and the scheduler would slow that down. */
-    if (!r->membership->placement.due || !is_needed) {
+    if (!r->peers->placement.due || !is_needed) {
         ovnha_resident_placement_changed(r);
     }
     take_answer(r);
-    if (!ovnha_task_is_pending(&r->membership->placement.task) &&
-        ovnha_deadline_passed(r->membership->placement.due, now)) {
-        r->membership->placement.due = ovnha_deadline_after(now, EVERY_MS);
+    if (!ovnha_task_is_pending(&r->peers->placement.task) &&
+        ovnha_deadline_passed(r->peers->placement.due, now)) {
+        r->peers->placement.due = ovnha_deadline_after(now, EVERY_MS);
         /* A stalled node that awaits others needs both answers, in turn. */
-        start_asking(r, !awaits ||
-                            (stalled && !r->membership->placement.asks_whether_barred));
+        start_asking(r, !awaits || (stalled && !r->peers->placement.asks_whether_barred));
     }
+}
+
+bool ovnha_peers_is_banned_by_rule(const struct resident *r)
+{
+    return r->peers->placement.barred;
 }

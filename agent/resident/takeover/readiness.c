@@ -16,21 +16,13 @@
 
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/operation/gather.h"
-#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
-#include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
-#include "agent/resident/sync.h"
-#include "agent/resident/takeover.h"
 
 #define EVERY_MS 5000
 #define CHECK_MS 3000
-
-/*
- * The periodic check.
- */
 
 /* An incomplete check neither prevents a promotion nor clears a known obstacle. */
 static void check_gates(const struct resident *r, const struct ovnha_facts *facts,
@@ -62,7 +54,7 @@ static enum ovnha_result check(const struct ovnha_task_call *call)
     struct ovnha_facts facts = *ovnha_instance_facts(r);
     struct resident_checked *checked = call->data;
 
-    *checked = r->pacemaker->readiness.checked;
+    *checked = r->takeover->readiness.checked;
     ovnha_readiness_check(r->context, &facts, deadline, &checked->host);
     if (r->context->params.synchronous && ovnha_condition(&facts) == OVNHA_COPY_BACKUP) {
         ovnha_gather_own_address(r->context, &facts);
@@ -79,7 +71,7 @@ static const struct ovnha_task_class check_task = {.name = "ovnha-readiness",
 static void take_result(void *aux)
 {
     struct resident *r = aux;
-    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct resident_readiness *readiness = &r->takeover->readiness;
     struct ovnha_task_outcome outcome;
     struct resident_checked checked;
 
@@ -103,7 +95,7 @@ static void take_result(void *aux)
 /* New TLS files and the loss of the active node are reasons to check at once. */
 static void advance_check(struct resident *r)
 {
-    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct resident_readiness *readiness = &r->takeover->readiness;
     const uint64_t stamp = ovnha_readiness_tls_stamp(&r->context->params);
     const bool has_active = ovnha_resident_is_there(r, ovnha_sync_record(r)->active);
 
@@ -116,7 +108,7 @@ static void advance_check(struct resident *r)
 
 static void start_check(struct resident *r)
 {
-    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct resident_readiness *readiness = &r->takeover->readiness;
 
     readiness->due_at = ovnha_deadline_after(ovnha_now(), EVERY_MS);
     if (ovnha_task_start(&readiness->task, &check_task, r, NULL) != OVNHA_OK ||
@@ -128,7 +120,7 @@ static void start_check(struct resident *r)
 
 static const char *find_hindrance(const struct resident *r)
 {
-    const char *found = r->pacemaker->readiness.checked.host.hindrance.text;
+    const char *found = r->takeover->readiness.checked.host.hindrance.text;
 
     if (*ovnha_storage_state_failure(r)) {
         return ovnha_storage_state_failure(r);
@@ -136,8 +128,8 @@ static const char *find_hindrance(const struct resident *r)
     if (found[0]) {
         return found;
     }
-    if (*ovnha_pacemaker_certificate_hindrance(r)) {
-        return ovnha_pacemaker_certificate_hindrance(r);
+    if (*ovnha_instance_certificate_hindrance(r)) {
+        return ovnha_instance_certificate_hindrance(r);
     }
     found = ovnha_resident_rejected_by_tls(r);
     return found ? found : "";
@@ -145,7 +137,7 @@ static const char *find_hindrance(const struct resident *r)
 
 static void note_hindrance(struct resident *r)
 {
-    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct resident_readiness *readiness = &r->takeover->readiness;
     const char *found = find_hindrance(r);
     const unsigned impediment =
         found[0] ? OVNHA_IS_NOT_READY
@@ -165,9 +157,9 @@ static void note_hindrance(struct resident *r)
     }
 }
 
-void ovnha_pacemaker_watch_readiness(struct resident *r)
+void ovnha_takeover_watch_readiness(struct resident *r)
 {
-    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct resident_readiness *readiness = &r->takeover->readiness;
     const bool is_due = ovnha_deadline_passed(readiness->due_at, ovnha_now());
 
     if (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r)) {
@@ -186,26 +178,12 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
     note_hindrance(r);
 }
 
-/*
- * The consequences.
- */
-
-/* Running servers may still use earlier TLS files.  After a refusal they would not start
- * again, and the other nodes may be unable to promote without this one's vote. */
-static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)
+const char *ovnha_takeover_hindrance(const struct resident *r)
 {
-    return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
-            ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
-           ovnha_takeover_find(r, OVNHA_IS_NOT_READY) >= SUCCESSOR_PENDING;
+    return r->takeover->readiness.hindrance.text;
 }
 
-void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request)
+uint64_t ovnha_takeover_checked_tls(const struct resident *r)
 {
-    const struct ovnha_readiness *readiness = &r->pacemaker->job.operation->readiness;
-
-    if (readiness->hindrance.text[0] && refusal_helps(r, readiness)) {
-        ovnha_request_refuse(request, readiness->hindrance.text);
-    } else {
-        ovnha_resident_attempt(r, request);
-    }
+    return r->takeover->readiness.checked.host.tls_stamp;
 }

@@ -1,35 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the loop's turns are about: when the next one is, how long something has been so
  * by then, and who waits for it. */
-#include "private.h"
+#include "agent/resident/base.h"
 
 #define STIRRED_FOR_MS 15000
 
 bool ovnha_resident_is_stirred(const struct resident *r)
 {
-    return !ovnha_deadline_passed(r->core->stirred_at + STIRRED_FOR_MS, ovnha_now());
+    return !ovnha_deadline_passed(r->base->stirred_at + STIRRED_FOR_MS, ovnha_now());
 }
 
 void ovnha_resident_turn_by(struct resident *r, ovnha_msec deadline)
 {
-    if (!r->core->woken && (!r->core->turn_at || deadline < r->core->turn_at)) {
-        r->core->turn_at = deadline;
-        ovnha_loop_timer_set(r->core->timer, ovnha_deadline_left(deadline, ovnha_now()));
+    if (!r->base->woken && (!r->base->turn_at || deadline < r->base->turn_at)) {
+        r->base->turn_at = deadline;
+        ovnha_loop_timer_set(r->base->timer, ovnha_deadline_left(deadline, ovnha_now()));
     }
 }
 
 /* By the timer: libqb lets up to 50 ms pass before a job, when there is nothing else. */
 void ovnha_resident_hasten(struct resident *r)
 {
-    if (!r->core->woken) {
-        r->core->woken = true;
-        ovnha_loop_timer_set(r->core->timer, 0);
+    if (!r->base->woken) {
+        r->base->woken = true;
+        ovnha_loop_timer_set(r->base->timer, 0);
     }
 }
 
 void ovnha_resident_wake(struct resident *r)
 {
-    r->core->stirred_at = ovnha_now();
+    r->base->stirred_at = ovnha_now();
     ovnha_resident_hasten(r);
 }
 

@@ -4,9 +4,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
-
 /* Listing the addresses is expensive on a host with many interfaces. */
 #define FIND_EVERY_MS 5000
 
@@ -15,9 +12,9 @@ static bool is_active(const struct resident *r)
     return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
 }
 
-void ovnha_pacemaker_watch_carrier(struct resident *r)
+void ovnha_takeover_watch_carrier(struct resident *r)
 {
-    struct resident_carrier *carrier = &r->pacemaker->carrier;
+    struct resident_carrier *carrier = &r->takeover->carrier;
     const bool was_doubtful = carrier->is_doubtful;
     const ovnha_msec now = ovnha_now();
 
@@ -36,25 +33,20 @@ void ovnha_pacemaker_watch_carrier(struct resident *r)
     }
 }
 
-const char *ovnha_pacemaker_interface(const struct resident *r)
+const char *ovnha_takeover_down_interface(const struct resident *r)
 {
-    return r->pacemaker->carrier.interface.name;
-}
-
-const char *ovnha_pacemaker_down_interface(const struct resident *r)
-{
-    const struct resident_carrier *carrier = &r->pacemaker->carrier;
+    const struct resident_carrier *carrier = &r->takeover->carrier;
 
     return carrier->history.down_since ? carrier->interface.name : "";
 }
 
-bool ovnha_pacemaker_had_address(const struct resident *r)
+bool ovnha_takeover_had_address(const struct resident *r)
 {
-    return r->pacemaker->carrier.interface.had_address;
+    return r->takeover->carrier.interface.had_address;
 }
 
-bool ovnha_pacemaker_lacks_carrier(const struct resident *r)
+bool ovnha_takeover_lacks_carrier(const struct resident *r)
 {
-    return ovnha_carrier_gives_way(&r->pacemaker->carrier.history, is_active(r),
+    return ovnha_carrier_gives_way(&r->takeover->carrier.history, is_active(r),
                                    ovnha_now());
 }

@@ -9,8 +9,6 @@
 
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/tls_renewal.h"
-#include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "libovnha/base/earlier.h"
 
 #define EVERY_S  3600 /* the clock may have been set */
@@ -100,7 +98,7 @@ static uint64_t make_stamp(const struct resident *r)
 
 void ovnha_resident_watch_certificate(struct resident *r)
 {
-    struct resident_certificate *self = &r->pacemaker->certificate;
+    struct resident_certificate *self = &r->instance->certificate;
     const uint64_t stamp = make_stamp(r);
     struct ovnha_err err;
 
@@ -117,11 +115,11 @@ void ovnha_resident_watch_certificate(struct resident *r)
     }
 }
 
-const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r)
+const char *ovnha_instance_certificate_hindrance(const struct resident *r)
 {
-    const struct ovnha_tls_report *report = &r->pacemaker->certificate.report;
+    const struct ovnha_tls_report *report = &r->instance->certificate.report;
 
-    if (ovnha_pacemaker_may_hold_expired(r)) {
+    if (ovnha_instance_may_hold_expired(r)) {
         return "its certificate has expired, or that of its CA";
     }
     return report->defects & (OVNHA_TLS_OUT_OF_DATE | OVNHA_TLS_NO_SERVER)
@@ -130,9 +128,9 @@ const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r)
 }
 
 /* The readiness checks report the graver defects. */
-json_t *ovnha_pacemaker_describe_tls(const struct resident *r)
+json_t *ovnha_instance_describe_tls(const struct resident *r)
 {
-    const struct ovnha_tls_report *report = &r->pacemaker->certificate.report;
+    const struct ovnha_tls_report *report = &r->instance->certificate.report;
 
     if (!report->trouble.text[0] ||
         report->defects &
@@ -143,9 +141,14 @@ json_t *ovnha_pacemaker_describe_tls(const struct resident *r)
                      report->defects != 0);
 }
 
-json_t *ovnha_pacemaker_certificate_end(const struct resident *r)
+const char *ovnha_instance_certificate_end(const struct resident *r)
 {
-    const struct resident_certificate *self = &r->pacemaker->certificate;
+    return r->instance->certificate.known ? r->instance->certificate.ends : NULL;
+}
 
-    return self->known ? json_string(self->ends) : json_null();
+bool ovnha_instance_may_hold_expired(const struct resident *r)
+{
+    const int64_t until = r->instance->certificate.until;
+
+    return until && until <= time(NULL);
 }

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Composes the heartbeat. */
+#include "private.h"
+
+#include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+#include "agent/resident/view.h"
+
+/* The members of a heartbeat that cannot wait for the next one. */
+static json_t *make_urgent(const struct resident *r)
+{
+    return make_object((const struct member[]){
+        {"serves", json_boolean(ovnha_resident_may_acknowledge(r))},
+        {"failed", json_integer(ovnha_sync_failed_turn(r))},
+        {"changes-ports", json_boolean(ovnha_pacemaker_changes_ports(r))},
+        {"forgotten-role", json_boolean(ovnha_pacemaker_holds_role(r))},
+        {"claim", json_integer((json_int_t)ovnha_pacemaker_claim(r))},
+        {NULL, NULL}});
+}
+
+void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
+{
+    json_t *beat = make_object((const struct member[]){
+        {"at", json_integer(ovnha_now())},
+        {"ineligible", json_boolean(ovnha_decision_memory(r)->is_ineligible)},
+        {"northd-cold", json_boolean(ovnha_instance_northd_is_cold(r))},
+        {"relay-keys", ovnha_feeders_relay_keys(r)},
+        {"busy", json_boolean(ovnha_roles_is_catching_up(r))},
+        {"failure", ovnha_sync_failure(r)},
+        {"storing", json_boolean(ovnha_sync_is_storing(r))},
+        {"reach", ovnha_reachability_to_json(r)},
+        {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},
+        {"rival", json_boolean(ovnha_view_has_rival(r))},
+        {NULL, NULL}});
+
+    ovnha_peers_send_beat(
+        r,
+        make_object((const struct member[]){{"beat", beat}, {key, value}, {NULL, NULL}}),
+        make_urgent(r));
+}
+
+void ovnha_resident_tell_beat(struct resident *r)
+{
+    ovnha_resident_beat_with(r, NULL, NULL);
+}
+
+void ovnha_messages_tell_changes(struct resident *r)
+{
+    json_t *urgent = make_urgent(r);
+
+    if (!ovnha_peers_has_told(r, urgent)) {
+        ovnha_resident_tell_beat(r);
+    }
+    json_decref(urgent);
+}

@@ -226,6 +226,7 @@ tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_unit_test_proxy_SOURCES = tests/unit/test_proxy.c tests/unit/fake_cluster.h
+tests_unit_test_cib_LDADD = $(LDADD) $(CIB_LIBS)
 # One part of the resident helper each, among neighbours that only note what they are asked.
 neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_state.h
 tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(neighbours)
@@ -275,7 +276,7 @@ tests/decision/mutable_decision.c: libovnha/protocol/role_decision.c
 		$(srcdir)/libovnha/protocol/role_decision.c >$@
 CLEANFILES += tests/decision/mutable_decision.c
 tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text) \
-	tests/policy/job_text.c tests/policy/job_text.h
+	tests/policy/job_text.c tests/policy/job_text.h tests/lib/substep_names.h
 # Every plan, with each of its steps failing in turn.
 fault_tests = tests/fault/test_fault tests/fault/test_substeps
 tests_fault_test_fault_SOURCES = \

@@ -31,7 +31,6 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/relocation.h \
 	agent/cluster/placement.c \
 	agent/cluster/placement.h \
-	agent/cluster/publisher.c \
 	agent/cluster/publisher.h
 
 agent_libcluster_a_SOURCES += \

@@ -13,23 +13,14 @@
 #include <crm/common/xml.h>
 #include <libxml/tree.h>
 
-#include <ovnha/deadline.h>
-#include <ovnha/spawn.h>
-
 #include "agent/base/scalar.h"
 #include "agent/cib/bans.h"
 #include "agent/cib/managed.h"
 #include "agent/cib/xml.h"
 #include "forecast.h"
 
-/* libcib would wait two minutes for an answer; the helper's loop stands still meanwhile,
- * and a write that takes so long has met a cluster without a controller. */
+/* libcib would wait two minutes for an answer. */
 #define CALL_TIMEOUT_S 2
-
-/* To sign on has no time limit at all: a child goes first, and whoever does not come back
- * has met a CIB that is silent.  It is left alone for a while then. */
-#define PROBE_MS  2000
-#define SILENT_MS 5000
 
 #define NAME_SIZE (OVNHA_NODE_SIZE + 64)
 
@@ -45,7 +36,6 @@ struct ovnha_cib {
     char resource[OVNHA_NODE_SIZE];
     cib_t *connection; /* NULL: not signed on */
     bool doubtful;     /* a call over it has failed, or was not answered in time */
-    ovnha_msec silent_until;
     struct ovnha_config config; /* as last read */
     bool is_snapshot;
 };
@@ -67,22 +57,6 @@ static void disconnect(cib_t **connection)
         cib_delete(*connection);
         *connection = NULL;
     }
-}
-
-/* Whatever fails here has surely not been carried out. */
-static enum ovnha_result connect_to(cib_t **connection, struct ovnha_err *err)
-{
-    *connection = cib_new();
-    const int rc = *connection
-                       ? (*connection)->cmds->signon(*connection, "ovnha", cib_command)
-                       : -ENOMEM;
-
-    if (rc == pcmk_ok) {
-        return OVNHA_OK;
-    }
-    disconnect(connection);
-    return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB: %s",
-                      pcmk_strerror(rc));
 }
 
 /* Frees the result of a query and its document.  Pacemaker 3 deprecates free_xml() with no
@@ -113,59 +87,23 @@ void ovnha_cib_free(struct ovnha_cib *cib)
     }
 }
 
-enum ovnha_result ovnha_cib_probe(struct ovnha_err *err)
-{
-    cib_t *connection;
-    const enum ovnha_result result = connect_to(&connection, err);
-
-    disconnect(&connection);
-    return result;
-}
-
-static enum ovnha_result send_ahead(struct ovnha_cib *cib, struct ovnha_err *err)
-{
-    static const char *const argv[] = {"/proc/self/exe", "probe-cib", NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
-    struct ovnha_spawn_result output;
-    const ovnha_msec now = ovnha_now();
-
-    if (!ovnha_deadline_passed(cib->silent_until, now)) {
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                          "the CIB did not respond; retrying in %d s",
-                          (ovnha_deadline_left(cib->silent_until, now) + 999) / 1000);
-    }
-    const enum ovnha_result result =
-        ovnha_spawn_run(&spawn, &output, ovnha_deadline_after(now, PROBE_MS), err);
-
-    if (result == OVNHA_ERR_TIMEOUT) {
-        cib->silent_until = ovnha_deadline_after(ovnha_now(), SILENT_MS);
-        return ovnha_fail(
-            err, OVNHA_ERR_UNAVAILABLE,
-            "the CIB is not responding: check that pacemaker-based is running");
-    }
-    return result == OVNHA_OK
-               ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB");
-}
-
+/* Whatever fails here has surely not been carried out. */
 static enum ovnha_result sign_on(struct ovnha_cib *cib, struct ovnha_err *err)
 {
-    enum ovnha_result result;
-
     if (cib->connection && !cib->doubtful) {
         return OVNHA_OK;
     }
-    result = send_ahead(cib, err);
-    if (result != OVNHA_OK) {
-        return result;
-    }
     disconnect(&cib->connection);
     cib->doubtful = false;
-    result = connect_to(&cib->connection, err);
-    if (result == OVNHA_OK) {
-        cib->connection->call_timeout = CALL_TIMEOUT_S; /* signon has set it */
+    cib->connection = cib_new();
+    const int rc = cib->connection ? cib->connection->cmds->signon(cib->connection, "ovnha", cib_command) : -ENOMEM;
+
+    if (rc != pcmk_ok) {
+        disconnect(&cib->connection);
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB: %s", pcmk_strerror(rc));
     }
-    return result;
+    cib->connection->call_timeout = CALL_TIMEOUT_S; /* signon has set it */
+    return OVNHA_OK;
 }
 
 /* Worth a fresh connection.  libcib says -ECOMM for a call that was not answered in time,

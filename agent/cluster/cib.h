@@ -14,14 +14,11 @@
 struct ovnha_cib;
 
 /* For one resource.  The connection is made when it is first needed, and again
- * when it was lost.  Each call below may block for some seconds.  OVNHA_ERR_UNAVAILABLE
- * when there is no CIB to talk to, OVNHA_ERR_LOST when the outcome is unknown. */
+ * when it was lost.  That has no time limit, so the process needs one.
+ * OVNHA_ERR_UNAVAILABLE when there is no CIB to talk to, OVNHA_ERR_LOST when the outcome
+ * is unknown. */
 struct ovnha_cib *ovnha_cib_new(const char *resource);
 void ovnha_cib_free(struct ovnha_cib *cib);
-
-/* Sign on and off again, however long that takes: what `ovnha-helper probe-cib` does,
- * which the others run, with a deadline, before they sign on. */
-enum ovnha_result ovnha_cib_probe(struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* *record does not exist when the CIB has none, and after a failure.  OVNHA_ERR_PROTOCOL
  * when the CIB has one that cannot be understood. */

@@ -10,7 +10,6 @@
 #include "cib.h"
 #include "group.h"
 #include "publish.h"
-#include "publisher.h"
 #include "quorum.h"
 #include "ring.h"
 #include "saved_cib.h"
@@ -24,7 +23,6 @@ struct local {
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
     struct ovnha_ring *ring; /* NULL: not tracked */
-    struct ovnha_task publisher;
 };
 
 static struct local *local_of(const struct ovnha_provider *p)
@@ -263,30 +261,6 @@ static enum ovnha_result local_forecast_move(const struct ovnha_provider *p,
                               forecast, err);
 }
 
-/*
- * Attributes.
- */
-
-static enum ovnha_result local_set_attribute(const struct ovnha_provider *p,
-                                             const char *name, const char *value,
-                                             ovnha_msec deadline, struct ovnha_err *err)
-{
-    return ovnha_publish_attribute(p->context, name, value, deadline, err);
-}
-
-static enum ovnha_result local_start_score(const struct ovnha_provider *p, int score,
-                                           bool restores, int *fd, struct ovnha_err *err)
-{
-    return ovnha_publisher_start(&local_of(p)->publisher, p->context, score, restores, fd,
-                                 err);
-}
-
-static enum ovnha_result local_finish_score(const struct ovnha_provider *p,
-                                            struct ovnha_err *err)
-{
-    return ovnha_publisher_finish(&local_of(p)->publisher, err);
-}
-
 const struct ovnha_provider_class ovnha_local_provider = {
     .open = local_open,
     .close = local_close,
@@ -320,7 +294,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .get_placement = local_get_placement,
     .forecast_move = local_forecast_move,
 
-    .set_attribute = local_set_attribute,
-    .start_score = local_start_score,
-    .finish_score = local_finish_score,
+    .set_attribute = ovnha_publish_attribute,
+    .set_score = ovnha_publish_score,
+    .restore_attributes = ovnha_publish_again,
 };

@@ -73,11 +73,17 @@ enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool ag
     if (result != OVNHA_OK) {
         return result;
     }
+    const bool is_first = ovnha_nodes_read(context, &before, NULL) != OVNHA_OK;
+
+    if (is_first) { /* there must be a result even if the CIB does not respond */
+        ovnha_nodes_name(&listed, NULL, context->invocation->node, &nodes);
+        (void)!ovnha_nodes_write(context, &nodes, NULL);
+    }
     json_t *names = ask_pacemaker(context);
 
     ovnha_nodes_name(&listed, names, context->invocation->node, &nodes);
     json_decref(names);
-    if (ovnha_nodes_read(context, &before, NULL) == OVNHA_OK) {
+    if (!is_first) {
         ovnha_nodes_complete(&nodes, &before);
     }
     result = ovnha_nodes_write(context, &nodes, err);

@@ -66,8 +66,8 @@ enum ovnha_outage {
 };
 
 struct ovnha_provider_class {
-    /* Sets `state` without contacting the cluster.  Returns false if out of memory.  A
-     * child process that uses the CIB opens a provider of its own. */
+    /* Sets `state` without contacting the cluster.  Returns false if out of memory.  Only
+     * the daemon's children use the CIB, so each makes a connection of its own. */
     bool (*open)(struct ovnha_provider *p);
     /* Also ends the tracking of quorum.  Leave all groups first. */
     void (*close)(struct ovnha_provider *p);
@@ -132,7 +132,7 @@ struct ovnha_provider_class {
      * child process, which it may replace with another program. */
     void (*refresh_nodes)(const struct ovnha_provider *p);
 
-    /* The CIB.  Each call may block for some seconds.  OVNHA_ERR_UNAVAILABLE means that
+    /* The CIB.  Each call may block without a limit.  OVNHA_ERR_UNAVAILABLE means that
      * the request had no effect, OVNHA_ERR_LOST and OVNHA_ERR_TIMEOUT that its outcome is
      * unknown. */
 
@@ -188,20 +188,17 @@ struct ovnha_provider_class {
                                        struct ovnha_forecast *forecast,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-    /* This node's attributes. */
-
-    /* Sets ovnha-RESOURCE-`name`.  Blocks, so call it in a child process. */
-    enum ovnha_result (*set_attribute)(const struct ovnha_provider *p, const char *name,
-                                       const char *value, ovnha_msec deadline,
+    /* Sets an attribute of this node, with the functions of publish.h.  Call them in a
+     * child process. */
+    enum ovnha_result (*set_attribute)(const struct ovnha_context *context,
+                                       const char *name, const char *value,
+                                       ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
-    /* Starts to set the promotion score, one request at a time.  *fd becomes readable
-     * when finish_score() has the result; until then, that function blocks.  `restores`:
-     * the CIB has lost the score. */
-    enum ovnha_result (*start_score)(const struct ovnha_provider *p, int score,
-                                     bool restores, int *fd,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
-    enum ovnha_result (*finish_score)(const struct ovnha_provider *p,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+    enum ovnha_result (*set_score)(const struct ovnha_context *context, int score,
+                                   ovnha_msec deadline,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+    enum ovnha_result (*restore_attributes)(ovnha_msec deadline,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
 };
 
 #endif

@@ -44,3 +44,11 @@ enum ovnha_result ovnha_publish_attribute(const struct ovnha_context *context,
     snprintf(name, sizeof name, "ovnha-%s-%s", context->invocation->resource, what);
     return update(context, name, value, deadline, err);
 }
+
+enum ovnha_result ovnha_publish_again(ovnha_msec deadline, struct ovnha_err *err)
+{
+    static const char *const argv[] = {"attrd_updater", "--refresh", NULL};
+    struct ovnha_spawn_result output;
+
+    return ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &output, deadline, err);
+}

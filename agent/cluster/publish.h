@@ -19,4 +19,8 @@ enum ovnha_result ovnha_publish_attribute(const struct ovnha_context *context,
                                           ovnha_msec deadline,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Has attrd write all attributes to the CIB.  The DC erases those of a node whose controller
+ * restarts, but before Pacemaker 3.0.2, attrd keeps them and ignores an unchanged value. */
+enum ovnha_result ovnha_publish_again(ovnha_msec deadline, struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -10,7 +10,6 @@
 #include <ovnha/text.h>
 
 #include "agent/cluster/publish.h"
-#include "agent/cluster/publisher.h"
 #include "placement_json.h"
 #include "remote_events.h"
 #include "requests.h"
@@ -23,7 +22,6 @@ struct remote {
     struct ovnha_remote_events events;
     struct ovnha_wire calls; /* connected when needed */
     ovnha_msec silent_until;
-    struct ovnha_task publisher;
 };
 
 static bool needs_restart;
@@ -424,30 +422,6 @@ static enum ovnha_result remote_forecast_move(const struct ovnha_provider *p,
     return conclude(result, reply, valid, err);
 }
 
-/*
- * Attributes.
- */
-
-static enum ovnha_result remote_set_attribute(const struct ovnha_provider *p,
-                                              const char *name, const char *value,
-                                              ovnha_msec deadline, struct ovnha_err *err)
-{
-    return ovnha_publish_attribute(p->context, name, value, deadline, err);
-}
-
-static enum ovnha_result remote_start_score(const struct ovnha_provider *p, int score,
-                                            bool restores, int *fd, struct ovnha_err *err)
-{
-    return ovnha_publisher_start(&remote_of(p)->publisher, p->context, score, restores,
-                                 fd, err);
-}
-
-static enum ovnha_result remote_finish_score(const struct ovnha_provider *p,
-                                             struct ovnha_err *err)
-{
-    return ovnha_publisher_finish(&remote_of(p)->publisher, err);
-}
-
 const struct ovnha_provider_class ovnha_proxy_provider = {
     .open = remote_open,
     .close = remote_close,
@@ -483,7 +457,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .get_placement = remote_get_placement,
     .forecast_move = remote_forecast_move,
 
-    .set_attribute = remote_set_attribute,
-    .start_score = remote_start_score,
-    .finish_score = remote_finish_score,
+    .set_attribute = ovnha_publish_attribute,
+    .set_score = ovnha_publish_score,
+    .restore_attributes = ovnha_publish_again,
 };

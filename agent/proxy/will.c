@@ -17,6 +17,7 @@
 
 /* If only the daemon has died, a monitor has started another one by then. */
 #define WATCH_MS 60000
+#define SCORE_MS 5000
 #define LIMIT_MS (2 * WATCH_MS)
 
 static ino_t pid_namespace(pid_t pid)
@@ -88,16 +89,6 @@ void ovnha_will_clear(struct ovnha_will *will)
     *will = OVNHA_WILL_NONE;
 }
 
-static enum ovnha_result withdraw_score(const struct ovnha_provider *cluster,
-                                        struct ovnha_err *err)
-{
-    int fd;
-    const enum ovnha_result result =
-        cluster->ops->start_score(cluster, OVNHA_SCORE_NEVER, false, &fd, err);
-
-    return result == OVNHA_OK ? cluster->ops->finish_score(cluster, err) : result;
-}
-
 /* The group is never dispatched, so it needs no callbacks. */
 static enum ovnha_result send_message(const struct ovnha_provider *cluster,
                                       const char *name, json_t *message,
@@ -131,7 +122,9 @@ void ovnha_will_execute(const struct ovnha_will *will,
     ovnha_log(LOG_WARNING,
               "the container has exited without a stop operation: withdrawing "
               "the promotion score and notifying the other nodes");
-    if (withdraw_score(cluster, &err) != OVNHA_OK) {
+    if (cluster->ops->set_score(cluster->context, OVNHA_SCORE_NEVER,
+                                ovnha_deadline_after(ovnha_now(), SCORE_MS),
+                                &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "cannot withdraw the promotion score: %s", err.text);
     }
     if (send_message(cluster, name, will->message, &err) != OVNHA_OK) {

@@ -58,7 +58,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/messages.h \
 	agent/resident/messages/group.c \
 	agent/resident/messages/heartbeat.c \
-	agent/resident/messages/private.h \
 	agent/resident/messages/state.c \
 	agent/resident/pacemaker.h \
 	agent/resident/pacemaker/attributes.c \
@@ -149,7 +148,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/sync.h \
 	agent/resident/sync/failed_promotion.c \
 	agent/resident/sync/judge.c \
-	agent/resident/sync/power_wait.c \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/record_store.c \

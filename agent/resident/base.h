@@ -40,7 +40,7 @@ struct resident_exit {
     ovnha_msec votes_until; /* set if the daemon outlives that answer */
 };
 
-/* Each pointer leads into the state of its owner, which sets it when it is created. */
+/* Each pointer leads into the state of the module that owns it. */
 struct resident_base {
     const struct ovnha_facts *facts; /* instance */
     const char *attachment;

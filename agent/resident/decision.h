@@ -6,8 +6,6 @@
 
 /* Gathers the facts for libovnha/protocol/role_decision.h, and keeps its result. */
 
-/* Returns NULL if out of memory. */
-struct resident_decision *ovnha_decision_create(struct resident_base *base);
 void ovnha_decision_destroy(struct resident_decision *decision);
 
 /* Call on every turn.  Also starts the probes and forecasts that the decision asks for.

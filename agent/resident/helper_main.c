@@ -8,8 +8,6 @@
  *       prints {"managed": BOOL, "promoted": NODE or ""}, after MS milliseconds at most
  *   ovnha-helper guarded-peer RESOURCE NODE MS
  *       prints {"guarded": NODE or ""} (guarded_peer.h)
- *   ovnha-helper probe-cib
- *       ends when the CIB answers
  *   ovnha-helper look-up-nodes MS | look-up-nodes-again MS
  *       writes down the nodes of the cluster (node_lookup.h), for the resource that the
  *       environment describes; ends after MS milliseconds, whatever it waits for
@@ -43,7 +41,6 @@
 #include "agent/base/helper_supervisor.h"
 #include "agent/base/log_qb.h"
 #include "agent/base/scope.h"
-#include "agent/cluster/cib.h"
 #include "agent/cluster/crm_mon.h"
 #include "agent/cluster/guarded_peer.h"
 #include "agent/cluster/local_provider.h"
@@ -56,9 +53,6 @@
 #include "agent/resident/core.h"
 
 #define CRM_MON_OUTPUT_MAX (32u * 1024 * 1024)
-
-/* Far more than those who run it wait for. */
-#define PROBE_MS 60000
 
 /* corosync answers nobody while a quorum device votes.  A start does not wait for that:
  * the copy is held until the helper knows who the others are. */
@@ -144,18 +138,6 @@ static void end_after(ovnha_msec deadline)
 
     (void)signal(SIGALRM, SIG_DFL);
     setitimer(ITIMER_REAL, &timer, NULL);
-}
-
-static int probe_cib(void)
-{
-    struct ovnha_err err;
-
-    end_after(ovnha_deadline_after(ovnha_now(), PROBE_MS));
-    if (ovnha_cib_probe(&err) != OVNHA_OK) {
-        fprintf(stderr, "%s\n", err.text);
-        return EXIT_FAILURE;
-    }
-    return EXIT_SUCCESS;
 }
 
 /*
@@ -367,9 +349,6 @@ int main(int argc, char *argv[])
                    ? ovnha_guarded_peer_print(argv[2], argv[3], deadline)
                    : EXIT_FAILURE;
     }
-    if (argc == 2 && strcmp(argv[1], "probe-cib") == 0) {
-        return probe_cib();
-    }
     if (argc == 3 && (strcmp(argv[1], "look-up-nodes") == 0 ||
                       strcmp(argv[1], "look-up-nodes-again") == 0 ||
                       strcmp(argv[1], "set-aside") == 0)) {
@@ -382,7 +361,7 @@ int main(int argc, char *argv[])
         return run_proxy(argc, argv);
     }
     fprintf(stderr,
-            "usage: %s cluster-facts RESOURCE NODE MS | probe-cib | look-up-nodes MS | "
+            "usage: %s cluster-facts RESOURCE NODE MS | look-up-nodes MS | "
             "look-up-nodes-again MS | guarded-peer RESOURCE NODE MS | set-aside MS | "
             "run | proxy\n",
             argv[0]);

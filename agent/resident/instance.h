@@ -12,8 +12,6 @@
 /* The local servers and ovn-northd: their observed state, and this replica's
  * attachment to the active node. */
 
-/* Returns NULL if out of memory. */
-struct resident_instance *ovnha_instance_create(struct resident_base *base);
 void ovnha_instance_destroy(struct resident_instance *instance);
 /* Gathers the facts for the first time, without following the attachment. */
 void ovnha_instance_start(struct resident *r);
@@ -36,8 +34,6 @@ const char *ovnha_instance_content(const struct resident *r);
 /* The version of the schema of database `i`, or "" if it is not known yet. */
 const char *ovnha_instance_schema(const struct resident *r, size_t i);
 bool ovnha_instance_is_populated(const struct resident *r);
-/* Whether this node was serving when all its servers last responded. */
-bool ovnha_instance_served(const struct resident *r);
 uint64_t ovnha_instance_database_bytes(const struct resident *r); /* of all files */
 bool ovnha_instance_has_diverged(const struct resident *r);
 /* ovn-northd: its PID or 0, its last reply, and whether a request is pending. */

@@ -8,10 +8,6 @@
 
 #define OVNHA_MACHINE_SIZE 64
 
-/* Returns NULL if out of memory. */
-struct resident_membership *ovnha_membership_create(void);
-void ovnha_membership_destroy(struct resident_membership *membership);
-
 /* State. */
 
 /* All configured nodes, online or not. */

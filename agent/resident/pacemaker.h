@@ -11,9 +11,6 @@
 typedef void resident_job_over(struct resident *r,
                                const struct ovnha_operation *operation);
 
-/* Returns NULL if out of memory. */
-struct resident_pacemaker *ovnha_pacemaker_create(struct resident_base *base);
-void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker);
 void ovnha_pacemaker_stop_attributes(struct resident *r);
 
 /* State. */

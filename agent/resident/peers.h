@@ -91,8 +91,6 @@ struct resident_peer {
     struct resident_lag lag;
 };
 
-/* Returns NULL if out of memory. */
-struct resident_peers *ovnha_peers_create(void);
 void ovnha_peers_destroy(struct resident_peers *peers);
 void ovnha_peers_leave(struct resident *r);
 

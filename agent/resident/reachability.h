@@ -12,8 +12,6 @@
  * (libovnha/rules/reachability.h), and whether a move could help
  * (libovnha/rules/outage_rule.h). */
 
-/* Returns NULL if out of memory. */
-struct resident_reachability *ovnha_reachability_create(void);
 void ovnha_reachability_destroy(struct resident_reachability *reachability);
 void ovnha_reachability_start(struct resident *r);
 

@@ -9,8 +9,6 @@
 /* Information for administrators and clients: status, history, verification, and
  * notification of a failover. */
 
-/* Returns NULL if out of memory. */
-struct resident_reporting *ovnha_reporting_create(void);
 void ovnha_reporting_destroy(struct resident_reporting *reporting);
 void ovnha_reporting_start_history(struct resident *r);
 /* Call at the end of each turn. */

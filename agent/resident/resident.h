@@ -14,9 +14,10 @@
 /* The daemon, which runs on each node between the resource's start and stop.
  *
  * Each module has a header in this directory, and keeps its code and the definition of
- * its state in a subdirectory of the same name.  Other modules read that state through
- * const accessors, and change it only by calling the module.  A pointer that an accessor
- * returns is valid as long as the daemon, and shows later changes.
+ * its state in a subdirectory of the same name.  Only core/allocate.c and tests also
+ * include its private.h.  Other modules read that state through const accessors, and
+ * change it only by calling the module.  A pointer that an accessor returns is valid as
+ * long as the daemon, and shows later changes.
  *
  * doc/development/architecture.md describes the modules. */
 struct resident {

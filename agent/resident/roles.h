@@ -7,8 +7,6 @@
 
 /* Role changes: promotion, switchover, restart in place, and becoming read-only. */
 
-/* Returns NULL if out of memory. */
-struct resident_roles *ovnha_roles_create(struct resident_base *base);
 void ovnha_roles_destroy(struct resident_roles *roles);
 /* Refuses the requests that are still waiting. */
 void ovnha_roles_stop(struct resident *r);

@@ -9,8 +9,6 @@
 /* The local database files: flushing, compaction, repair, detection of replaced files,
  * and preserved databases. */
 
-/* Also limits the process's waits for its own writes.  Returns NULL if out of memory. */
-struct resident_storage *ovnha_storage_create(const struct ovnha_context *context);
 void ovnha_storage_destroy(struct resident_storage *storage);
 void ovnha_storage_stop(struct resident *r);
 

@@ -8,10 +8,6 @@
 
 /* The replication state (the record): which nodes are in sync. */
 
-/* Returns NULL if out of memory. */
-struct resident_sync *ovnha_sync_create(struct resident_base *base);
-void ovnha_sync_destroy(struct resident_sync *sync);
-
 /* State. */
 
 /* The record in the CIB when it was last read. */

@@ -9,9 +9,6 @@
  * replicas to await (libovnha/protocol/awaited.h).  Plans start and stop the gates
  * (agent/host/service/gate_process.h).  With the mode off, these functions do nothing. */
 
-/* Returns NULL if out of memory. */
-struct resident_synchronous *ovnha_synchronous_create(struct resident_base *base);
-void ovnha_synchronous_destroy(struct resident_synchronous *synchronous);
 enum ovnha_result ovnha_synchronous_start(struct resident *r,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 /* The gates keep running with their awaited sets, and the next daemon adopts them. */

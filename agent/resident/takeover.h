@@ -7,8 +7,6 @@
 /* Gathers the impediments of all nodes (libovnha/rules/takeover.h), and asks
  * Pacemaker's scheduler whether the role would move. */
 
-/* Returns NULL if out of memory. */
-struct resident_takeover *ovnha_takeover_create(void);
 void ovnha_takeover_destroy(struct resident_takeover *takeover);
 
 enum resident_successor {

@@ -41,9 +41,6 @@ struct resident_view {
     struct resident_view_node node[OVNHA_NODES_MAX]; /* this node is the first */
 };
 
-/* Returns NULL if out of memory. */
-struct resident_viewer *ovnha_view_create(void);
-void ovnha_view_destroy(struct resident_viewer *viewer);
 /* Waits for the first read.  Call it before the loop runs. */
 void ovnha_view_start(struct resident *r);
 void ovnha_view_stop(struct resident *r);

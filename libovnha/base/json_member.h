@@ -32,4 +32,20 @@ static inline bool ovnha_json_contains(const json_t *array, const json_t *value)
     return false;
 }
 
+struct ovnha_json_member {
+    const char *key;
+    json_t *value; /* a new reference, or NULL to omit the member */
+};
+
+/* Returns a new object with the members up to the first that has no key. */
+static inline json_t *ovnha_json_object(const struct ovnha_json_member *member)
+{
+    json_t *object = json_object();
+
+    for (; member->key; member++) {
+        json_object_set_new(object, member->key, member->value);
+    }
+    return object;
+}
+
 #endif

@@ -273,7 +273,7 @@ static void await_members(const struct evaluation *e, const struct ovnha_members
     }
 }
 
-/* Condition 2.  Lists the missing nodes in the verdict. */
+/* "newest-state".  Lists the missing nodes in the verdict. */
 static bool knows_newest(const struct evaluation *e,
                          struct ovnha_candidacy_verdict *verdict)
 {
@@ -517,7 +517,7 @@ static bool awaits_better_node(const struct evaluation *e,
     return waits;
 }
 
-/* Condition 5.  A node that has not lost power never defers to another, so one candidate
+/* "power".  A node that has not lost power never defers to another, so one candidate
  * always remains.  The former active node is only preferred. */
 static void check_rank(const struct evaluation *e,
                        struct ovnha_candidacy_verdict *verdict)
@@ -568,7 +568,7 @@ static void check_outsider(const struct evaluation *e,
     }
 }
 
-/* Conditions 3 to 5. */
+/* From "readable" to "power". */
 static void check_databases(const struct evaluation *e,
                             struct ovnha_candidacy_verdict *verdict)
 {
@@ -701,7 +701,7 @@ static void check_first_start(const struct evaluation *e,
  * The verdict.
  */
 
-/* Conditions 1 to 5, for one set of voters. */
+/* All conditions but "voters", for one set of voters. */
 static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict)
 {
     const struct ovnha_promotion_facts *facts = e->facts;
@@ -733,7 +733,7 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
     }
 }
 
-/* Condition 6.  Exactly half is enough if the others turn out to be off (majority.h). */
+/* "voters".  Exactly half is enough if the others turn out to be off (majority.h). */
 static void check_reachable(const struct evaluation *e, const struct ovnha_voters *voters,
                             struct ovnha_candidacy_verdict *verdict)
 {

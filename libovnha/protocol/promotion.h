@@ -8,20 +8,11 @@
 #include "reason.h"
 #include "repl_state.h"
 
-/* Decides whether this node can be promoted.  It can if:
- *
- *  1. The cluster has quorum.
- *  2. The node has received the newest record that can exist.
- *  3. The node is in that record's in-sync set.
- *  4. Each of its databases has the record's marker and the node's token.
- *  5. The node has kept its power, or no other in-sync node that is online may have kept
- *     its own.  Nodes that have reported that they are ineligible do not count.
- *     If an in-sync node reports the barrier that ended the generation, it has that too.
- *  6. At least half of the voters are reachable, so that the attempt can be committed.
- *     This does not apply if the record names no voters, or only this node is in sync.
+/* Decides whether the data of this node allows its promotion.  role_decision.h lists the
+ * conditions.
  *
  * Every revision is stored by its author, which was in sync in the previous revision.
- * Condition 2 therefore holds if all nodes named in the newest known record have
+ * "newest-state" therefore holds if all nodes named in the newest known record have
  * reported.  It also holds if a majority of the voters has reported, because a removal is
  * settled only after a majority stores it, or if this node has been in sync and quorate
  * without interruption.  A report without a readable record does not count, because that

@@ -98,6 +98,4 @@ void ovnha_substeps_add_continuing(struct ovnha_substeps *list, enum ovnha_subst
 void ovnha_substeps_refuse(struct ovnha_substeps *list, const char *format, ...)
     OVNHA_PRINTF(2, 3);
 
-const char *ovnha_substep_to_str(enum ovnha_substep kind);
-
 #endif

@@ -13,6 +13,7 @@
 
 #include "libovnha/rules/job_plan.h"
 #include "libovnha/rules/step_plan.h"
+#include "tests/lib/substep_names.h"
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 

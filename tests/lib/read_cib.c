@@ -91,11 +91,6 @@ int main(int argc, char **argv)
         fprintf(stderr, "usage: CIB_file=FILE read_cib RESOURCE NODE...\n");
         return EXIT_FAILURE;
     }
-    /* The daemon runs its own program in this way, with a deadline, before it connects.
-     */
-    if (strcmp(argv[1], "probe-cib") == 0) {
-        _exit(EXIT_SUCCESS);
-    }
     crm_log_preinit(NULL, argc, argv); /* loads the schemas, which a file needs */
     json_t *json = json_pack("{s:o,s:o}", "daemon", read_as_daemon(argv[1], argv + 2),
                              "command", read_as_command(argv[1], argv[2]));

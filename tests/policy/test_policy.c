@@ -25,6 +25,7 @@
 #include "job_text.h"
 #include "libovnha/rules/job_plan.h"
 #include "libovnha/rules/step_plan.h"
+#include "tests/lib/substep_names.h"
 
 #define LINE_SIZE  768
 #define LINES_MAX  96

@@ -524,7 +524,64 @@ static void refused_score_is_repeated_with_pauses(void **state)
     assert_true(ovnha_pacemaker_published(active->helper)->is_known);
 }
 
+/* The DC erases it when a controller restarts without fencing. */
+static void dropped_score_returns(void **state)
+{
+    (void)state;
+    active = start(others);
+    pass(20000); /* the score is repeated once after a daemon has joined */
+    for (struct host *host = hosts; host < hosts + 3; host++) {
+        host->dropped_score = host->world.score;
+        host->world.score = 0;
+    }
+    pass(5000);
+    assert_int_equal(active->world.score, OVNHA_SCORE_ACTIVE);
+    assert_int_equal(others[0]->world.score, OVNHA_SCORE_FOLLOWING);
+}
+
+static void failed_read_keeps_the_bans_and_backs_off(void **state)
+{
+    (void)state;
+    active = start(others);
+    toggle_ban(others[0]);
+    pass(3000);
+    active->view.fails = true;
+    pass(10000);
+    const uintptr_t before = active->view.n_requests;
+
+    pass(40000);
+    assert_in_range((active->view.n_requests - before) / 2, 8, 10); /* every 4 s */
+    assert_false(ovnha_view(active->helper)->is_known);
+    assert_true(ovnha_view_node(active->helper, others[0]->name).ban[0]);
+    restore_view(active);
+    pass(5000);
+    assert_true(ovnha_view(active->helper)->is_known);
+    assert_recovers();
+}
+
+static void daemon_answers_while_the_cib_does_not(void **state)
+{
+    (void)state;
+    active = start(others);
+    active->view.delay_ms = 60000;
+    for (int i = 0; i < 50; i++) {
+        const ovnha_msec asked_at = ovnha_now();
+
+        json_decref(ask_helper(active, "ovnha/judge", ""));
+        assert_in_range(ovnha_now() - asked_at, 0, 310);
+        assert_true(ovnha_peer_was_heard_lately(
+            ovnha_resident_peer(others[0]->helper, active->name)));
+        assert_keeps_role(500);
+    }
+    restore_view(active);
+    pass(25000);
+    assert_recovers();
+}
+
 static const struct CMUnitTest stories[] = {
+    STORY(failed_read_keeps_the_bans_and_backs_off),
+    STORY(daemon_answers_while_the_cib_does_not),
+    STORY(dropped_score_returns),
     STORY(active_node_hands_over_to_a_claim),
     STORY(probe_beside_a_promotion_fails_nothing),
     STORY(promotion_waits_for_an_active_node_without_daemon),

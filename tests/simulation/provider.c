@@ -571,12 +571,15 @@ static void refresh_nodes(const struct ovnha_provider *p)
     (void)p;
 }
 
+#define PUBLISH_MS 10
+
 /* Each attribute has Pacemaker begin its transition anew, and clients wait for that. */
 static bool is_moving(const struct host *host)
 {
     const char *action = host->managed.calling;
 
-    return action && (strcmp(action, "promote") == 0 || strcmp(action, "demote") == 0);
+    return action && host->managed.request &&
+           (strcmp(action, "promote") == 0 || strcmp(action, "demote") == 0);
 }
 
 /* Children that write attributes, and ask for certificates: they have ended before
@@ -590,9 +593,11 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
      void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
-    const bool is_watched =
-        strcmp(name, "ovnha-readiness") == 0 || strcmp(name, "ovnha-schemas") == 0 ||
-        strcmp(name, "ovnha-holder") == 0 || strcmp(name, "ovnha-forecast") == 0;
+    const bool is_score = strcmp(name, "ovnha-publish") == 0;
+    const bool is_watched = is_score || strcmp(name, "ovnha-readiness") == 0 ||
+                            strcmp(name, "ovnha-schemas") == 0 ||
+                            strcmp(name, "ovnha-holder") == 0 ||
+                            strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here)) {
@@ -611,7 +616,9 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
 
     probe_held_ms = 0;
     work(fds[1], aux);
-    const int ms = probe_held_ms + (n_unanswered_probes > before ? PROBE_TIMEOUT_MS : 1);
+    const int ms =
+        is_score ? PUBLISH_MS
+                 : probe_held_ms + (n_unanswered_probes > before ? PROBE_TIMEOUT_MS : 1);
 
     n_unanswered_probes = before;
     alarm(0); /* the time limit of a task */
@@ -626,32 +633,21 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     return OVNHA_OK;
 }
 
-#define PUBLISHER_FD 2
-#define PUBLISH_MS   10
-
 static void publish(void *aux)
 {
     here->world.score = (int)(intptr_t)aux;
-    make_readable(here, PUBLISHER_FD);
 }
 
-static enum ovnha_result start_score(const struct ovnha_provider *p, int score,
-                                     bool restores, int *fd, struct ovnha_err *err)
+/* Like attrd before Pacemaker 3.0.2, it ignores the value that it has. */
+static enum ovnha_result set_score(const struct ovnha_context *context, int score,
+                                   ovnha_msec deadline, struct ovnha_err *err)
 {
-    const bool is_ignored = !restores && score == here->dropped_score;
-
-    here->dropped_score = is_ignored ? score : 0;
-    (void)p;
-    (void)err;
-    *fd = PUBLISHER_FD;
-    later(here, PUBLISH_MS, publish, (void *)(intptr_t)(is_ignored ? 0 : score));
-    return OVNHA_OK;
-}
-
-static enum ovnha_result finish_score(const struct ovnha_provider *p,
-                                      struct ovnha_err *err)
-{
-    (void)p;
+    (void)context;
+    (void)deadline;
+    if (score != here->dropped_score) {
+        here->dropped_score = 0;
+        later(here, PUBLISH_MS, publish, (void *)(intptr_t)score);
+    }
     if (here->n_scores_to_refuse > 0) {
         here->n_scores_to_refuse--;
         return ovnha_fail(err, OVNHA_ERR_REFUSED, "Pacemaker is stopped");
@@ -659,11 +655,22 @@ static enum ovnha_result finish_score(const struct ovnha_provider *p,
     return OVNHA_OK;
 }
 
-static enum ovnha_result set_attribute(const struct ovnha_provider *p, const char *name,
-                                       const char *value, ovnha_msec deadline,
-                                       struct ovnha_err *err)
+static enum ovnha_result restore_attributes(ovnha_msec deadline, struct ovnha_err *err)
 {
-    (void)p;
+    (void)deadline;
+    (void)err;
+    if (here->dropped_score) {
+        later(here, PUBLISH_MS, publish, (void *)(intptr_t)here->dropped_score);
+    }
+    here->dropped_score = 0;
+    return OVNHA_OK;
+}
+
+static enum ovnha_result set_attribute(const struct ovnha_context *context,
+                                       const char *name, const char *value,
+                                       ovnha_msec deadline, struct ovnha_err *err)
+{
+    (void)context;
     (void)deadline;
     (void)err;
     store_attribute(here, name, value);
@@ -715,6 +722,6 @@ const struct ovnha_provider_class simulated_provider = {
     .forecast_move = forecast_move,
 
     .set_attribute = set_attribute,
-    .start_score = start_score,
-    .finish_score = finish_score,
+    .set_score = set_score,
+    .restore_attributes = restore_attributes,
 };

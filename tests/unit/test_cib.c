@@ -14,11 +14,8 @@
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
 
-#include <ovnha/spawn.h>
-
 #include "agent/cluster/cib.h"
 #include "agent/cluster/forecast.h"
-#include "tests/lib/mock.h"
 
 /* A CIB without a cluster: libcib's part of it is here.  Of its nodes, a runs and b was
  * never seen; %s stands for the cluster's properties. */
@@ -34,7 +31,7 @@ static cib_api_operations_t operations;
 static int refusal; /* what each call fails with; pcmk_ok: none does */
 
 /*
- * libcib, and who goes ahead.
+ * libcib.
  */
 
 static int sign_on(cib_t *signed_on, const char *name, enum cib_conn_type type)
@@ -108,16 +105,6 @@ cib_t *cib_new(void)
 void cib_delete(cib_t *deleted)
 {
     assert_ptr_equal(deleted, &connection);
-}
-
-MOCK(enum ovnha_result, ovnha_spawn_run, const struct ovnha_spawn *spawn,
-     struct ovnha_spawn_result *result, ovnha_msec deadline, struct ovnha_err *err)
-{
-    (void)result;
-    (void)deadline;
-    (void)err;
-    assert_string_equal(spawn->argv[1], "probe-cib");
-    return OVNHA_OK;
 }
 
 static int set_up(void **state)

@@ -16,8 +16,8 @@ is "the object files and includes follow tests/unit/layers.rules, without cycles
 	"$(tests/lib/layers . "$OVNHA_BUILDDIR" <tests/unit/layers.rules 2>&1 || echo failed)" ""
 is "the second line of each file says what it is for" \
 	"$(find agent cli libovnha -name '*.c' -exec awk 'FNR == 2 && !/^\/\* [[:upper:][:alpha:]`]/ { print FILENAME }' {} +)" ""
-is "only a daemon module's own files include its private.h" \
-	"$(grep -rlE '#include ".*/private\.h"' agent cli || true)" ""
+is "only a daemon module's own files include its private.h, and the file that allocates it" \
+	"$(grep -rlE '#include ".*/private\.h"' agent cli)" agent/resident/core/allocate.c
 # helper_main.c selects the provider, and has commands that are not part of the daemon.
 daemon=(-r --include='*.[ch]' --exclude=helper_main.c agent/resident)
 is "the daemon includes no cluster header but provider.h and the pure rule in relocation.h" \

@@ -4,8 +4,6 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/condition.h>
-
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/membership/outage.h"

@@ -5,15 +5,12 @@
 #include "agent/resident/base.h"
 #include "agent/resident/core.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 struct resident_core {
     struct ovnha_context context;
     struct ovnha_provider cluster;
     int lock; /* helper_lock.h; -1: not held */
     struct ovnha_control_server *server;
     enum resident_phase phase; /* as last logged */
-    struct resident_base base;
     struct resident_exit exit;
 };
 

@@ -2,29 +2,13 @@
 /* Makes the decision, and has the facts observed that it finds missing. */
 #include "private.h"
 
-#include <stdlib.h>
-
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
 
-struct resident_decision *ovnha_decision_create(struct resident_base *base)
-{
-    struct resident_decision *self = calloc(1, sizeof *self);
-
-    if (self) {
-        base->decision = &self->last;
-        base->memory = &self->memory;
-    }
-    return self;
-}
-
 void ovnha_decision_destroy(struct resident_decision *decision)
 {
-    if (decision) {
-        ovnha_task_abandon(&decision->holder.probe);
-    }
-    free(decision);
+    ovnha_task_abandon(&decision->holder.probe);
 }
 
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order)

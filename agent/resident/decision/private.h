@@ -5,8 +5,6 @@
 #include "agent/loop/task.h"
 #include "agent/resident/decision.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* Written in holder.c. */
 struct resident_holder {
     char node[OVNHA_NODE_SIZE];

@@ -3,32 +3,13 @@
 #include "private.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
 #include <ovnha/text.h>
-
-/* A confirmation belongs to one attachment: `confirmed` is false whenever `id` is empty
- * or has just changed. */
-struct resident_attachment {
-    char id[OVNHA_UUID_SIZE]; /* "": not attached */
-    char source[OVNHA_NODE_SIZE];
-    ovnha_msec began_at;
-    struct ovnha_attachments recent;
-    bool confirmed;
-};
-
-struct resident_attachment *ovnha_instance_attachment_create(struct resident_base *base)
-{
-    struct resident_attachment *self = calloc(1, sizeof *self);
-
-    base->attachment = self ? self->id : NULL;
-    return self;
-}
 
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
                                      const char *source)
 {
-    struct resident_attachment *attachment = r->instance->attachment;
+    struct resident_attachment *attachment = &r->instance->attachment;
 
     assert(uuid[0] && !attachment->id[0] && !attachment->confirmed);
     ovnha_text_copy(attachment->id, sizeof attachment->id, uuid);
@@ -39,32 +20,32 @@ void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
 
 void ovnha_instance_attachment_confirmed(struct resident *r)
 {
-    assert(r->instance->attachment->id[0]);
-    r->instance->attachment->confirmed = true;
+    assert(r->instance->attachment.id[0]);
+    r->instance->attachment.confirmed = true;
 }
 
 void ovnha_instance_attachment_ended(struct resident *r)
 {
-    r->instance->attachment->id[0] = '\0';
-    r->instance->attachment->confirmed = false;
+    r->instance->attachment.id[0] = '\0';
+    r->instance->attachment.confirmed = false;
 }
 
 const char *ovnha_instance_attached_to(const struct resident *r)
 {
-    return r->instance->attachment->source;
+    return r->instance->attachment.source;
 }
 
 ovnha_msec ovnha_instance_attached_at(const struct resident *r)
 {
-    return r->instance->attachment->began_at;
+    return r->instance->attachment.began_at;
 }
 
 const struct ovnha_attachments *ovnha_instance_attachments(const struct resident *r)
 {
-    return &r->instance->attachment->recent;
+    return &r->instance->attachment.recent;
 }
 
 bool ovnha_instance_is_confirmed(const struct resident *r)
 {
-    return r->instance->attachment->confirmed;
+    return r->instance->attachment.confirmed;
 }

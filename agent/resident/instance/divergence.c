@@ -10,8 +10,6 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/text.h>
-
 #include "agent/state/writer.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"

@@ -2,7 +2,6 @@
 /* The state of the instance module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/text.h>
@@ -10,33 +9,11 @@
 #include "agent/host/database/database_file.h"
 #include "agent/host/service/feeder_notes.h"
 
-struct resident_instance *ovnha_instance_create(struct resident_base *base)
-{
-    struct resident_instance *instance = calloc(1, sizeof *instance);
-
-    if (!instance) {
-        return NULL;
-    }
-    instance->watch.netlink = -1;
-    instance->attachment = ovnha_instance_attachment_create(base);
-    if (!instance->attachment) {
-        free(instance);
-        return NULL;
-    }
-    base->facts = &instance->facts;
-    base->has_served = &instance->served;
-    return instance;
-}
-
 void ovnha_instance_destroy(struct resident_instance *instance)
 {
-    if (instance) {
-        ovnha_task_kill(&instance->content_reader.task);
-        ovnha_task_kill(&instance->schema_reader);
-        ovnha_task_abandon(&instance->certificate.task);
-        free(instance->attachment);
-    }
-    free(instance);
+    ovnha_task_kill(&instance->content_reader.task);
+    ovnha_task_kill(&instance->schema_reader);
+    ovnha_task_abandon(&instance->certificate.task);
 }
 
 ovnha_msec ovnha_instance_checked_at(const struct resident *r)
@@ -97,11 +74,6 @@ uint64_t ovnha_instance_database_bytes(const struct resident *r)
         bytes += ovnha_database_file_size(r->context->paths.file[i]);
     }
     return bytes;
-}
-
-bool ovnha_instance_served(const struct resident *r)
-{
-    return r->instance->served;
 }
 
 bool ovnha_instance_has_diverged(const struct resident *r)

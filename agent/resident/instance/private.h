@@ -13,8 +13,6 @@
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* A process whose exit wakes the loop. */
 struct resident_pin {
     pid_t pid; /* 0: none */
@@ -125,6 +123,15 @@ struct resident_certificate {
     struct ovnha_task task; /* runs openssl */
 };
 
+/* Written only in attachment.c. */
+struct resident_attachment {
+    char id[OVNHA_UUID_SIZE]; /* "": not attached */
+    char source[OVNHA_NODE_SIZE];
+    ovnha_msec began_at;
+    struct ovnha_attachments recent;
+    bool confirmed;
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -146,9 +153,9 @@ struct resident_instance {
     struct ovnha_task schema_reader;
     ovnha_msec schema_due;
 
-    bool served;                            /* written only in instance.c */
-    struct resident_attachment *attachment; /* private to attachment.c */
-    struct ovnha_divergence *divergence;    /* private to divergence.c; may be NULL */
+    bool served; /* written only in instance.c */
+    struct resident_attachment attachment;
+    struct ovnha_divergence *divergence; /* private to divergence.c; may be NULL */
     struct ovnha_server_log log[OVNHA_DB_MAX];
 
     /* follow.c */
@@ -213,8 +220,6 @@ struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, 
 bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,
                               const char *excluded);
 
-/* Returns NULL if out of memory.  Release with free(). */
-struct resident_attachment *ovnha_instance_attachment_create(struct resident_base *base);
 /* All servers replicate from `source`. */
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
                                      const char *source);

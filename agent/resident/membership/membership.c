@@ -2,18 +2,6 @@
 /* The state of the membership module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
-
-struct resident_membership *ovnha_membership_create(void)
-{
-    return calloc(1, sizeof(struct resident_membership));
-}
-
-void ovnha_membership_destroy(struct resident_membership *membership)
-{
-    free(membership);
-}
-
 const struct ovnha_cluster_nodes *ovnha_membership_nodes(const struct resident *r)
 {
     return &r->membership->configured;

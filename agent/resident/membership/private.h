@@ -6,8 +6,6 @@
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/membership.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 struct resident_nodes {
     struct ovnha_loop_timer *timer;
     struct ovnha_task lookup;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Composes the heartbeat. */
-#include "private.h"
+#include "agent/resident/messages.h"
 
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
@@ -9,11 +9,12 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
+#include "libovnha/base/json_member.h"
 
 /* The members of a heartbeat that cannot wait for the next one. */
 static json_t *make_urgent(const struct resident *r)
 {
-    return make_object((const struct member[]){
+    return ovnha_json_object((const struct ovnha_json_member[]){
         {"serves", json_boolean(ovnha_resident_may_acknowledge(r))},
         {"failed", json_integer(ovnha_sync_failed_turn(r))},
         {"changes-ports", json_boolean(ovnha_pacemaker_changes_ports(r))},
@@ -24,7 +25,7 @@ static json_t *make_urgent(const struct resident *r)
 
 void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
 {
-    json_t *beat = make_object((const struct member[]){
+    json_t *beat = ovnha_json_object((const struct ovnha_json_member[]){
         {"at", json_integer(ovnha_now())},
         {"ineligible", json_boolean(ovnha_decision_memory(r)->is_ineligible)},
         {"northd-cold", json_boolean(ovnha_instance_northd_is_cold(r))},
@@ -37,10 +38,10 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"rival", json_boolean(ovnha_view_has_rival(r))},
         {NULL, NULL}});
 
-    ovnha_peers_send_beat(
-        r,
-        make_object((const struct member[]){{"beat", beat}, {key, value}, {NULL, NULL}}),
-        make_urgent(r));
+    ovnha_peers_send_beat(r,
+                          ovnha_json_object((const struct ovnha_json_member[]){
+                              {"beat", beat}, {key, value}, {NULL, NULL}}),
+                          make_urgent(r));
 }
 
 void ovnha_resident_tell_beat(struct resident *r)

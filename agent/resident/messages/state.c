@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Composes the state message. */
-#include "private.h"
+#include "agent/resident/messages.h"
 
 #include <stdlib.h>
 
@@ -13,12 +13,13 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
+#include "libovnha/base/json_member.h"
 
 void ovnha_resident_tell(struct resident *r)
 {
     char *record = ovnha_repl_format(ovnha_sync_record(r));
     const char *attachment = ovnha_instance_attachment(r);
-    json_t *message = make_object((const struct member[]){
+    json_t *message = ovnha_json_object((const struct ovnha_json_member[]){
         {"protocol", json_integer(RESIDENT_PROTOCOL)},
         {"version", json_string(PACKAGE_VERSION)},
         {"node", json_string(ovnha_instance_node(r))},

@@ -127,19 +127,14 @@ static const struct {
  * Writing them.
  */
 
-struct order {
-    const struct ovnha_provider *cluster;
-    const char *name;
-    const char *value;
-};
-
 static enum ovnha_result write_attribute(const struct ovnha_task_call *call)
 {
-    const struct order *order = call->aux;
+    const struct resident *r = call->aux;
+    const struct resident_attributes *self = &r->pacemaker->attributes;
 
-    return order->cluster->ops->set_attribute(order->cluster, order->name, order->value,
-                                              ovnha_deadline_after(ovnha_now(), WRITE_MS),
-                                              call->err);
+    return r->cluster->ops->set_attribute(
+        r->context, attributes[self->writing].name, self->value[self->writing].wanted,
+        ovnha_deadline_after(ovnha_now(), WRITE_MS), call->err);
 }
 
 static const struct ovnha_task_class attribute_task = {.name = "ovnha-attribute",
@@ -147,19 +142,16 @@ static const struct ovnha_task_class attribute_task = {.name = "ovnha-attribute"
 
 static void start_writing(struct resident *r, enum resident_attribute which)
 {
-    struct order order = {r->cluster, attributes[which].name,
-                          r->pacemaker->attributes.value[which].wanted};
     struct ovnha_err err;
 
     ovnha_announcement_begin(&r->pacemaker->attributes.value[which]);
-    if (ovnha_task_start(&r->pacemaker->attributes.task, &attribute_task, &order, &err) !=
+    r->pacemaker->attributes.writing = which;
+    if (ovnha_task_start(&r->pacemaker->attributes.task, &attribute_task, r, &err) !=
         OVNHA_OK) {
         ovnha_announcement_end(&r->pacemaker->attributes.value[which], false,
                                ovnha_now());
         qb_log(LOG_WARNING, "%s", err.text);
-        return;
     }
-    r->pacemaker->attributes.writing = which;
 }
 
 /* False while one is being written. */
@@ -175,11 +167,12 @@ static bool take_written(struct resident *r)
     return !ovnha_task_is_pending(&r->pacemaker->attributes.task);
 }
 
-/* A demote can wait for a busy server before the phase shows it. */
-static bool awaits_demote(const struct resident *r)
+/* An operation can wait before the phase shows it. */
+static bool awaits_role_change(const struct resident *r)
 {
     for (size_t i = 0; i < r->pacemaker->calls.n; i++) {
-        if (r->pacemaker->calls.call[i]->operation.action == OVNHA_DEMOTE) {
+        if (r->pacemaker->calls.call[i]->operation.action == OVNHA_DEMOTE ||
+            r->pacemaker->calls.call[i]->operation.action == OVNHA_PROMOTE) {
             return true;
         }
     }
@@ -189,9 +182,8 @@ static bool awaits_demote(const struct resident *r)
 /* No role, record or score is being changed, here or anywhere. */
 static bool is_calm(const struct resident *r)
 {
-    return ovnha_resident_is_steady(r) && !awaits_demote(r) &&
-           !ovnha_pacemaker_is_promote_called(r) &&
-           !ovnha_pacemaker_claim(r) && !ovnha_sync_record(r)->attempt_node[0] &&
+    return ovnha_resident_is_steady(r) && !awaits_role_change(r) &&
+           !ovnha_sync_record(r)->attempt_node[0] &&
            strcmp(ovnha_decision_memory(r)->generation,
                   ovnha_sync_record(r)->generation.uuid) == 0 &&
            ovnha_deadline_passed(ovnha_decision_memory(r)->generation_seen_at +

@@ -2,30 +2,7 @@
 /* The state of the Pacemaker module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
-#include <time.h>
-
-struct resident_pacemaker *ovnha_pacemaker_create(struct resident_base *base)
-{
-    struct resident_pacemaker *pacemaker = calloc(1, sizeof *pacemaker);
-
-    if (!pacemaker) {
-        return NULL;
-    }
-    pacemaker->score.published.score = OVNHA_SCORE_NEVER;
-    pacemaker->calls.since = ovnha_now();
-    base->job = &pacemaker->job.kind;
-    base->operation = &pacemaker->job.operation;
-    base->is_stopping = &pacemaker->calls.is_stopping;
-    base->published = &pacemaker->score.published;
-    return pacemaker;
-}
-
-void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker)
-{
-    free(pacemaker);
-}
 
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r)
 {
@@ -48,6 +25,7 @@ size_t ovnha_pacemaker_n_calls(const struct resident *r)
 
 void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
+    ovnha_task_abandon(&r->pacemaker->score.task);
     ovnha_task_abandon(&r->pacemaker->attributes.task);
     ovnha_task_abandon(&r->pacemaker->calls.reminder);
 }

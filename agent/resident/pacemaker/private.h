@@ -8,8 +8,6 @@
 #include "agent/host/operation/worker.h"
 #include "agent/resident/pacemaker.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 struct resident_job {
     enum resident_job_kind kind;
     struct ovnha_operation *operation; /* in memory shared with the workers */
@@ -60,6 +58,7 @@ struct resident_calls {
 
 struct resident_score {
     struct ovnha_published_score published;
+    struct ovnha_task task;
     int pending;          /* the score that is being published */
     ovnha_msec again_at;  /* when to publish again; 0: never */
     ovnha_msec stored_by; /* a later view must have the score */

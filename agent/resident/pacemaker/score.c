@@ -2,8 +2,6 @@
 /* Publishes the promotion score, and notices when Pacemaker has dropped it. */
 #include "private.h"
 
-#include <poll.h>
-
 #include <qb/qblog.h>
 
 #include <ovnha/log_line.h>
@@ -20,14 +18,31 @@
 #define STORE_MS      2000
 #define DOUBLINGS_MAX 5
 
-static void finish_publishing(struct resident *r)
-{
-    struct resident_score *self = &r->pacemaker->score;
-    struct ovnha_err err;
+#define WRITE_MS 5000
 
-    if (r->cluster->ops->finish_score(r->cluster, &err) != OVNHA_OK) {
+static enum ovnha_result write_score(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), WRITE_MS);
+    const enum ovnha_result result = r->cluster->ops->set_score(r->context, r->pacemaker->score.pending, deadline, call->err);
+
+    return result == OVNHA_OK && ovnha_decision(r)->publication == OVNHA_PUBLISH_AGAIN
+               ? r->cluster->ops->restore_attributes(deadline, call->err)
+               : result;
+}
+
+static void take_outcome(void *aux)
+{
+    struct resident *r = aux;
+    struct resident_score *self = &r->pacemaker->score;
+    struct ovnha_task_outcome outcome;
+
+    if (!ovnha_task_take(&self->task, &outcome, NULL)) {
+        return;
+    }
+    if (outcome.result != OVNHA_OK) {
         self->published = (struct ovnha_published_score){.score = OVNHA_SCORE_NEVER};
-        qb_log(LOG_WARNING, "%s", err.text);
+        qb_log(LOG_WARNING, "%s", outcome.err.text);
         return;
     }
     self->published = (struct ovnha_published_score){self->pending, .is_known = true};
@@ -36,38 +51,27 @@ static void finish_publishing(struct resident *r)
     ovnha_resident_wake(r); /* what was done since may deserve another score */
 }
 
-static int32_t was_published(int32_t fd, int32_t events, void *aux)
+static void publish(struct resident *r, const struct ovnha_role_decision *decision)
 {
-    struct resident *r = aux;
-
-    (void)events;
-    qb_loop_poll_del(r->loop, fd);
-    finish_publishing(r);
-    return 0;
-}
-
-static void publish(struct resident *r, const struct ovnha_eligibility *score, bool restores)
-{
+    static const struct ovnha_task_class task = {.name = "ovnha-publish", .run = write_score};
     struct resident_score *self = &r->pacemaker->score;
     struct ovnha_err err;
     char text[16];
-    int fd;
 
-    ovnha_score_format(score->score, text);
-    if (restores) {
+    ovnha_score_format(decision->score.score, text);
+    if (decision->publication == OVNHA_PUBLISH_AGAIN) {
         qb_log(LOG_NOTICE, "Pacemaker has dropped this node's score of %s: restoring it", text);
         self->n_restores += self->n_restores < DOUBLINGS_MAX;
     } else {
-        qb_log(LOG_NOTICE, OVNHA_LINE_SCORE, text, score->reason);
+        qb_log(LOG_NOTICE, OVNHA_LINE_SCORE, text, decision->score.reason);
     }
-    if (r->cluster->ops->start_score(r->cluster, score->score, restores, &fd, &err) != OVNHA_OK) {
+    self->pending = decision->score.score;
+    self->published.is_pending =
+        ovnha_task_start(&self->task, &task, r, &err) == OVNHA_OK &&
+        ovnha_task_watch(&self->task, r->loop, QB_LOOP_MED, take_outcome, r, &err) == OVNHA_OK;
+    if (!self->published.is_pending) {
+        self->published.is_known = false;
         qb_log(LOG_WARNING, "%s", err.text);
-        return;
-    }
-    self->published.is_pending = true;
-    self->pending = score->score;
-    if (qb_loop_poll_add(r->loop, QB_LOOP_MED, fd, POLLIN, r, was_published) != 0) {
-        finish_publishing(r); /* waits for it */
     }
 }
 
@@ -97,6 +101,6 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     check_published(r);
     ovnha_decision_keep(r);
     if (decision->publication != OVNHA_PUBLISH_NOTHING) {
-        publish(r, &decision->score, decision->publication == OVNHA_PUBLISH_AGAIN);
+        publish(r, decision);
     }
 }

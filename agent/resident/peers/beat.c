@@ -11,7 +11,6 @@
 
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>

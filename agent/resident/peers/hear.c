@@ -14,86 +14,64 @@
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 
-struct told {
-    int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
-    bool no_carrier, not_ready, answers_feeders;
-    int unwritable, offered, kept_power, ranks_lagging;
-    const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
-    const char *completed, *version, *unreadable, *member;
-    json_t *tails;
-};
+#define TEXT(member, key) ovnha_text_copy(member, sizeof(member), ovnha_json_string_or_empty(message, key))
+#define FLAG(key) json_is_true(json_object_get(message, key))
 
-/* Older helpers do not send all of these.  Without `candidate`, a node's copy outranks no
- * other; without `version`, the helper cannot be asked for its status; without `member`,
- * it reads records without members only. */
-static bool read_told(json_t *message, struct told *told)
+/* Older daemons do not send the other members.  Without `candidate`, a node outranks no
+ * other; without `version`, it cannot be asked for its status; without `member`, it reads
+ * only records without voters. */
+static bool is_valid(json_t *message)
 {
-    told->candidate = false;
-    told->version = "";
-    told->unreadable = "";
-    told->member = "";
-    told->leaving = false;
-    told->unwritable = false;
-    told->no_carrier = json_is_true(json_object_get(message, "no-carrier"));
-    told->not_ready = json_is_true(json_object_get(message, "not-ready"));
-    told->answers_feeders = json_is_true(json_object_get(message, "answers-feeders"));
-    told->offered = false;
-    told->kept_power = false;
-    told->ranks_lagging = false;
-    return json_unpack(
-               message,
-               "{s:i,s:s,s:s,s:b,s:b,s:b,s?b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s?s,s?s,s?s,"
-               "s?b,s?b,s?b,s?b,s?b}",
-               "protocol", &told->protocol, "node", &told->node, "record", &told->record,
-               "serving", &told->serving, "stopped", &told->stopped, "unbroken",
-               &told->unbroken, "candidate", &told->candidate, "looked", &told->looked,
-               "populated", &told->populated, "content", &told->content, "attachment",
-               &told->attachment, "confirmed", &told->confirmed, "barrier",
-               &told->barrier, "barrier-seen", &told->barrier_seen, "tails", &told->tails,
-               "completed", &told->completed, "version", &told->version, "unreadable",
-               &told->unreadable, "member", &told->member, "leaving", &told->leaving,
-               "unwritable", &told->unwritable, "offered", &told->offered, "kept-power",
-               &told->kept_power, "ranks-lagging", &told->ranks_lagging) == 0 &&
-           told->protocol == RESIDENT_PROTOCOL;
+    return json_integer_value(json_object_get(message, "protocol")) == RESIDENT_PROTOCOL &&
+           json_unpack_ex(message, NULL, JSON_VALIDATE_ONLY,
+                          "{s:s,s:s,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s}", "node",
+                          "record", "serving", "stopped", "unbroken", "looked", "populated",
+                          "content", "attachment", "confirmed", "barrier", "barrier-seen",
+                          "tails", "completed") == 0;
 }
 
-static void take_in(struct resident_peer *peer, const struct told *told,
+static void take_in(struct resident_peer *peer, json_t *message,
                     const struct ovnha_repl_state *record)
 {
-    const bool exists = ovnha_repl_exists(record);
-
+    TEXT(peer->version, "version");
+    TEXT(peer->state.id, "member");
+    TEXT(peer->state.attachment, "attachment");
+    TEXT(peer->state.confirmed, "confirmed");
+    TEXT(peer->barrier, "barrier");
+    TEXT(peer->barrier_seen, "barrier-seen");
+    TEXT(peer->completed, "completed");
+    TEXT(peer->report.final_barrier, "final-barrier");
+    TEXT(peer->report.unreadable, "unreadable");
+    TEXT(peer->report.content, "content");
+    peer->stopped = FLAG("stopped");
+    peer->looked = FLAG("looked");
+    peer->offered = FLAG("offered");
+    peer->ranks_lagging = FLAG("ranks-lagging");
+    peer->answers_feeders = FLAG("answers-feeders");
+    peer->votes = !FLAG("unwritable") || FLAG("votes");
+    peer->report.populated = FLAG("populated");
+    peer->report.unbroken = peer->state.unbroken = FLAG("unbroken");
+    peer->report.kept_power = FLAG("kept-power");
+    peer->report.candidate = FLAG("candidate");
     peer->state.present = true;
-    peer->state.blank = told->looked && !exists && !told->unreadable[0];
-    peer->state.leaves = told->leaving || told->stopped;
-    ovnha_text_copy(peer->state.id, OVNHA_UUID_SIZE, told->member);
-    ovnha_text_copy(peer->state.attachment, OVNHA_UUID_SIZE, told->attachment);
-    ovnha_text_copy(peer->state.confirmed, OVNHA_UUID_SIZE, told->confirmed);
-    ovnha_text_copy(peer->barrier, OVNHA_UUID_SIZE, told->barrier);
-    ovnha_text_copy(peer->barrier_seen, OVNHA_UUID_SIZE, told->barrier_seen);
-    ovnha_text_copy(peer->completed, OVNHA_UUID_SIZE, told->completed);
-    if (!ovnha_resident_tails_read(told->tails, &peer->tails)) {
+    peer->state.kept = *record;
+    peer->state.blank = peer->looked && !ovnha_repl_exists(record) && !peer->report.unreadable[0];
+    peer->state.leaves = FLAG("leaving") || peer->stopped;
+    peer->state.has_failed_disk = FLAG("state-failed");
+    peer->impediments = ovnha_impediment_if(FLAG("unwritable"), OVNHA_IS_UNWRITABLE) |
+                        ovnha_impediment_if(FLAG("no-carrier"), OVNHA_LACKS_CARRIER) |
+                        ovnha_impediment_if(FLAG("not-ready"), OVNHA_IS_NOT_READY);
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        const char *version = json_string_value(json_array_get(json_object_get(message, "schemas"), i));
+
+        ovnha_text_copy(peer->schema[i], sizeof peer->schema[i], version ? version : "");
+    }
+    if (!ovnha_resident_tails_read(json_object_get(message, "tails"), &peer->tails)) {
         qb_log(LOG_WARNING,
                "%s sent an invalid list of the rows written during its switchover: this "
                "replica cannot prove that it has all writes",
-               told->node);
+               peer->state.node);
     }
-    peer->state.kept = *record;
-    ovnha_text_copy(peer->report.unreadable, sizeof peer->report.unreadable,
-                    told->unreadable);
-    ovnha_text_copy(peer->version, sizeof peer->version, told->version);
-    peer->stopped = told->stopped;
-    peer->impediments = ovnha_impediment_if(told->unwritable, OVNHA_IS_UNWRITABLE) |
-                        ovnha_impediment_if(told->no_carrier, OVNHA_LACKS_CARRIER) |
-                        ovnha_impediment_if(told->not_ready, OVNHA_IS_NOT_READY);
-    peer->answers_feeders = told->answers_feeders;
-    peer->offered = told->offered;
-    peer->looked = told->looked;
-    peer->report.populated = told->populated;
-    peer->ranks_lagging = told->ranks_lagging;
-    peer->report.unbroken = peer->state.unbroken = told->unbroken;
-    peer->report.kept_power = told->kept_power;
-    peer->report.candidate = told->candidate;
-    ovnha_text_copy(peer->report.content, sizeof peer->report.content, told->content);
 }
 
 /* One host is one member: what it was called before it was renamed stands for nobody. */
@@ -113,12 +91,12 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     struct ovnha_repl_state record;
     struct resident_peer *peer;
     struct ovnha_err err;
-    struct told told;
+    const char *node = ovnha_json_string(message, "node");
 
     if (nodeid == r->peers->group->self) {
         return;
     }
-    if (!read_told(message, &told)) {
+    if (!is_valid(message)) {
         qb_log(
             LOG_WARNING,
             "invalid message from the daemon on node %u (expected protocol %d): install "
@@ -126,30 +104,24 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
             nodeid, RESIDENT_PROTOCOL);
         return;
     }
-    if (ovnha_repl_parse(told.record, &record, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s sent an invalid replication state: %s", told.node,
-               err.text);
+    if (ovnha_repl_parse(ovnha_json_string(message, "record"), &record, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s sent an invalid replication state: %s", node, err.text);
         return;
     }
-    ovnha_resident_hear_id(r, told.node, told.member, told.serving);
-    ovnha_resident_learn_name(r, nodeid, told.node);
-    peer = ovnha_resident_add_peer(r, told.node);
+    ovnha_resident_hear_id(r, node, ovnha_json_string_or_empty(message, "member"), FLAG("serving"));
+    ovnha_resident_learn_name(r, nodeid, node);
+    peer = ovnha_resident_add_peer(r, node);
     if (peer) {
         peer->nodeid = nodeid;
-        take_in(peer, &told, &record);
+        take_in(peer, message, &record);
         ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
-        ovnha_peers_take_schemas(peer, json_object_get(message, "schemas"));
-        peer->votes = !told.unwritable || json_is_true(json_object_get(message, "votes"));
-        peer->state.has_failed_disk = json_is_true(json_object_get(message, "state-failed"));
-        ovnha_text_copy(peer->report.final_barrier, OVNHA_UUID_SIZE,
-                        ovnha_json_string_or_empty(message, "final-barrier"));
         forget_former_name(r, peer);
     }
     ovnha_sync_recall_failure(
         r, json_integer_value(json_object_get(json_object_get(message, "failures"),
                                               ovnha_instance_node(r))));
     ovnha_resident_obey_record(r, &record,
-                               told.serving && strcmp(record.active, told.node) == 0);
+                               FLAG("serving") && strcmp(record.active, node) == 0);
 }
 
 void ovnha_resident_lose(struct resident *r, uint32_t nodeid)

@@ -9,7 +9,6 @@
 
 #include "private.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/condition.h>

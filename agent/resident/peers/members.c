@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include <qb/qblog.h>
-
 #include <ovnha/text.h>
 
 #include "agent/resident/membership.h"

@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/text.h>
@@ -15,18 +14,10 @@
 /* Longer than the gap between two heartbeats. */
 #define HEARD_MS 1600
 
-struct resident_peers *ovnha_peers_create(void)
-{
-    return calloc(1, sizeof(struct resident_peers));
-}
-
 void ovnha_peers_destroy(struct resident_peers *peers)
 {
-    if (peers) {
-        ovnha_periods_free(&peers->periods);
-        json_decref(peers->beat.told);
-    }
-    free(peers);
+    ovnha_periods_free(&peers->periods);
+    json_decref(peers->beat.told);
 }
 
 size_t ovnha_peers_count(const struct resident *r)

@@ -19,24 +19,12 @@
 /* Instances that are starting have reported by then. */
 #define STALLED_MS 10000
 
-/*
- * The child.
- */
-
-/* Opens a provider of its own, because the daemon's connections are in use. */
 static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
 
-    if (!own.ops->open(&own)) {
-        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
-    }
-    const enum ovnha_result result = own.ops->get_placement(
-        &own, r->peers->placement.asks_whether_barred, call->data, call->err);
-
-    own.ops->close(&own);
-    return result;
+    return r->cluster->ops->get_placement(
+        r->cluster, r->peers->placement.asks_whether_barred, call->data, call->err);
 }
 
 static const struct ovnha_task_class placement_task = {
@@ -45,10 +33,6 @@ static const struct ovnha_task_class placement_task = {
     .data_size = sizeof(struct ovnha_placement),
     .limit_s = LIMIT_S,
     .lost = "Pacemaker did not respond"};
-
-/*
- * The helper.
- */
 
 static void start_asking(struct resident *r, bool whether_barred)
 {

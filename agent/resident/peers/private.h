@@ -10,8 +10,6 @@
 #include "client_stamp.h"
 #include "periods.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 struct resident_withdrawal_file {
     struct ovnha_io_job job;
     char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */
@@ -79,8 +77,6 @@ void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *pe
 /* Whether the active node is read-only, and waits to hear how far this replica has read.
  */
 bool ovnha_peers_owes_positions(const struct resident *r);
-
-void ovnha_peers_take_schemas(struct resident_peer *peer, const json_t *versions);
 
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);

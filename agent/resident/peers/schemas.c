@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include <ovnha/text.h>
-
 #include "agent/resident/instance.h"
 
 json_t *ovnha_peers_schemas_to_json(const struct resident *r)
@@ -16,15 +14,6 @@ json_t *ovnha_peers_schemas_to_json(const struct resident *r)
         json_array_append_new(versions, json_string(ovnha_instance_schema(r, i)));
     }
     return versions;
-}
-
-void ovnha_peers_take_schemas(struct resident_peer *peer, const json_t *versions)
-{
-    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        const char *version = json_string_value(json_array_get(versions, i));
-
-        ovnha_text_copy(peer->schema[i], sizeof peer->schema[i], version ? version : "");
-    }
 }
 
 bool ovnha_peers_has_older_schema(const struct resident *r,

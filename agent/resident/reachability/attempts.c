@@ -2,8 +2,6 @@
 /* Schedules this node's attempts to use a client port, and learns from their results. */
 #include "private.h"
 
-#include <string.h>
-
 #include <qb/qblog.h>
 
 #include "agent/host/listeners/client_wake.h"

@@ -9,8 +9,6 @@
 #include "agent/resident/reachability.h"
 #include "libovnha/rules/outage_rule.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* The firewall may be intended, so a warning about a port ends by itself. */
 #define RESIDENT_WARN_MS 3600000
 

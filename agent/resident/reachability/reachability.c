@@ -2,17 +2,11 @@
 /* The state of the reachability module, and the order of its work. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/text.h>
 
 #include "agent/resident/peers.h"
-
-struct resident_reachability *ovnha_reachability_create(void)
-{
-    return calloc(1, sizeof(struct resident_reachability));
-}
 
 static void reset_ports(struct resident_reachability *self)
 {
@@ -24,16 +18,12 @@ static void reset_ports(struct resident_reachability *self)
 
 void ovnha_reachability_destroy(struct resident_reachability *self)
 {
-    if (!self) {
-        return;
-    }
     reset_ports(self);
     ovnha_task_abandon(&self->saving);
     for (size_t p = 0; p < OVNHA_NODES_MAX; p++) {
         json_decref(self->report[p].json);
     }
     json_decref(self->reached);
-    free(self);
 }
 
 void ovnha_reachability_start(struct resident *r)

@@ -34,6 +34,7 @@
 #include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/base/wall_clock.h"
 
 /* The loop stands still for it. */
@@ -231,55 +232,57 @@ static json_t *northd_to_json(const struct resident *r)
 
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
+    const struct ovnha_role_decision *decision = ovnha_decision(r);
+    const struct ovnha_published_score *score = ovnha_pacemaker_published(r);
     char trouble[OVNHA_ERR_SIZE];
     size_t in_doubt = 0;
-    json_t *answer, *databases = json_array();
-    json_t *files = ovnha_resident_files_to_json(r);
+    const size_t set_aside = ovnha_set_aside_waiting(r->context, &in_doubt);
+    json_t *databases = json_array(), *files = ovnha_resident_files_to_json(r);
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         json_array_append_new(databases, database_to_json(r, i, files));
     }
     json_decref(files);
     ovnha_condition_explain(ovnha_instance_facts(r), trouble);
-    answer = json_pack("{s:s,s:I,s:s,s:s,s:b,s:s,s:b,s:I,s:s,s:o,s:o,s:o}", "version",
-                       PACKAGE_VERSION, "time", (json_int_t)ovnha_wall_clock_ms(), "copy",
-                       ovnha_condition_to_str(ovnha_instance_condition(r)), "trouble",
-                       trouble, "serving", ovnha_resident_is_serving(r), "quorate",
-                       ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",
-                       ovnha_resident_is_restarting(r), "set-aside",
-                       (json_int_t)ovnha_set_aside_waiting(r->context, &in_doubt), "master-ip",
-                       ovnha_instance_settings(r)->master_ip, "northd", northd_to_json(r),
-                       "databases", databases, "replicas", replicas_to_json(r));
-    json_object_set_new(answer, "in-doubt", json_integer((json_int_t)in_doubt));
-    json_object_set_new(answer, "down-interface",
-                        json_string(ovnha_takeover_down_interface(r)));
-    json_object_set_new(answer, "not-ready", json_string(ovnha_takeover_hindrance(r)));
-    json_object_set_new(answer, "tls", ovnha_instance_describe_tls(r));
-    json_object_set_new(answer, "certificate-ends",
-                        json_pack("s?", ovnha_instance_certificate_end(r)));
-    json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
-    json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
-    json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));
-    json_object_set_new(answer, "spare-port", ovnha_reachability_describe_spare(r));
-    json_object_set_new(answer, "stays", ovnha_reporting_reason_to_stay(r));
-    json_object_set_new(answer, "lacks-address",
-                        json_boolean(!ovnha_takeover_had_address(r)));
-    json_object_set_new(answer, "flush-ms",
-                        json_integer(ovnha_storage_synced_now(r, 0).flush_ms));
-    json_object_set_new(answer, "last-backup",
-                        json_integer(ovnha_last_backup_read(r->context->paths.record)));
+    json_t *answer = ovnha_json_object((const struct ovnha_json_member[]){
+        {"version", json_string(PACKAGE_VERSION)},
+        {"time", json_integer(ovnha_wall_clock_ms())},
+        {"copy", json_string(ovnha_condition_to_str(ovnha_instance_condition(r)))},
+        {"trouble", json_string(trouble)},
+        {"serving", json_boolean(ovnha_resident_is_serving(r))},
+        {"quorate", json_string(ovnha_tristate_to_str(ovnha_membership_quorate(r)))},
+        {"restarting", json_boolean(ovnha_resident_is_restarting(r))},
+        {"set-aside", json_integer((json_int_t)set_aside)},
+        {"in-doubt", json_integer((json_int_t)in_doubt)},
+        {"master-ip", json_string(ovnha_instance_settings(r)->master_ip)},
+        {"northd", northd_to_json(r)},
+        {"databases", databases},
+        {"replicas", replicas_to_json(r)},
+        {"down-interface", json_string(ovnha_takeover_down_interface(r))},
+        {"not-ready", json_string(ovnha_takeover_hindrance(r))},
+        {"tls", ovnha_instance_describe_tls(r)},
+        {"certificate-ends", json_pack("s?", ovnha_instance_certificate_end(r))},
+        {"northd-stall", ovnha_reporting_northd_stall(r)},
+        {"gave-way", ovnha_reachability_describe_trial(r)},
+        {"lost-port", ovnha_reachability_describe_loss(r)},
+        {"spare-port", ovnha_reachability_describe_spare(r)},
+        {"stays", ovnha_reporting_reason_to_stay(r)},
+        {"lacks-address", json_boolean(!ovnha_takeover_had_address(r))},
+        {"flush-ms", json_integer(ovnha_storage_synced_now(r, 0).flush_ms)},
+        {"last-backup", json_integer(ovnha_last_backup_read(r->context->paths.record))},
+        {"change", json_incref(r->reporting->change)},
+        {"role-change", ovnha_role_history_to_json(r)},
+        {"score", score->is_known ? json_integer(score->score) : NULL},
+        {NULL, NULL}});
+
     if (ovnha_instance_facts(r)->lineage.known) {
-        json_object_set_new(answer, "candidacy",
-                            json_string(ovnha_candidacy_to_str(
-                                ovnha_instance_facts(r)->lineage.candidacy)));
-        json_object_set_new(answer, "reason",
-                            json_string(ovnha_instance_facts(r)->lineage.reason));
-        json_object_set_new(answer, "reason-code",
-                            json_string(ovnha_reason_name(ovnha_decision(r)->code)));
-        json_object_set_new(answer, "unverified",
-                            json_boolean(!ovnha_resident_is_serving(r) &&
-                                         ovnha_promotion_is_unverified(
-                                             ovnha_sync_judgement(r))));
+        json_object_update_new(
+            answer, json_pack("{s:s,s:s,s:s,s:b}", "candidacy",
+                              ovnha_candidacy_to_str(decision->verdict.candidacy), "reason",
+                              decision->verdict.reason, "reason-code",
+                              ovnha_reason_name(decision->code), "unverified",
+                              !ovnha_resident_is_serving(r) &&
+                                  ovnha_promotion_is_unverified(ovnha_sync_judgement(r))));
     }
     if (ovnha_divergence_explain(r, trouble)) {
         json_object_set_new(answer, "reason", json_string(trouble));
@@ -298,13 +301,6 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
             json_object_set_new(json_object_get(answer, "synchronous"), "obstacle",
                                 json_string(ovnha_takeover_gate_obstacle(r)));
         }
-    }
-    if (r->reporting->change) {
-        json_object_set(answer, "change", r->reporting->change);
-    }
-    json_object_set_new(answer, "role-change", ovnha_role_history_to_json(r));
-    if (ovnha_pacemaker_published(r)->is_known) {
-        json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_published(r)->score));
     }
     return answer;
 }

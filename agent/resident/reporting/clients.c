@@ -9,8 +9,6 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/text.h>
-
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/relay_mute.h"
 #include "agent/host/listeners/relay_ports.h"

@@ -10,8 +10,6 @@
 #include "libovnha/rules/admission.h"
 #include "libovnha/rules/northd_stall.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* Clients are woken in steps: as many in each as the server can take. */
 #define WAKE_STEP_MS  100
 #define WOKEN_CROWDED 10

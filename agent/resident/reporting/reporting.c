@@ -2,20 +2,10 @@
 /* The state of the reporting module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
-
-struct resident_reporting *ovnha_reporting_create(void)
-{
-    return calloc(1, sizeof(struct resident_reporting));
-}
-
 void ovnha_reporting_destroy(struct resident_reporting *reporting)
 {
-    if (reporting) {
-        ovnha_task_kill(&reporting->changes.task);
-        json_decref(reporting->change);
-    }
-    free(reporting);
+    ovnha_task_kill(&reporting->changes.task);
+    json_decref(reporting->change);
 }
 
 void ovnha_reporting_start_history(struct resident *r)

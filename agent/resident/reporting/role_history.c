@@ -2,7 +2,6 @@
 /* Observes role changes, and has a child process write them for `ovnha history`. */
 #include "private.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>

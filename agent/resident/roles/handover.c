@@ -15,7 +15,6 @@
 
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
-#include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
 #include "agent/resident/instance.h"

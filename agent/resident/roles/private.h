@@ -7,8 +7,6 @@
 #include "agent/resident/roles.h"
 #include "libovnha/protocol/drain.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* From the request to hand over until its answer. */
 struct resident_proofs {
     ovnha_msec ends_by;    /* whatever the progress */

@@ -2,30 +2,13 @@
 /* The state of the roles module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
-
 #include "agent/resident/instance.h"
-
-struct resident_roles *ovnha_roles_create(struct resident_base *base)
-{
-    struct resident_roles *self = calloc(1, sizeof *self);
-
-    if (self) {
-        base->barrier = self->handover.barrier;
-        base->promoting = &self->promoting;
-        base->crash_expected_until = &self->restart.near_until;
-    }
-    return self;
-}
 
 void ovnha_roles_destroy(struct resident_roles *roles)
 {
-    if (roles) {
-        ovnha_task_kill(&roles->handover.reader.task);
-        json_decref(roles->handover.proofs.drained);
-        json_decref(roles->handover.drained);
-    }
-    free(roles);
+    ovnha_task_kill(&roles->handover.reader.task);
+    json_decref(roles->handover.proofs.drained);
+    json_decref(roles->handover.drained);
 }
 
 const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r)

@@ -2,7 +2,6 @@
 /* Proves by their contents that rewritten database files are complete. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>

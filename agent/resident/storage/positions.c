@@ -4,7 +4,6 @@
  * the next daemon that serves continues it. */
 #include "private.h"
 
-#include <string.h>
 #include <sys/resource.h>
 
 #include <qb/qblog.h>

@@ -7,8 +7,6 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/storage/scrub.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* How long the loop waits for a write that makes no progress.  A monitor waits longer for
  * the daemon before it kills it. */
 #define RESIDENT_WRITE_MS 4000

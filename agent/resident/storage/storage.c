@@ -2,36 +2,15 @@
 /* The state of the storage module, and access to it. */
 #include "private.h"
 
-#include <stdlib.h>
-
 #include "agent/host/database/database_file.h"
 #include "agent/state/writer.h"
 #include "libovnha/rules/disk_rule.h"
 
-struct resident_storage *ovnha_storage_create(const struct ovnha_context *context)
-{
-    struct resident_storage *storage = calloc(1, sizeof *storage);
-
-    if (!storage) {
-        return NULL;
-    }
-    storage->files.scrub = ovnha_scrub_create(context);
-    if (!storage->files.scrub) {
-        free(storage);
-        return NULL;
-    }
-    ovnha_state_bound_writes(RESIDENT_WRITE_MS);
-    return storage;
-}
-
 void ovnha_storage_destroy(struct resident_storage *storage)
 {
-    if (storage) {
-        ovnha_scrub_destroy(storage->files.scrub);
-        json_decref(storage->final_state.proof);
-        ovnha_task_kill(&storage->final_state.reader.task);
-    }
-    free(storage);
+    ovnha_scrub_destroy(storage->files.scrub);
+    json_decref(storage->final_state.proof);
+    ovnha_task_kill(&storage->final_state.reader.task);
 }
 
 bool ovnha_storage_is_replaced(const struct resident *r)

@@ -3,8 +3,6 @@
 #include "private.h"
 
 #include <stddef.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -44,33 +42,6 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     }
 }
 
-void ovnha_sync_update_judgement(struct resident *r)
-{
-    struct ovnha_promotion_facts *facts = &r->sync->judgement;
-
-    ovnha_sync_gather_reports(r, facts);
-    ovnha_sync_add_power_facts(r, facts);
-    facts->attachments = *ovnha_instance_attachments(r);
-    ovnha_text_copy(facts->former_active, sizeof facts->former_active,
-                    ovnha_view_former_active(r));
-    ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, ovnha_peers_withdrawn(r));
-    facts->marks_known = ovnha_instance_marks_known(r);
-    facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
-    facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
-    memcpy(facts->marks, ovnha_instance_marks(r), sizeof facts->marks);
-
-    /* The revision that admitted a diverged replica may be known only to other nodes. */
-    struct ovnha_repl_state newest;
-
-    if (ovnha_instance_has_diverged(r) && ovnha_promotion_newest(facts, &newest)) {
-        const struct ovnha_member *own = ovnha_members_find(&newest.in_sync, facts->self);
-
-        if (own) {
-            ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, own->attachment);
-        }
-    }
-}
-
 void ovnha_resident_live_through(struct resident *r)
 {
     const struct ovnha_member *member =
@@ -86,7 +57,7 @@ void ovnha_resident_live_through(struct resident *r)
     } else if (ovnha_resident_is_serving(r) ||
                (ovnha_instance_is_confirmed(r) &&
                 strcmp(member->attachment, ovnha_instance_attachment(r)) == 0)) {
-        ovnha_sync_continuity_established(r);
+        r->sync->lived_through = true;
         ovnha_resident_set_unbroken(r, true);
         if (ovnha_resident_is_serving(r)) {
             ovnha_resident_accept_served_files(r);

@@ -6,8 +6,6 @@
 #include "agent/resident/sync.h"
 #include "agent/state/bounded_io.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* Written in failed_promotion.c. */
 struct resident_failure {
     bool is_noted; /* a promotion began here, and no node has served since */
@@ -46,7 +44,7 @@ struct resident_sync {
     struct ovnha_repl_state awaited;
 
     /* In sync and quorate without interruption, so a promotion need not wait for the
-     * peers' reports.  Written only in sync.c. */
+     * peers' reports. */
     bool lived_through;
 
     struct ovnha_promotion_facts judgement;
@@ -55,7 +53,6 @@ struct resident_sync {
     bool unbroken;
     bool kept_power;
 
-    /* power_wait.c */
     bool had_final_barrier;            /* as the other nodes were last told */
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
 
@@ -73,20 +70,11 @@ void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */
 void ovnha_sync_watch_promotion(struct resident *r);
 
-/* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
-void ovnha_sync_continuity_established(struct resident *r);
-
 /* Whether the next update of the CIB is not due yet. */
 bool ovnha_sync_postpones_sharing(const struct resident *r);
 /* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                                                const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
-/* Initializes `facts` with the nodes and their records. */
-void ovnha_sync_gather_reports(const struct resident *r,
-                               struct ovnha_promotion_facts *facts);
-/* Sets the facts for the wait of a node that lost power.  Add the reports first. */
-void ovnha_sync_add_power_facts(const struct resident *r,
-                                struct ovnha_promotion_facts *facts);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gathers the replication states that the nodes and the CIB report. */
+/* Gathers the facts of libovnha/protocol/promotion.h. */
 #include "private.h"
 
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/view.h"
 
 static void add_report(struct ovnha_promotion_facts *facts,
@@ -41,6 +42,7 @@ static void add_own_report(const struct resident *r, struct ovnha_promotion_fact
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
+    ovnha_text_copy(own.final_barrier, OVNHA_UUID_SIZE, ovnha_final_state_barrier(r));
     ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
     if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||
         r->sync->unreadable[0]) {
@@ -83,8 +85,7 @@ static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *f
     }
 }
 
-void ovnha_sync_gather_reports(const struct resident *r,
-                               struct ovnha_promotion_facts *facts)
+static void gather_reports(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
     memset(facts, 0, sizeof *facts);
     ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
@@ -102,6 +103,61 @@ bool ovnha_sync_shared_is_foreign(const struct resident *r)
     if (!ovnha_promotion_are_unrelated(ovnha_sync_shared(r), &r->sync->record)) {
         return false;
     }
-    ovnha_sync_gather_reports(r, &facts);
+    gather_reports(r, &facts);
     return ovnha_promotion_shared_is_foreign(&facts);
+}
+
+static bool is_complete(const struct resident *r)
+{
+    return r->sync->complete_in[0] &&
+           strcmp(r->sync->complete_in, r->sync->record.generation.uuid) == 0;
+}
+
+static void list_online(const struct resident *r, struct ovnha_voters *online)
+{
+    const struct ovnha_cluster_nodes *nodes = ovnha_membership_nodes(r);
+
+    for (size_t i = 0; i < nodes->n; i++) {
+        if (ovnha_resident_is_cluster_member(r, nodes->node[i].id)) {
+            ovnha_voters_put(online, nodes->node[i].name, "");
+        }
+    }
+}
+
+void ovnha_sync_update_judgement(struct resident *r)
+{
+    struct ovnha_promotion_facts *facts = &r->sync->judgement;
+
+    gather_reports(r, facts);
+    list_online(r, &facts->online);
+    facts->complete = is_complete(r);
+    facts->attachments = *ovnha_instance_attachments(r);
+    ovnha_text_copy(facts->former_active, sizeof facts->former_active,
+                    ovnha_view_former_active(r));
+    ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, ovnha_peers_withdrawn(r));
+    facts->marks_known = ovnha_instance_marks_known(r);
+    facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
+    facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
+    memcpy(facts->marks, ovnha_instance_marks(r), sizeof facts->marks);
+
+    /* The revision that admitted a diverged replica may be known only to other nodes. */
+    struct ovnha_repl_state newest;
+
+    if (ovnha_instance_has_diverged(r) && ovnha_promotion_newest(facts, &newest)) {
+        const struct ovnha_member *own = ovnha_members_find(&newest.in_sync, facts->self);
+
+        if (own) {
+            ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, own->attachment);
+        }
+    }
+}
+
+void ovnha_sync_check_completeness(struct resident *r)
+{
+    if (!r->sync->unbroken && ovnha_resident_quorum(r) == OVNHA_YES &&
+        !ovnha_resident_serving_peer(r) && !is_complete(r) &&
+        !ovnha_storage_is_replaced(r) && ovnha_final_state_matches(r)) {
+        ovnha_text_copy(r->sync->complete_in, sizeof r->sync->complete_in,
+                        r->sync->record.generation.uuid);
+    }
 }

@@ -2,26 +2,8 @@
 /* The state of the sync module, and access to it. */
 #include "private.h"
 
-#include <assert.h>
-#include <stdlib.h>
-
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"
-
-struct resident_sync *ovnha_sync_create(struct resident_base *base)
-{
-    struct resident_sync *self = calloc(1, sizeof *self);
-
-    if (self) {
-        base->record = &self->record;
-    }
-    return self;
-}
-
-void ovnha_sync_destroy(struct resident_sync *sync)
-{
-    free(sync);
-}
 
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r)
 {
@@ -56,12 +38,6 @@ bool ovnha_sync_is_unbroken(const struct resident *r)
 void ovnha_sync_continuity_lost(struct resident *r)
 {
     r->sync->lived_through = false;
-}
-
-void ovnha_sync_continuity_established(struct resident *r)
-{
-    assert(ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r)));
-    r->sync->lived_through = true;
 }
 
 const char *ovnha_resident_write_trouble(const struct resident *r)

@@ -11,8 +11,6 @@
 
 #include "private.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include <qb/qblog.h>

@@ -7,7 +7,6 @@
 #include <qb/qblog.h>
 
 #include <ovnha/log_line.h>
-#include <ovnha/text.h>
 
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

@@ -11,8 +11,6 @@
 #include "libovnha/protocol/standing.h"
 #include "libovnha/rules/slow_replica.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* A gate that fails more often than this within a minute is not restarted again. */
 #define GATE_RESTARTS_MAX 5
 

@@ -2,7 +2,6 @@
 /* Describes synchronous mode for `ovnha status` and the node attribute. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "agent/resident/peers.h"

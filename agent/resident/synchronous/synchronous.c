@@ -3,8 +3,6 @@
 #include "private.h"
 
 #include <fcntl.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -16,21 +14,6 @@
 /* Enough for all restarts if each fails at once.  Waiting longer would not help: replicas
  * that have lost their sessions stop offering themselves for promotion. */
 #define RECOVERY_MS 5000
-
-struct resident_synchronous *ovnha_synchronous_create(struct resident_base *base)
-{
-    struct resident_synchronous *self = calloc(1, sizeof *self);
-
-    if (self) {
-        base->n_gates = &self->n_gates;
-    }
-    return self;
-}
-
-void ovnha_synchronous_destroy(struct resident_synchronous *synchronous)
-{
-    free(synchronous);
-}
 
 enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p)
 {

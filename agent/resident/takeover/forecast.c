@@ -33,20 +33,13 @@ static const char *target_of(const struct resident *r)
     return ovnha_peers_at(r, r->takeover->forecast_peer)->state.node;
 }
 
-/* Opens a provider of its own, because the daemon's connections are in use. */
 static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
     struct answer *answer = call->data;
+    const enum ovnha_result result = r->cluster->ops->forecast_move(
+        r->cluster, target_of(r), &answer->forecast, call->err);
 
-    if (!own.ops->open(&own)) {
-        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
-    }
-    const enum ovnha_result result =
-        own.ops->forecast_move(&own, target_of(r), &answer->forecast, call->err);
-
-    own.ops->close(&own);
     /* Only a trial needs a way back. */
     answer->blocks_replicas = ovnha_reachability_trial(r).turn &&
                               ovnha_return_path_is_blocked(r->context, target_of(r));

@@ -7,8 +7,6 @@
 #include "agent/resident/takeover.h"
 #include "libovnha/rules/carrier.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 struct cib_version {
     char text[48]; /* OVNHA_CIB_VERSION, or "" */
 };

@@ -6,9 +6,6 @@
  * in the first place. */
 #include "private.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>

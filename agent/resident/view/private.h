@@ -5,8 +5,6 @@
 #include "agent/loop/child.h"
 #include "agent/resident/view.h"
 
-/* Only the files in this directory, and tests, include this header. */
-
 /* A request to the child and its result, in shared memory. */
 struct view_request {
     struct ovnha_repl_state fresh;   /* to swap for the view's record; empty for a read */

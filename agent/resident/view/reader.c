@@ -10,17 +10,12 @@
 static void serve(int fd, void *aux)
 {
     const struct resident *r = aux;
-    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
     char byte;
 
-    if (!own.ops->open(&own)) {
-        return;
-    }
     while (recv(fd, &byte, 1, 0) == 1) {
-        ovnha_view_execute(&own, r->viewer->request);
+        ovnha_view_execute(r->cluster, r->viewer->request);
         (void)send(fd, &byte, 1, MSG_NOSIGNAL);
     }
-    own.ops->close(&own);
 }
 
 enum ovnha_result ovnha_view_reader_send(struct resident *r,

@@ -2,9 +2,7 @@
 /* Keeps the cluster view up to date. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include <qb/qblog.h>
 
@@ -25,30 +23,6 @@
 #define RETRY_MAX_MS   4000
 
 #define SILENT "the CIB is not responding: check that pacemaker-based is running"
-
-struct resident_viewer *ovnha_view_create(void)
-{
-    struct resident_viewer *viewer = calloc(1, sizeof *viewer);
-    void *request = viewer ? mmap(NULL, sizeof *viewer->request, PROT_READ | PROT_WRITE,
-                                  MAP_SHARED | MAP_ANONYMOUS, -1, 0)
-                           : MAP_FAILED;
-
-    if (request == MAP_FAILED) {
-        free(viewer);
-        return NULL;
-    }
-    viewer->child = OVNHA_CHILD_NONE;
-    viewer->request = request;
-    return viewer;
-}
-
-void ovnha_view_destroy(struct resident_viewer *viewer)
-{
-    if (viewer) {
-        munmap(viewer->request, sizeof *viewer->request);
-    }
-    free(viewer);
-}
 
 /*
  * Results.

@@ -16,11 +16,11 @@ readonly ADVISORY_SUITES=(check-newest)
 
 # The main job on real clusters, and real servers that need neither root nor namespaces.
 readonly MAIN_CLUSTER='cluster/test-(power-off|crash|switchover|synchronous|two-nodes)'
-readonly MAIN_CHECKS='tests/(unit|policy)/[^.]+|tests/integration/test_(daemon|ordering_probe|row_store|unixctl|verify)_real'
+readonly MAIN_CHECKS='tests/(unit|policy|decision)/[^.]+|tests/integration/test_(daemon|ordering_probe|row_store|unixctl|verify)_real'
 # These inspect the optimized build, or are too slow with sanitizers.
 readonly NEVER_SANITIZED='tests/(packaging|model)/.+|tests/released/test_released_library\.sh'
 # CI runs these with sanitizers, and the others in the optimized build.
-readonly SANITIZED_IN_CI='tests/(unit|policy|fuzz|released)/.+|tests/simulation/.+/(order|lasting)'
+readonly SANITIZED_IN_CI='tests/(unit|policy|decision|fuzz|released)/.+|tests/simulation/.+/(order|lasting)'
 
 # A release runs these on Debian 12, and all other cluster and field tests on Debian 13.
 # - OVN's own agent cannot start on Debian 13: ovn-ctl misreads the sync-status of Open vSwitch 3.5.

@@ -393,6 +393,7 @@ void ovnha_resident_beat(struct resident *r)
     } else if (ovnha_peers_owes_positions(r) && take_sample(r)) {
         ovnha_resident_tell_beat(r);
     }
+    ovnha_resident_turn_by(r, r->peers->beat.due);
 }
 
 /* Returns true if a connection has changed. */

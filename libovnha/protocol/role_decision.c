@@ -559,8 +559,8 @@ static void weigh_impediments(struct turn *t, bool is_promotable)
  * The decision.
  */
 
-/* A lagging replica that waits gives up its score at once, unless the first heartbeat of
- * the new active node is still to come. */
+/* A replica that gives way gives up its score at once.  So does a lagging one that waits,
+ * unless the first heartbeat of the new active node is still to come. */
 static bool is_score_due(struct turn *t)
 {
     const struct ovnha_role_facts *f = t->facts;
@@ -584,7 +584,7 @@ static bool is_score_due(struct turn *t)
         .converting = (is_between && (f->is_promoting || f->node.hands_over)) ||
                       (servers == OVNHA_COPY_SELF_PROMOTED && f->is_promoting),
         .left_out = servers == OVNHA_COPY_BACKUP && f->holder.is_present &&
-                    !(t->better_node && f->holder.knows_generation),
+                    !t->successor && !(t->better_node && f->holder.knows_generation),
         .unsucceeded = is_unsucceeded,
         .moved_at = memory->generation_seen_at,
         .demoted_at = memory->demoted_at};

@@ -164,7 +164,9 @@ static bool set_standing(struct scene *scene, char *word)
     if (!word) {
         return false;
     }
-    if (strcmp(word, "active") == 0) {
+    if (strcmp(entry.node, "generation") == 0) {
+        ovnha_text_copy(record->generation.uuid, OVNHA_UUID_SIZE, word);
+    } else if (strcmp(word, "active") == 0) {
         ovnha_text_copy(record->active, sizeof record->active, entry.node);
     } else if (strcmp(word, "in-sync") == 0) {
         ovnha_repl_join(record, entry.node, "");

@@ -31,8 +31,18 @@ static char *find_attribute(const struct host *host, const char *what)
     return NULL;
 }
 
+/* The order of the in-sync nodes is that in which they happened to join. */
 void store_attribute(const struct host *host, const char *name, const char *value)
 {
+    char sorted[64] = "";
+
+    for (size_t i = 0; i < n_hosts && strcmp(name, "in-sync") == 0; i++) {
+        if (strstr(value, hosts[i].name)) {
+            snprintf(sorted + strlen(sorted), sizeof sorted - strlen(sorted), " %.15s",
+                     hosts[i].name);
+        }
+    }
+    value = sorted[0] ? sorted + 1 : value;
     ovnha_text_copy(find_attribute(host, name), sizeof attributes[0][0], value);
 }
 
@@ -77,7 +87,7 @@ void people_see_who_is_in_sync(void **state)
     active->managed.is_banned = true;
     pass(WRITTEN_MS);
     assert_shows(active, "in-sync", "none");
-    assert_shows(others[0], "in-sync", "node2 node3 node1");
+    assert_shows(others[0], "in-sync", "node1 node2 node3");
 }
 
 /* The certificate is `age` days old and lasts `life` days.  A new daemon reads it. */

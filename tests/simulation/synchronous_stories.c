@@ -426,6 +426,17 @@ static void a_gate_that_cannot_start_moves_the_role(void **state)
 }
 
 /* The host is lost before or after the periodic check has found the obstacle. */
+static void assert_reports_obstacle(struct host *host)
+{
+    json_t *status = ask_helper(host, "ovnha/status", "");
+    const char *obstacle = "";
+
+    json_unpack(status, "{s:{s:{s:{s:s}}}}", "nodes", host->name, "synchronous",
+                "obstacle", &obstacle);
+    assert_string_equal(obstacle, "the port is in use");
+    json_decref(status);
+}
+
 static void a_replica_whose_gate_cannot_start_is_passed_over(void **state)
 {
     (void)state;
@@ -438,7 +449,7 @@ static void a_replica_whose_gate_cannot_start_is_passed_over(void **state)
         pass(SETTLE_MS);
         assert_ptr_equal(the_active(), others[1 - k % 2]);
         assert_true(acknowledges_within(200));
-        assert_reports(others[k % 2], "obstacle", "\"the port is in use\"");
+        assert_reports_obstacle(others[k % 2]);
         others[k % 2]->obstacle = NULL;
         power_on(active);
         assert_all_is_well();
@@ -454,7 +465,7 @@ static void an_incomplete_check_keeps_the_previous_result(void **state)
         pass(7000);
         others[0]->cannot_check_gate = others[1]->cannot_check_gate = true;
         pass(7000);
-        assert_reports(others[k], "obstacle", "\"the port is in use\"");
+        assert_reports_obstacle(others[k]);
         power_off(active);
         pass(SETTLE_MS);
         assert_ptr_equal(the_active(), others[1 - k]);

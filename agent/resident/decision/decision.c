@@ -5,6 +5,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 
 void ovnha_decision_destroy(struct resident_decision *decision)
 {
@@ -34,6 +35,9 @@ void ovnha_decision_keep(struct resident *r)
     ovnha_decision_probe_holder(r);
     if (self->last.verdict.candidacy != OVNHA_MAY_NOT) {
         ovnha_sync_check_completeness(r);
+    }
+    if (self->last.takeover.motive) {
+        ovnha_view_refresh(r); /* a lifted ban must count before another node gives way */
     }
     if (self->last.asks_about != OVNHA_NO_PEER) {
         ovnha_takeover_request_forecast(r, (size_t)self->last.asks_about);

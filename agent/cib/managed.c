@@ -34,6 +34,17 @@ bool ovnha_managed_in_cib(const struct ovnha_config *config, const char *resourc
            is_resource_managed(config, ovnha_resource_find(config->resources, resource));
 }
 
+const char *ovnha_promoted_max(const struct ovnha_config *config, const char *resource)
+{
+    const xmlNode *top =
+        ovnha_resource_top(ovnha_resource_find(config->resources, resource));
+    const char *max = ovnha_resource_bundle(top)
+                          ? ovnha_xml_get(ovnha_bundle_runtime(top), "promoted-max")
+                          : ovnha_config_meta(config, top, "promoted-max");
+
+    return max ? max : ovnha_config_meta(config, top, "master-max");
+}
+
 /*
  * From the status XML.
  */

@@ -21,6 +21,8 @@
  * unmanaged instance stays writable without quorum. */
 bool ovnha_managed_in_cib(const struct ovnha_config *config, const char *resource,
                           const char *node);
+/* The number of instances that Pacemaker promotes, as it is written; or NULL. */
+const char *ovnha_promoted_max(const struct ovnha_config *config, const char *resource);
 
 /*
  * From the output of "crm_mon --output-as=xml".  'status' is its root element.

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_CLUSTER_CIB_H
 #define OVNHA_AGENT_CLUSTER_CIB_H
 
-#include "libovnha/protocol/repl_state.h"
+#include "provider.h"
 
 /* What the helper reads in the CIB, and the record's copy there: a permanent crm_config
  * value, for everyone to see.
@@ -58,12 +58,8 @@ json_t *ovnha_cib_bans(struct ovnha_cib *cib);
 enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char *file,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether a node is known to be off, as Pacemaker sees it: not a member, and fenced or
- * gone in order (*went).  Where fencing is switched off, whoever did that has said that a
- * node that cannot be seen is off: that is *off without *went. */
-enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
-                                        bool *off, bool *went,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node, struct ovnha_node_state *state,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Put `fresh` in the place of exactly `old`; OVNHA_ERR_CONFLICT when the CIB holds
  * anything else.  An `old` that does not exist means that there is none yet. */

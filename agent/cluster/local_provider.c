@@ -204,11 +204,11 @@ static json_t *local_get_bans(const struct ovnha_provider *p)
     return ovnha_cib_bans(local_of(p)->cib);
 }
 
-static enum ovnha_result local_node_is_off(const struct ovnha_provider *p,
-                                           const char *node, bool *off, bool *went,
-                                           struct ovnha_err *err)
+static enum ovnha_result local_get_node(const struct ovnha_provider *p, const char *node,
+                                        struct ovnha_node_state *state,
+                                        struct ovnha_err *err)
 {
-    return ovnha_cib_node_is_off(local_of(p)->cib, node, off, went, err);
+    return ovnha_cib_node_state(local_of(p)->cib, node, state, err);
 }
 
 static enum ovnha_result local_get_ended(const struct ovnha_provider *p, const char *node,
@@ -287,7 +287,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .get_property = local_get_property,
     .is_managed = local_is_managed,
     .get_bans = local_get_bans,
-    .node_is_off = local_node_is_off,
+    .get_node = local_get_node,
     .get_ended = local_get_ended,
     .saved_version = local_saved_version,
     .saved_is_unmanaged = local_saved_is_unmanaged,

@@ -58,6 +58,16 @@ typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t
 /* Reads like a cluster property: the promotion score of this host in the CIB. */
 #define OVNHA_CIB_SCORE "#score"
 
+/* Likewise: the promoted-max of the resource, or "". */
+#define OVNHA_CIB_PROMOTED_MAX "#promoted-max"
+
+/* What Pacemaker knows of the instance on a node. */
+struct ovnha_node_state {
+    bool went;   /* the node was fenced or has shut down, or the instance is stopped */
+    bool is_off; /* that, or the node is absent and fencing is disabled */
+    bool is_unfenced; /* fencing is enabled, and the instance ran when it was last seen */
+};
+
 /* What follows from a lost connection. */
 enum ovnha_outage {
     OVNHA_OUTAGE_FINAL,   /* treat it as the loss of Corosync */
@@ -161,11 +171,9 @@ struct ovnha_provider_class {
     /* The nodes that must not be promoted, as a new object {NODE: CONSTRAINT-ID}; NULL
      * on failure. */
     json_t *(*get_bans)(const struct ovnha_provider *p);
-    /* *went: the node was fenced or has shut down cleanly.  *off: that, or it is absent
-     * and fencing is disabled. */
-    enum ovnha_result (*node_is_off)(const struct ovnha_provider *p, const char *node,
-                                     bool *off, bool *went,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+    enum ovnha_result (*get_node)(const struct ovnha_provider *p, const char *node,
+                                  struct ovnha_node_state *state,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
     /* OVNHA_ATTRIBUTE_ENDED of `node`, or "".  Only a proxied daemon asks. */
     enum ovnha_result (*get_ended)(const struct ovnha_provider *p, const char *node,
                                    char generation[OVNHA_UUID_SIZE],

@@ -30,6 +30,7 @@ bool ovnha_notification_needs_demote(const struct ovnha_invocation *invocation)
     return notify->type == OVNHA_NOTIFY_PRE &&
            strcmp(notify->operation, "promote") == 0 && notify->promote.n > 0 &&
            !ovnha_names_contain(&notify->promote, invocation->node) &&
+           !ovnha_names_contain(&notify->promoted, invocation->node) &&
            was_active(invocation);
 }
 

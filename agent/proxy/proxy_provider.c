@@ -338,20 +338,18 @@ static json_t *remote_get_bans(const struct ovnha_provider *p)
 }
 
 /* `node` is a host, so the fencing of its guest does not count. */
-static enum ovnha_result remote_node_is_off(const struct ovnha_provider *p,
-                                            const char *node, bool *off, bool *went,
-                                            struct ovnha_err *err)
+static enum ovnha_result remote_get_node(const struct ovnha_provider *p, const char *node,
+                                         struct ovnha_node_state *state,
+                                         struct ovnha_err *err)
 {
     json_t *reply;
-    int is_off = 0, has_gone = 0;
     const enum ovnha_result result =
         call(p, "node-is-off", json_pack("{s:s}", "node", node), &reply, err);
-    const bool valid =
-        json_unpack(reply, "{s:b,s:b}", "off", &is_off, "went", &has_gone) == 0;
 
-    *off = valid && is_off;
-    *went = valid && has_gone;
-    return conclude(result, reply, valid, err);
+    state->went = json_is_true(json_object_get(reply, "went"));
+    state->is_off = json_is_true(json_object_get(reply, "off"));
+    state->is_unfenced = json_is_true(json_object_get(reply, "unfenced"));
+    return conclude(result, reply, json_is_boolean(json_object_get(reply, "off")), err);
 }
 
 static enum ovnha_result remote_get_ended(const struct ovnha_provider *p,
@@ -450,7 +448,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .get_property = remote_get_property,
     .is_managed = remote_is_managed,
     .get_bans = remote_get_bans,
-    .node_is_off = remote_node_is_off,
+    .get_node = remote_get_node,
     .get_ended = remote_get_ended,
     .saved_version = remote_saved_version,
     .saved_is_unmanaged = remote_saved_is_unmanaged,

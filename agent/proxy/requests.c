@@ -105,7 +105,8 @@ static enum ovnha_result get_property(struct call *call)
 
     if (!name ||
         (strcmp(name, "no-quorum-policy") != 0 && strcmp(name, "OVN_REPL_INFO") != 0 &&
-         strcmp(name, OVNHA_CIB_VERSION) != 0 && strcmp(name, OVNHA_CIB_SCORE) != 0)) {
+         strcmp(name, OVNHA_CIB_VERSION) != 0 && strcmp(name, OVNHA_CIB_SCORE) != 0 &&
+         strcmp(name, OVNHA_CIB_PROMOTED_MAX) != 0)) {
         return invalid(call, "name");
     }
     const enum ovnha_result result = call->cluster->ops->get_property(
@@ -142,15 +143,16 @@ static enum ovnha_result get_bans(struct call *call)
 static enum ovnha_result node_is_off(struct call *call)
 {
     const char *node = get_node(call);
-    bool off = false, went = false;
+    struct ovnha_node_state state = {0};
 
     if (!node) {
         return invalid(call, "node");
     }
     const enum ovnha_result result =
-        call->cluster->ops->node_is_off(call->cluster, node, &off, &went, &call->err);
+        call->cluster->ops->get_node(call->cluster, node, &state, &call->err);
 
-    call->values = json_pack("{s:b,s:b}", "off", off, "went", went);
+    call->values = json_pack("{s:b,s:b,s:b}", "off", state.is_off, "went", state.went,
+                             "unfenced", state.is_unfenced);
     return result;
 }
 

@@ -10,9 +10,9 @@
 struct resident_view_node {
     char name[OVNHA_NODE_SIZE];
     bool is_unmanaged;
-    bool is_off, went;           /* as in provider.h */
-    char ban[OVNHA_NODE_SIZE];   /* the constraint that bans it from the role, or "" */
-    char ended[OVNHA_UUID_SIZE]; /* OVNHA_ATTRIBUTE_ENDED; read only in a bundle */
+    struct ovnha_node_state state; /* not read for this node */
+    char ban[OVNHA_NODE_SIZE];     /* the constraint that bans it from the role, or "" */
+    char ended[OVNHA_UUID_SIZE];   /* OVNHA_ATTRIBUTE_ENDED; read only in a bundle */
 };
 
 /* Whether this node is unmanaged.  Without the CIB, Pacemaker's saved file updates it. */
@@ -36,6 +36,7 @@ struct resident_view {
     bool is_unmanaged;                   /* the resource as a whole */
     char no_quorum_policy[32];           /* "" means the default, stop */
     char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
+    bool promotes_several;               /* promoted-max is above 1 */
     bool lacks_score; /* this node is known to have no promotion score */
     size_t n_nodes;
     struct resident_view_node node[OVNHA_NODES_MAX]; /* this node is the first */

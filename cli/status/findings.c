@@ -368,6 +368,7 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         moving = moving || (seen->online && (strcmp(seen->pending_op, "Promoting") == 0 ||
                                              strcmp(seen->pending_op, "Demoting") == 0));
     }
+    ovnha_find_promoted_max(f, &o->cluster);
     (void)ovnha_find_several_promoted(f, &o->cluster);
     if (n == 0 && moving) {
         ovnha_findings_add(
@@ -379,17 +380,8 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
                            "no node is promoted: target-role=%s is set for %s",
                            target_role, o->top);
         ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
-    } else if (n == 0 && o->holder_untracked) {
-        const char *holder = o->cluster.record.active;
-
-        ovnha_findings_add(
-            f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
-            "no node is promoted: %s may still accept writes outside the cluster",
-            holder);
-        ovnha_advise(f,
-                     "start the cluster on %s, after adding that node again if it was "
-                     "removed; or stop its clients and power it off",
-                     holder);
+    } else if (o->holder_untracked && (n == 0 || !o->holder_serves)) {
+        ovnha_find_silent_holder(f, &o->cluster);
     } else if (n == 0 && (!all_in_sync_are_banned(o) || o->n_awaited > 0)) {
         say_nobody(o, f);
     }

@@ -43,6 +43,7 @@ enum ovnha_finding_trait {
     X(NO_QUORUM, "no-quorum", 0)                                                         \
     X(NO_FENCING, "no-fencing", 0)                                                       \
     X(SEVERAL_PROMOTED, "several-promoted", 0)                                           \
+    X(PROMOTED_MAX, "promoted-max", 0)                                                   \
     X(UNCLEAN, "unclean", 0)                                                             \
     X(JOINING, "joining", 0)                                                             \
     X(OFFLINE, "offline", 0)                                                             \

@@ -122,6 +122,24 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
     return true;
 }
 
+void ovnha_find_promoted_max(struct ovnha_findings *f,
+                             const struct ovnha_cli_cluster *cluster)
+{
+    const char *name =
+        ovnha_cli_meta(cluster->db, "promoted-max") ? "promoted-max" : "master-max";
+    const char *max = ovnha_cli_meta(cluster->db, name);
+
+    if (max && ovnha_cli_score(max) > 1) {
+        ovnha_findings_add(
+            f, OVNHA_WARNING, OVNHA_FINDING_PROMOTED_MAX, "",
+            "%s is %s, but only one node may be promoted: no switchover is possible",
+            name, max);
+        ovnha_by_pcs(f, "pcs resource meta %s %s=1", ovnha_cli_top_of(cluster->db), name);
+        ovnha_by_crm(f, "crm resource meta %s set %s 1", ovnha_cli_top_of(cluster->db),
+                     name);
+    }
+}
+
 /*
  * Nodes.
  */
@@ -388,6 +406,38 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
         return false;
     }
     return true;
+}
+
+void ovnha_find_silent_holder(struct ovnha_findings *f,
+                              const struct ovnha_cli_cluster *cluster)
+{
+    const char *name = cluster->record.active;
+    const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
+
+    ovnha_findings_add(
+        f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
+        "no node is promoted: %s may still accept writes outside the cluster", name);
+    if (!node || ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF) {
+        ovnha_advise(
+            f,
+            "start the cluster on %s, after adding that node again if it was removed; "
+            "or stop its clients and power it off",
+            name);
+        return;
+    }
+    if (cluster->maintenance_mode || node->maintenance) {
+        ovnha_by_remedy(f, "",
+                        cluster->maintenance_mode ? OVNHA_END_MAINTENANCE_MODE
+                                                  : OVNHA_END_MAINTENANCE,
+                        cluster->maintenance_mode ? "" : name);
+    } else {
+        by_management(f, cluster);
+    }
+    ovnha_advise(
+        f,
+        "end the maintenance, so that Pacemaker fences %s; or, if it is still running, "
+        "restore its network and start its cluster",
+        name);
 }
 
 /*

@@ -31,6 +31,10 @@ void ovnha_find_no_fencing(struct ovnha_findings *findings, enum ovnha_severity 
                            const struct ovnha_cli_cluster *cluster);
 void ovnha_find_mixed_versions(struct ovnha_findings *findings);
 
+void ovnha_find_promoted_max(struct ovnha_findings *f,
+                             const struct ovnha_cli_cluster *cluster);
+void ovnha_find_silent_holder(struct ovnha_findings *f,
+                              const struct ovnha_cli_cluster *cluster);
 bool ovnha_find_several_promoted(struct ovnha_findings *findings,
                                  const struct ovnha_cli_cluster *cluster);
 

@@ -226,7 +226,8 @@ struct ovnha_overview {
     bool helper_older;                   /* it knows of this node only */
     bool may_ask;                        /* who runs this may ask it: is root */
     bool serving;
-    bool holder_untracked; /* the recorded active node has open ports, but no daemon */
+    bool holder_untracked; /* the recorded active node may serve, but has no daemon */
+    bool holder_serves;
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     size_t n_awaited;

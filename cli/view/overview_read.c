@@ -563,6 +563,7 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
             "this command");
     }
     overview->serving = flag(judged, "serving");
+    overview->holder_serves = flag(judged, "holder-serves");
     overview->holder_untracked = flag(judged, "holder-untracked");
     WORD(judged, "candidacy", overview->candidacy);
     WORD(judged, "reason", overview->reason);

@@ -8,6 +8,8 @@
 #include <ovnha/publication.h>
 #include <ovnha/text.h>
 
+#include "libovnha/protocol/majority.h"
+
 /* Pacemaker moves the virtual IP for each promotion, so a claim that the holder has
  * ignored is not repeated sooner. */
 #define HOLDER_STAYS_MS 300000
@@ -21,6 +23,7 @@ struct turn {
     struct ovnha_role_decision *out;
 
     const char *better_node; /* for which this lagging node waits, or NULL */
+    const char *voter;       /* without which it has no majority, or NULL */
     const char *successor;   /* to which it gives way, or NULL */
     bool is_active;          /* its servers are, or may be behind their silence */
 };
@@ -100,6 +103,9 @@ static void decide_verdict(struct turn *t)
          "its instance is stopped", NULL, code},
         /* The header lists these conditions. */
         {"replication", data != OVNHA_MAY, data, verdict->reason, NULL, code},
+        {"vote-missing", t->memory->awaits_vote, OVNHA_MUST_WAIT,
+         "is waiting for the vote of %s, or for Pacemaker to confirm that it is off",
+         t->voter, OVNHA_REASON_AWAITS_VOTERS},
         {"lagging", t->better_node, OVNHA_MUST_WAIT,
          "is waiting for %s, which may have writes that this lagging replica lacks",
          t->better_node, OVNHA_REASON_AWAITS_NODES},
@@ -137,6 +143,9 @@ static void decide_score(struct turn *t)
          .text = "its servers are in an inconsistent or unknown state"},
         {"not-promotable", !t->is_active && verdict->candidacy != OVNHA_MAY, NEVER,
          .text = verdict->reason},
+        {"promoted-max", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS &&
+                         f->promotes_several, NEVER,
+         "leaves the role to %s, because promoted-max is not 1", .subject = f->record->active},
         {"holder-stays", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS, NEVER,
          "leaves the role to %s, which Pacemaker cannot demote", .subject = f->record->active},
         {"mistaken", is_replica_score(score) && t->memory->is_mistaken, NEVER,
@@ -209,6 +218,8 @@ static void decide_response(struct turn *t, const struct ovnha_order_facts *orde
                                d->sound_role == OVNHA_ROLE_ACTIVE;
     const bool is_succeeded = order->has_yielded || !f->node.is_recorded;
     const struct row *row = first((const struct row[]){
+        /* A restart would erase that this node has stayed in sync, and fencing waits for it. */
+        {"stalled", order->has_stalled, .result = OVNHA_RESPONSE_DEMOTE},
         {"awaits-view", f->awaits_view || order->awaits_view, .result = OVNHA_RESPONSE_WAIT},
         {"awaits-peers", promotes && d->verdict.candidacy == OVNHA_MUST_WAIT && f->awaits_peers,
          .result = OVNHA_RESPONSE_WAIT},
@@ -312,8 +323,9 @@ static enum ovnha_active_state find_active_state(const struct ovnha_role_facts *
                : OVNHA_ACTIVE_RETIRED;
 }
 
-/* A managed node makes itself read-only when it loses Corosync or the quorum.  The
- * virtual IP cannot leave a node in maintenance, so the role must not. */
+/* A managed node makes itself read-only when it loses Corosync or the quorum.  An
+ * unmanaged one does not, so with fencing its silence proves nothing.  The virtual IP
+ * cannot leave a node in maintenance, so the role must not. */
 static void find_holder(struct turn *t)
 {
     const struct ovnha_role_facts *f = t->facts;
@@ -325,18 +337,21 @@ static void find_holder(struct turn *t)
     remember_holder(f, has_retired, t->memory);
     const bool may_serve =
         !has_retired && (h->is_member || t->memory->holder_is_unmanaged);
-    const bool must_stay = !h->is_member || h->in_maintenance ||
+    const bool must_stay = !h->is_member || h->in_maintenance || f->promotes_several ||
                            (h->is_present && h->says_rival) ||
                            f->now < t->memory->holder_stays_until;
+    const bool seems_dead =
+        !h->is_heard && h->answers == OVNHA_NO && (h->is_member || !h->is_unfenced);
 
     out->probes_holder = may_serve && !h->is_heard;
     out->holder_serves = may_serve && (h->is_heard || h->answers == OVNHA_YES);
-    out->holder = !may_serve || (out->probes_holder && h->answers == OVNHA_NO)
-                      ? OVNHA_HOLDER_GONE
-                  : must_stay ? OVNHA_HOLDER_STAYS
-                              : OVNHA_HOLDER_YIELDS;
+    out->holder = !may_serve || seems_dead ? OVNHA_HOLDER_GONE
+                  : must_stay              ? OVNHA_HOLDER_STAYS
+                                           : OVNHA_HOLDER_YIELDS;
     out->holder_untracked_at =
         out->probes_holder && t->memory->holder_is_unmanaged ? h->alive_at : 0;
+    out->outlasts_daemon = out->holder != OVNHA_HOLDER_GONE && !h->is_gated &&
+                           (t->memory->holder_is_unmanaged || f->is_unmanaged);
     out->active_state = find_active_state(f);
 }
 
@@ -408,6 +423,32 @@ static void check_replication(struct turn *t, struct ovnha_promotion_facts *repl
             peer->is_ineligible || (peer->is_legacy && replication->reports_overdue);
     }
     t->out->code = ovnha_promotion_decide(replication, &t->out->verdict);
+}
+
+/* Only an estimate: the commit rule in duty.c also knows IDs and changes of the voters.
+ */
+static void count_votes(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_voters *voters = &f->record->voters;
+    struct ovnha_tally tally = {.members = voters->n};
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const struct ovnha_peer_facts *peer = find_peer(f, voters->voter[i].node);
+
+        if (peer->is_present ||
+            strcmp(voters->voter[i].node, f->replication->self) == 0) {
+            tally.with++;
+        } else if (peer->is_off) {
+            tally.off++;
+        } else {
+            t->voter = voters->voter[i].node;
+        }
+    }
+    t->out->lacks_votes = t->voter && !ovnha_tally_may_write(&tally) &&
+                          !ovnha_repl_has_only(f->record, f->replication->self);
+    t->memory->awaits_vote = t->out->lacks_votes && (t->memory->awaits_vote ||
+                                                     (f->order && f->order->has_stalled));
 }
 
 /* A lagging node is the last resort.  While no node serves, it waits for any in-sync
@@ -599,8 +640,10 @@ static void respond(struct turn *t, const struct ovnha_order_facts *order)
         !(order->is_ordered || order->is_probe)) {
         return;
     }
-    t->memory->is_mistaken = t->out->response == OVNHA_RESPONSE_SKIP &&
-                             (order->action == OVNHA_PROMOTE || order->expects_promoted);
+    t->memory->is_mistaken =
+        order->has_stalled ||
+        (t->out->response == OVNHA_RESPONSE_SKIP &&
+         (order->action == OVNHA_PROMOTE || order->expects_promoted));
     if (order->has_claimed && order->is_overdue) {
         t->memory->holder_stays_until = t->facts->now + HOLDER_STAYS_MS;
     }
@@ -617,6 +660,7 @@ void ovnha_role_decide(const struct ovnha_role_facts *facts,
     find_role(&t);
     find_holder(&t);
     check_replication(&t, &replication);
+    count_votes(&t);
     const bool has_data = decision->verdict.candidacy == OVNHA_MAY &&
                           !facts->needs_restart && !facts->damage;
 

@@ -9,35 +9,38 @@
 #include "../rules/takeover.h"
 #include "promotion.h"
 
+/* clang-format off */
 /* The one decision about this node's role.  The tables in role_decision.c answer four
  * questions, each with the first row that applies:
  *
  *   verdict      Does the data allow a promotion?
- *   score        Should Pacemaker choose this node?  It takes the highest score, and
- * never -INFINITY.  Bans, standby and maintenance are Pacemaker's own matter. publication
- * Is that score sent to Pacemaker now? response     What becomes of an operation that
- * Pacemaker has ordered?
+ *   score        Should Pacemaker choose this node?  It takes the highest score, and never
+ *                -INFINITY.  Bans, standby and maintenance are Pacemaker's own matter.
+ *   publication  Is that score sent to Pacemaker now?
+ *   response     What becomes of an operation that Pacemaker has ordered?
  *
- * The row "replication" stands for these conditions, which promotion.c checks.  The
- * *record* is the replication state, and the reason codes are in parentheses.
+ * The row "replication" stands for these conditions, which promotion.c checks.  The *record*
+ * is the replication state, and the reason codes are in parentheses.
  *
  *   quorum         The cluster has quorum (awaits-quorum).
  *   valid-state    This node's record is readable (state-invalid).
  *   one-history    The newest records do not conflict (split-brain).
- *   first-start    Without any record: all nodes have reported (awaits-nodes), and no
- * other has different data (other-has-data, data-differs, state-lost). newest-state   All
- * nodes in the newest known record have reported, or a majority of the voters has, or
- * this node has stayed in sync and quorate (awaits-nodes). readable       The local
- * databases can be read (databases-unreadable). in-sync        The record lists this node
- * as in sync or as lagging (not-in-sync; or awaits-nodes while none of the listed nodes
- * has reported). own-files      No database file was replaced or reverted
- * (file-replaced). not-withdrawn  It has not declared its entry invalid, as it does when
- * it is cut off from a serving node for max_lag (may-lack-writes). marks          Each
- * database has the generation ID and its token (databases-outdated). final-barrier  It
- * has the barrier with which an in-sync node stopped (awaits-nodes). power          It
- * has kept its power, or no in-sync Corosync member may have kept its own
- * (may-lack-writes if that one is a candidate, else awaits-nodes). voters         At
- * least half of the voters can store its attempt (awaits-voters). */
+ *   first-start    Without any record: all nodes have reported (awaits-nodes), and no other
+ *                  has different data (other-has-data, data-differs, state-lost).
+ *   newest-state   All nodes in the newest known record have reported, or a majority of the
+ *                  voters has, or this node has stayed in sync and quorate (awaits-nodes).
+ *   readable       The local databases can be read (databases-unreadable).
+ *   in-sync        The record lists this node as in sync or as lagging (not-in-sync; or
+ *                  awaits-nodes while none of the listed nodes has reported).
+ *   own-files      No database file was replaced or reverted (file-replaced).
+ *   not-withdrawn  It has not declared its entry invalid, as it does when it is cut off from a
+ *                  serving node for max_lag (may-lack-writes).
+ *   marks          Each database has the generation ID and its token (databases-outdated).
+ *   final-barrier  It has the barrier with which an in-sync node stopped (awaits-nodes).
+ *   power          It has kept its power, or no in-sync Corosync member may have kept its own
+ *                  (may-lack-writes if that one is a candidate, else awaits-nodes).
+ *   voters         At least half of the voters can store its attempt (awaits-voters). */
+/* clang-format on */
 
 enum ovnha_node_role {
     OVNHA_NODE_INACTIVE, /* stopped, faulty, or a replica that does not respond */
@@ -63,8 +66,9 @@ struct ovnha_node_facts {
 struct ovnha_peer_facts {
     const char *name;
     bool is_present;
-    bool serves, measures;            /* it serves; it reports the lag of this node */
-    bool has_reported;                /* its record or its databases */
+    bool is_off;           /* or its instance is stopped, so that it casts no vote */
+    bool serves, measures; /* it serves; it reports the lag of this node */
+    bool has_reported;     /* its record or its databases */
     bool is_candidate, is_ineligible; /* from its ovnha_role_memory */
     bool is_legacy;                   /* its version does not report `is_ineligible` */
     struct ovnha_contender contender;
@@ -82,7 +86,9 @@ struct ovnha_holder_facts {
     bool was_heard, is_heard;      /* it has sent a heartbeat; recently */
     bool knows_generation;         /* the last one is from the current generation */
     bool serves, holds_role, says_unmanaged, says_rival; /* in that heartbeat */
-    bool is_unmanaged, in_maintenance, is_off;           /* in the cluster view */
+    bool is_gated;    /* it acknowledges nothing without the in-sync replicas */
+    bool is_unfenced; /* fencing is enabled, and has not ended its instance */
+    bool is_unmanaged, in_maintenance, is_off; /* in the cluster view */
     enum ovnha_tristate answers; /* all or none of its servers, in the last probe */
     ovnha_msec alive_at;         /* when a probe last found a server, or 0 */
 };
@@ -96,6 +102,7 @@ struct ovnha_order_facts {
     bool expects_promoted; /* a monitor of that role */
     bool is_overdue;       /* it has waited for as long as it can */
     bool has_claimed;      /* the last response to it was OVNHA_RESPONSE_CLAIM */
+    bool has_stalled;      /* a promote has begun, and lacks votes or the CIB */
     bool has_yielded;      /* this node has demoted itself for another node's claim */
     bool awaits_view;      /* the CIB has not been read since the operation arrived */
 };
@@ -119,6 +126,7 @@ struct ovnha_role_facts {
     bool awaits_peers; /* the other daemons have not had time to report */
     bool is_unmanaged; /* this node, for whatever reason */
     bool is_barred;    /* it alone is banned or in maintenance, or it is unfit to serve */
+    bool promotes_several; /* promoted-max is above 1, so a promote implies no demote */
     bool is_synchronous;
     int recovery_ms; /* that Pacemaker may need to restart a peer's instance */
     struct ovnha_holder_facts holder;
@@ -163,6 +171,7 @@ struct ovnha_role_memory {
     bool holder_is_heard;
     bool holder_has_left;          /* later views do not show the state that it left in */
     ovnha_msec holder_stays_until; /* it has ignored a claim */
+    bool awaits_vote;              /* since a promote has stalled */
     bool is_mistaken; /* Pacemaker takes this replica for promoted, and must demote it */
 
     /* For the nodes that lag or have lost power. */
@@ -200,17 +209,18 @@ struct ovnha_role_decision {
     enum ovnha_response response;
 
     enum ovnha_holder holder;
-    bool holder_serves; /* there is evidence for that, and not just none against it */
-    bool probes_holder; /* its servers must be asked, because its daemon is silent */
-    /* When it last showed that it may acknowledge writes without tracking the replicas.
-     */
+    bool holder_serves;   /* there is evidence for that, and not just none against it */
+    bool probes_holder;   /* its servers must be asked, because its daemon is silent */
+    bool outlasts_daemon; /* unmanaged, it would acknowledge untracked writes */
+    /* When it last showed that it may acknowledge writes and track no replica. */
     ovnha_msec holder_untracked_at;
     enum ovnha_active_state active_state; /* for a promote that Pacemaker did not order */
 
+    bool lacks_votes; /* a promotion attempt could not be committed */
+
     struct ovnha_takeover takeover;
     int asks_about; /* the peer that needs a forecast, or OVNHA_NO_PEER */
-    unsigned
-        obstacles[OVNHA_NODES_MAX];   /* that keep each peer from being the successor */
+    unsigned obstacles[OVNHA_NODES_MAX]; /* to each peer as the successor */
     bool is_impeded[OVNHA_NODES_MAX]; /* it could not take over after this node's loss */
     bool has_given_way;               /* in this generation */
     bool is_withheld;                 /* only its trial keeps it from having a score */

@@ -33,7 +33,7 @@ static const struct field general[] = {
     FACT(FLAG, is_unbroken), FACT(FLAG, has_kept_power), FACT(FLAG, has_completed),
     FACT(FLAG, needs_restart), FACT(TEXT, damage), FACT(TEXT, rewritten_file),
     FACT(TEXT, write_trouble), FACT(TEXT, interface), FACT(TEXT, gate_obstacle),
-    FACT(TEXT, hindrance), END};
+    FACT(TEXT, hindrance), FACT(FLAG, promotes_several), END};
 
 #define OF(kind, member) FIELD(ovnha_node_facts, kind, member)
 static const struct field node[] = {
@@ -46,7 +46,8 @@ static const struct field holder[] = {
     OF(FLAG, is_configured), OF(FLAG, is_member), OF(FLAG, is_present), OF(FLAG, has_stopped),
     OF(FLAG, was_heard), OF(FLAG, is_heard), OF(FLAG, knows_generation), OF(FLAG, serves),
     OF(FLAG, holds_role), OF(FLAG, says_unmanaged), OF(FLAG, says_rival),
-    OF(FLAG, is_unmanaged), OF(FLAG, in_maintenance), OF(FLAG, is_off), OF(NUMBER, answers), END};
+    OF(FLAG, is_unmanaged), OF(FLAG, in_maintenance), OF(FLAG, is_off), OF(NUMBER, answers),
+    OF(FLAG, is_unfenced), OF(FLAG, is_gated), END};
 #undef OF
 
 #define OF(kind, member) FIELD(ovnha_peer_facts, kind, member)
@@ -54,7 +55,7 @@ static const struct field peer[] = {
     OF(FLAG, is_present), OF(FLAG, serves), OF(FLAG, measures), OF(FLAG, has_reported),
     OF(FLAG, is_candidate), OF(FLAG, is_ineligible), OF(FLAG, is_legacy), OF(BITS, in_cib),
     OF(FLAG, has_forecast), OF(BITS, in_forecast), OF(BITS, contender.impediments),
-    OF(NUMBER, contender.failed_turn), END};
+    OF(NUMBER, contender.failed_turn), OF(FLAG, is_off), END};
 #undef OF
 
 static const struct field self[] = {
@@ -74,7 +75,7 @@ static const struct field published[] = {
 static const struct field order[] = {
     OF(NUMBER, action), OF(FLAG, is_ordered), OF(FLAG, is_probe), OF(FLAG, is_manual),
     OF(FLAG, expects_promoted), OF(FLAG, is_overdue), OF(FLAG, has_claimed),
-    OF(FLAG, has_yielded), OF(FLAG, awaits_view), END};
+    OF(FLAG, has_yielded), OF(FLAG, awaits_view), OF(FLAG, has_stalled), END};
 #undef OF
 
 #define VALUE(prefix, name) {#name, prefix##name}
@@ -173,6 +174,8 @@ static bool set_standing(struct scene *scene, char *word)
     } else if (strcmp(word, "lagging") == 0) {
         ovnha_repl_leave(record, entry.node);
         ovnha_repl_carry(record, &entry, "g0");
+    } else if (strcmp(word, "voter") == 0) {
+        ovnha_voters_put(&record->voters, entry.node, "");
     } else if (strcmp(word, "out") == 0) {
         ovnha_repl_leave(record, entry.node);
     } else {

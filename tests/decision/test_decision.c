@@ -59,11 +59,12 @@ static void print_answer(FILE *out, const struct scene *scene, bool has_order,
                                          [OVNHA_ACTIVE_SERVING] = "serving"};
     char score[16];
 
-    fprintf(out, "  role: %s%s%s%s; holder: %s, %s%s\n", roles[d->role],
+    fprintf(out, "  role: %s%s%s%s; holder: %s, %s%s%s\n", roles[d->role],
             scene->memory.is_candidate ? ", candidate" : "",
             scene->memory.is_ineligible ? ", ineligible" : "",
             d->blocks_successor ? ", blocks its successor" : "", holders[d->holder],
-            states[d->active_state], d->probes_holder ? ", probed" : "");
+            states[d->active_state], d->probes_holder ? ", probed" : "",
+            d->outlasts_daemon ? ", outlasts this daemon" : "");
     fprintf(out, "  verdict: %s, %s", ovnha_candidacy_to_str(d->verdict.candidacy),
             ovnha_reason_name(d->code));
     for (size_t i = 0; i < d->verdict.n_awaited; i++) {

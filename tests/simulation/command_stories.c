@@ -7,6 +7,7 @@
 #include "agent/resident/peers/private.h"
 
 static struct host *active, *others[2];
+static bool may_fail, may_lose; /* an operation, and a write, because of a fault */
 
 /*
  * Commands.
@@ -89,6 +90,18 @@ static void refresh(struct host *host)
     host->managed.is_unknown = true;
 }
 
+static void leave_cluster(struct host *host)
+{
+    await_operation(host);
+    host->is_outside = true;
+    host->has_left_running =
+        host->managed.role != ROLE_STOPPED || host->managed.is_unknown;
+    forget_host(host);
+    host->world.score = 0;
+    end_corosync(host);
+    pass(100);
+}
+
 /* Pacemaker stops a managed instance first.  The others keep their quorum. */
 static void stop_cluster(struct host *host)
 {
@@ -103,19 +116,55 @@ static void stop_cluster(struct host *host)
             pass(10);
         }
     }
-    await_operation(host);
-    host->is_outside = true;
-    forget_host(host);
-    host->world.score = 0;
-    end_corosync(host);
+    leave_cluster(host);
+}
+
+static void boot(struct host *host)
+{
+    host->is_outside = host->has_left_running = host->awaits_fencing = false;
+    host->managed.is_unknown = true;
+    power_on(host);
+}
+
+/* The host keeps its place in the configuration. */
+static void lose_host(struct host *host)
+{
+    const struct managed before = host->managed;
+
+    host->awaits_fencing = !host->is_outside;
+    power_off(host);
+    host->managed.is_banned = before.is_banned;
+    host->managed.is_standby = before.is_standby;
+}
+
+static void reboot(struct host *host)
+{
+    stop_cluster(host);
+    clients_rest = true;
     pass(100);
+    lose_host(host);
+    clients_rest = false;
+    pass(10000);
+    boot(host);
+}
+
+/* Corosync does not notice it, because the host is outside the cluster. */
+static void unplug(struct host *host)
+{
+    host->is_unplugged = true;
+    pass(10000);
+    host->is_unplugged = false;
 }
 
 static void undo_all(void)
 {
     is_in_maintenance = false;
     for (size_t i = 0; i < n_hosts; i++) {
+        if (!hosts[i].is_on) {
+            boot(&hosts[i]);
+        }
         hosts[i].managed.is_unknown |= hosts[i].is_outside;
+        hosts[i].has_left_running = false;
         hosts[i].is_outside = hosts[i].is_in_maintenance = false;
         hosts[i].managed.is_standby = hosts[i].managed.is_banned = false;
     }
@@ -127,13 +176,42 @@ static void assert_recovers(void)
 {
     undo_all();
     assert_all_is_well();
-    assert_int_equal(n_failed_operations, 0);
-    if (synchronous_mode == ASYNCHRONOUS) {
+    assert_true(may_fail || n_failed_operations == 0);
+    if (synchronous_mode == ASYNCHRONOUS && !may_lose) {
         assert_int_equal(age_of_loss(the_active(), ovnha_now() + 1), 0);
     }
 }
 
-void run_any_commands(unsigned seed)
+static void crash(struct host *host)
+{
+    if (host->world.server[0].process != GONE) {
+        kill_server(host, 0);
+    }
+}
+
+/* Any fault but a reboot may lose what a failover loses, and a crash may fail a monitor.
+ */
+static void run_any_fault(struct host *host)
+{
+    static const struct {
+        const char *name;
+        void (*run)(struct host *host);
+    } faults[] = {
+        {"power loss", lose_host}, {"reboot", reboot}, {"cut", unplug}, {"crash", crash}};
+    const int fault = any_of(sizeof faults / sizeof faults[0]);
+
+    print_message("#   %s of %s\n", faults[fault].name, host->name);
+    may_fail = faults[fault].run == crash;
+    may_lose = faults[fault].run == lose_host || may_fail;
+    for (size_t i = 0; i < n_hosts && faults[fault].run == reboot; i++) {
+        if (hosts[i].is_outside && &hosts[i] != host) {
+            return;
+        }
+    }
+    faults[fault].run(host);
+}
+
+void run_any_commands(unsigned seed, bool has_fault)
 {
     static const struct {
         const char *name;
@@ -153,7 +231,7 @@ void run_any_commands(unsigned seed)
 
     begin(2 + seed % 2, seed);
     set_synchronous_mode((enum synchronous_mode)(seed / 2 % 3));
-    has_fencing = false;
+    has_fencing = has_fault;
     active = start(others);
     active->managed.rests_on_monitor = any_of(2);
     for (size_t i = 0; i < n_hosts; i++) {
@@ -167,7 +245,12 @@ void run_any_commands(unsigned seed)
         commands[command].run(host);
         pass(any_of(4) ? any_of(2000) : 15000);
     }
+    if (has_fault) {
+        run_any_fault(any_of(2) ? active : &hosts[any_of((int)n_hosts)]);
+        pass(any_of(2) ? any_of(2000) : 20000);
+    }
     assert_recovers();
+    may_fail = may_lose = false;
     end_hosts();
 }
 
@@ -578,7 +661,95 @@ static void daemon_answers_while_the_cib_does_not(void **state)
     assert_recovers();
 }
 
+/*
+ * A fault during the maintenance of two nodes with fencing.
+ */
+
+static void silent_holder_keeps_the_role_until_it_is_fenced(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    active->managed.rests_on_monitor = true;
+    toggle_node_maintenance(active);
+    stop_cluster(active);
+    unplug(active);
+    assert_ptr_equal(the_active(), active);
+    pass(10000);
+    assert_ptr_equal(the_active(), active);
+    assert_recovers();
+}
+
+static void replica_serves_after_a_reboot_in_maintenance(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    toggle_node_maintenance(active);
+    reboot(active);
+    pass(3000);
+    assert_ptr_equal(the_active(), others[0]);
+    assert_recovers();
+}
+
+static void lose_active(struct host *host)
+{
+    host->after_work = NULL;
+    lose_host(active);
+    here = host;
+}
+
+static void promote_without_votes_costs_nothing(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    toggle_ban(active);
+    while (!others[0]->managed.calling ||
+           strcmp(others[0]->managed.calling, "promote") != 0) {
+        pass(1);
+    }
+    const pid_t server = others[0]->pid[0];
+
+    others[0]->after_work = lose_active;
+    pass(8000);
+    assert_ptr_equal(the_active(), others[0]);
+    assert_int_equal(others[0]->pid[0], server);
+    assert_recovers();
+}
+
+static void replica_that_left_first_does_not_win_by_its_power(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    toggle_maintenance_mode(active);
+    pass(3000);
+    leave_cluster(others[0]);
+    leave_cluster(active);
+    others[0]->side = 3;
+    kill_server(others[0], 0);
+    kill_server(others[0], 1);
+    pass(5000);
+    lose_host(active);
+    boot(active);
+    assert_recovers();
+    assert_ptr_equal(the_active(), active);
+}
+
+static void role_stays_with_two_promoted_instances(void **state)
+{
+    (void)state;
+    active = start(others);
+    promoted_max = 2;
+    assert_keeps_role(40000);
+    assert_true(others[0]->world.score < 0 && others[1]->world.score < 0);
+    promoted_max = 1;
+    assert_recovers();
+}
+
 static const struct CMUnitTest stories[] = {
+    STORY(silent_holder_keeps_the_role_until_it_is_fenced),
+    STORY(replica_serves_after_a_reboot_in_maintenance),
+    STORY(promote_without_votes_costs_nothing),
+    STORY(replica_that_left_first_does_not_win_by_its_power),
+    STORY(role_stays_with_two_promoted_instances),
     STORY(failed_read_keeps_the_bans_and_backs_off),
     STORY(daemon_answers_while_the_cib_does_not),
     STORY(dropped_score_returns),

@@ -441,7 +441,8 @@ bool is_reached(const struct host *from, const struct host *to)
 bool is_routed(const struct host *from, const struct host *to)
 {
     return is_reached(from, to) ||
-           (from->is_on && to->is_on && (from->is_outside || to->is_outside));
+           (from->is_on && to->is_on && (from->is_outside || to->is_outside) &&
+            !from->is_unplugged && !to->is_unplugged);
 }
 
 /* Whatever power does to these files, the test does itself. */

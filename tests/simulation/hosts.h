@@ -104,6 +104,9 @@ struct host {
     int side; /* of the network, when it is cut */
     bool is_on, has_full_disk, is_in_maintenance, has_maintenance_rule;
     bool is_outside;              /* its cluster is stopped, but its network works */
+    bool has_left_running;        /* ... and Pacemaker last saw its instance run */
+    bool is_unplugged;            /* ... or its network does not work after all */
+    bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     bool is_stuck;                /* its databases' connections stand still */
     bool has_stuck_southbound;    /* only that connection does */
@@ -271,6 +274,7 @@ bool is_quorate(const struct host *host);
 /* pacemaker.c.  A move is voluntary if the active node's servers run, and only its score
  * has it demoted. */
 extern unsigned n_voluntary_moves, n_failed_operations;
+extern int promoted_max;
 extern bool keeps_monitors; /* is_in_maintenance stands for an unmanaged resource */
 bool needs_demote(struct host *host); /* before a stop */
 extern bool ignores_negative_scores;  /* there are no such moves */

@@ -24,6 +24,7 @@
 
 bool has_fencing, is_in_maintenance, keeps_monitors, ignores_negative_scores;
 unsigned n_voluntary_moves, n_failed_operations;
+int promoted_max;
 
 struct host *promoted_host(void)
 {
@@ -350,12 +351,17 @@ static void manage_host(struct host *host)
     }
 }
 
-/* If two hosts do not see each other, one fences the other first. */
+/* If two hosts do not see each other, one fences the other first.  One that has shut down
+ * with a running instance is fenced when that is managed again. */
 static bool is_unclean(const struct host *host)
 {
+    if (host->is_outside || host->awaits_fencing) {
+        return host->awaits_fencing ||
+               (host->has_left_running && !host->is_in_maintenance && !is_in_maintenance);
+    }
     for (size_t i = 0; i < n_hosts; i++) {
-        if (host->is_on && hosts[i].is_on && is_quorate(&hosts[i]) &&
-            !is_reached(&hosts[i], host)) {
+        if (host->is_on && hosts[i].is_on && !hosts[i].is_outside &&
+            is_quorate(&hosts[i]) && !is_reached(&hosts[i], host)) {
             return true;
         }
     }
@@ -364,8 +370,17 @@ static bool is_unclean(const struct host *host)
 
 static void fence(void *aux)
 {
-    if (is_unclean(aux)) {
-        power_off(aux);
+    struct host *host = aux;
+
+    /* The transition that fences begins after the pending operations. */
+    for (size_t i = 0; i < n_hosts && host->awaits_fencing; i++) {
+        if (hosts[i].managed.calling) {
+            return;
+        }
+    }
+    if (is_unclean(host)) {
+        power_off(host);
+        host->awaits_fencing = host->has_left_running = host->is_outside = false;
     }
 }
 
@@ -386,6 +401,7 @@ static bool is_somebody_unclean(void)
 static void promote_best(void)
 {
     struct host *best = NULL;
+    int n_promoted = 0;
 
     for (size_t i = 0; i < n_hosts; i++) {
         struct host *host = &hosts[i];
@@ -396,7 +412,8 @@ static void promote_best(void)
              (host->is_in_maintenance || host->managed.is_standby))) {
             continue;
         }
-        if (host->managed.calling || host->managed.role == ROLE_PROMOTED) {
+        n_promoted += host->managed.role == ROLE_PROMOTED;
+        if (host->managed.calling || n_promoted >= promoted_max) {
             return;
         }
         if (host->managed.role == ROLE_STARTED && !host->managed.is_banned &&
@@ -453,6 +470,7 @@ void begin_pacemaker(void)
 {
     ignores_negative_scores = keeps_monitors = false;
     n_failed_operations = 0;
+    promoted_max = 1;
     later(NULL, LOOK_MS, look, NULL);
 }
 

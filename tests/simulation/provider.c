@@ -422,15 +422,22 @@ static const struct host *find_host(const char *node)
 }
 
 /* The CIB says nothing about a name that no node has any longer. */
-static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
-                                     bool *off, bool *went, struct ovnha_err *err)
+static enum ovnha_result get_node(const struct ovnha_provider *p, const char *node,
+                                  struct ovnha_node_state *state, struct ovnha_err *err)
 {
     const struct host *host = find_host(node);
+    const bool is_seen = host && is_reached(here, host);
 
     (void)p;
     (void)err;
-    *went = host && !host->is_on && has_fencing;
-    *off = *went || (!has_fencing && !(host && is_reached(here, host)));
+    state->went = is_seen ? host->managed.role == ROLE_STOPPED &&
+                                !host->managed.is_unknown && !host->managed.calling
+                          : host && (host->is_outside || (!host->is_on && has_fencing &&
+                                                          !host->awaits_fencing));
+    state->is_off = state->went || (!has_fencing && !is_seen);
+    state->is_unfenced = host && has_fencing &&
+                         (host->awaits_fencing || host->managed.role != ROLE_STOPPED ||
+                          host->has_left_running);
     return OVNHA_OK;
 }
 
@@ -488,6 +495,9 @@ static enum ovnha_result get_property(const struct ovnha_provider *p, const char
     ovnha_text_copy(value, size, strcmp(name, "OVN_REPL_INFO") == 0 ? former_active : "");
     if (strcmp(name, OVNHA_CIB_SCORE) == 0 && here->world.score) {
         snprintf(value, size, "%d", here->world.score);
+    }
+    if (strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0) {
+        snprintf(value, size, "%d", promoted_max);
     }
     if (strcmp(name, OVNHA_CIB_VERSION) == 0 && clients.held_by != BY_DATE) {
         snprintf(value, size, "%d.%llu %lld",
@@ -715,7 +725,7 @@ const struct ovnha_provider_class simulated_provider = {
     .get_property = get_property,
     .is_managed = is_managed,
     .get_bans = get_bans,
-    .node_is_off = node_is_off,
+    .get_node = get_node,
     .saved_version = saved_version,
     .saved_is_unmanaged = saved_is_unmanaged,
     .get_placement = get_placement,

@@ -77,6 +77,6 @@ void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
  * Prints what clients have suffered, if anything. */
 bool has_good_outcome(unsigned seed);
 /* command_stories.c: likewise, for the commands of an administrator. */
-void run_any_commands(unsigned seed);
+void run_any_commands(unsigned seed, bool has_fault);
 
 #endif

@@ -172,7 +172,18 @@ static void test_any_commands(void **state)
     (void)state;
     for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
         printf("# seed %u\n", seed);
-        run_any_commands(seed);
+        run_any_commands(seed, false);
+    }
+}
+
+static void test_any_commands_with_a_fault(void **state)
+{
+    const struct seeds seeds = choose_seeds(12);
+
+    (void)state;
+    for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
+        printf("# seed %u\n", seed);
+        run_any_commands(seed, true);
     }
 }
 
@@ -191,7 +202,9 @@ static void test_any_lasting_faults(void **state)
 
 static const struct CMUnitTest orders[] = {cmocka_unit_test(test_any_order),
                                            cmocka_unit_test(test_any_synchronous_order)};
-static const struct CMUnitTest commands[] = {cmocka_unit_test(test_any_commands)};
+static const struct CMUnitTest commands[] = {
+    cmocka_unit_test(test_any_commands),
+    cmocka_unit_test(test_any_commands_with_a_fault)};
 static const struct CMUnitTest lasting[] = {cmocka_unit_test(test_any_lasting_faults)};
 
 static const struct {
@@ -214,7 +227,7 @@ static const struct {
     {"client", &client_stories},
     {"move", &move_stories},
     {"command", &command_stories},
-    {"administrator", &(const struct stories){commands, 1}},
+    {"administrator", &(const struct stories){commands, 2}},
     {"slow_disk", &slow_disk_stories},
 };
 

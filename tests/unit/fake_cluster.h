@@ -83,14 +83,14 @@ static json_t *fake_get_bans(const struct ovnha_provider *p)
     return json_pack("{s:s,s:s}", "guest-1", "ban-1", "node3", "ban-3");
 }
 
-static enum ovnha_result fake_node_is_off(const struct ovnha_provider *p,
-                                          const char *node, bool *off, bool *went,
-                                          struct ovnha_err *err)
+static enum ovnha_result fake_get_node(const struct ovnha_provider *p, const char *node,
+                                       struct ovnha_node_state *state,
+                                       struct ovnha_err *err)
 {
     (void)p;
     (void)err;
     fake_saw_quote = fake_saw_quote || strchr(node, '\'');
-    *off = *went = strcmp(node, "node2") == 0;
+    state->is_off = state->went = state->is_unfenced = strcmp(node, "node2") == 0;
     return OVNHA_OK;
 }
 
@@ -137,7 +137,7 @@ static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int 
 #define FAKE_CLUSTER_CIB                                                                 \
     .read_record = fake_read_record, .swap_record = fake_swap_record,                    \
     .get_property = fake_get_property, .is_managed = fake_is_managed,                    \
-    .get_bans = fake_get_bans, .node_is_off = fake_node_is_off,                          \
+    .get_bans = fake_get_bans, .get_node = fake_get_node,                                \
     .saved_version = fake_saved_version, .saved_is_unmanaged = fake_saved_is_unmanaged,  \
     .get_placement = fake_get_placement, .forecast_move = fake_forecast_move,            \
     .look_up_nodes = fake_look_up_nodes, .take_snapshot = fake_take_snapshot

@@ -22,6 +22,9 @@ for tool in logger sendmail command; do
 	chmod +x "$work/$tool"
 done
 
+printf '%s\n' '#!/bin/sh' 'echo "name=\"$3\" host=\"$5\" value=\"${SCORE-100}\""; [ "${SCORE-100}" ]' >"$work/attrd_updater"
+chmod +x "$work/attrd_updater"
+
 alert() { # NAME=VALUE...
 	: >"$work/said"
 	env -i PATH="$work:/usr/bin:/bin" "$@" "$OVNHA_SRCDIR/alert/ovnha-alert"
@@ -55,6 +58,8 @@ words() { # COMMAND...: its lines, into the array event
 silent "nothing is said of nothing"
 words operation promote 0 0
 says "a promotion" notice "ovndb: node2 is now the active node" "${event[@]}"
+silent "but not one that was skipped" "${event[@]}" SCORE=-INFINITY
+says "unless the score is unknown" notice "ovndb: node2 is now the active node" "${event[@]}" SCORE=
 says "of a resource of another name" notice "north: node2 is now the active node" "${event[@]}" \
 	resource=north CRM_alert_rsc=north
 silent "nothing of resources that are not ours" "${event[@]}" CRM_alert_rsc=ovndb-vip

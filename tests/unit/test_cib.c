@@ -131,14 +131,14 @@ static int tear_down(void **state)
 static bool is_off(const char *node, const char *properties)
 {
     struct ovnha_err err = {""};
-    bool off, went;
+    struct ovnha_node_state known;
 
     snprintf(text, sizeof text, nodes, properties);
-    if (ovnha_cib_node_is_off(cib, node, &off, &went, &err) != OVNHA_OK) {
+    if (ovnha_cib_node_state(cib, node, &known, &err) != OVNHA_OK) {
         fail_msg("%s", err.text);
     }
-    assert_false(went);
-    return off;
+    assert_false(known.went);
+    return known.is_off;
 }
 
 static void test_without_fencing_who_is_not_seen_is_off(void **state)
@@ -177,6 +177,37 @@ static void test_with_fencing_it_is_not_known(void **state)
     }
 }
 
+#define ONLINE  "in_ccm='true' crmd='online' expected='member'"
+#define LEFT    "in_ccm='false' crmd='offline' expected='down'"
+#define LAST(RESOURCE, OPERATION, CODE) "<lrm><lrm_resource " RESOURCE "><lrm_rsc_op id='x_last_0' operation='" OPERATION "' rc-code='" CODE "'/></lrm_resource></lrm>"
+
+static void test_the_history_shows_whether_an_instance_runs(void **state)
+{
+    static const struct {
+        const char *node, *history;
+        bool went, is_unfenced;
+    } cases[] = {
+        {ONLINE, "", false, false},
+        {ONLINE, LAST("id='ovndb'", "start", "0"), false, true},
+        {ONLINE, LAST("id='ovndb'", "stop", "0"), true, false},
+        {ONLINE, LAST("id='ovndb'", "stop", "1"), false, true},
+        {ONLINE, LAST("id='ovndb'", "monitor", "7"), true, false},
+        {ONLINE, LAST("id='other'", "stop", "0"), false, false},
+        {LEFT, LAST("id='ovndb'", "promote", "0"), true, true},
+        {LEFT, LAST("id='proxy' type='cluster-proxy'", "start", "0"), true, true},
+        {LEFT, "", true, false},
+    };
+    struct ovnha_node_state known;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        snprintf(text, sizeof text, "<cib><configuration/><status><node_state uname='a' %s>%s</node_state></status></cib>", cases[i].node, cases[i].history);
+        assert_int_equal(ovnha_cib_node_state(cib, "a", &known, NULL), OVNHA_OK);
+        assert_int_equal(known.went, cases[i].went);
+        assert_int_equal(known.is_unfenced, cases[i].is_unfenced);
+    }
+}
+
 static void assert_says(enum ovnha_result result, const struct ovnha_err *err,
                         const char *what)
 {
@@ -191,7 +222,8 @@ static void test_a_failure_says_what_was_asked(void **state)
     struct ovnha_repl_state record;
     struct ovnha_err err;
     char policy[32];
-    bool managed, off, went;
+    bool managed;
+    struct ovnha_node_state known;
 
     (void)state;
     refusal = -EACCES;
@@ -203,7 +235,7 @@ static void test_a_failure_says_what_was_asked(void **state)
                 &err, "cannot read no-quorum-policy in the CIB: ");
     assert_says(ovnha_cib_is_managed(cib, "a", &managed, &err), &err,
                 "cannot read whether the resource is managed in the CIB: ");
-    assert_says(ovnha_cib_node_is_off(cib, "b", &off, &went, &err), &err,
+    assert_says(ovnha_cib_node_state(cib, "b", &known, &err), &err,
                 "cannot read fencing-enabled in the CIB: ");
 }
 
@@ -228,6 +260,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_without_fencing_who_is_not_seen_is_off,
                                         set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_with_fencing_it_is_not_known, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_the_history_shows_whether_an_instance_runs, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_a_failure_says_what_was_asked, set_up,
                                         tear_down),

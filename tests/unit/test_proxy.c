@@ -337,7 +337,7 @@ static void test_record(void **state)
 static void test_queries(void **state)
 {
     static struct ovnha_placement placement, expected;
-    bool off, went;
+    struct ovnha_node_state known;
     char value[16];
 
     (void)state;
@@ -347,11 +347,10 @@ static void test_queries(void **state)
     assert_string_equal(value, "freeze");
     assert_int_equal(ops->get_property(&client, "secret", value, sizeof value, &err),
                      OVNHA_ERR_INVALID);
-    assert_int_equal(ops->node_is_off(&client, "node2", &off, &went, &err), OVNHA_OK);
-    assert_true(off && went);
-    assert_int_equal(ops->node_is_off(&client, "a' or '", &off, &went, &err),
-                     OVNHA_ERR_INVALID);
-    assert_false(off || went);
+    assert_int_equal(ops->get_node(&client, "node2", &known, &err), OVNHA_OK);
+    assert_true(known.is_off && known.went && known.is_unfenced);
+    assert_int_equal(ops->get_node(&client, "a' or '", &known, &err), OVNHA_ERR_INVALID);
+    assert_false(known.is_off || known.went);
     assert_true(ops->saved_version(&client) == UINT64_MAX);
     assert_int_equal(ops->look_up_nodes(&client, LIMIT_MS, &err), OVNHA_ERR_LOST);
 

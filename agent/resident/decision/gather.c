@@ -44,7 +44,9 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .says_rival = peer->beat.has_rival,
         .is_unmanaged = in_view.is_unmanaged,
         .in_maintenance = ovnha_view_is_in_maintenance(r, record->active),
-        .is_off = in_view.is_off};
+        .is_gated = peer->beat.gated,
+        .is_off = in_view.state.is_off,
+        .is_unfenced = in_view.state.is_unfenced};
     if (strcmp(r->decision->holder.node, record->active) == 0) {
         facts->answers = r->decision->holder.answers;
         facts->alive_at = r->decision->holder.alive_at;
@@ -62,6 +64,8 @@ static void gather_peer(const struct resident *r, size_t p,
 
     facts->name = peer->state.node;
     facts->is_present = peer->state.present;
+    facts->is_off =
+        peer->state.leaves || ovnha_view_node(r, peer->state.node).state.is_off;
     facts->serves = peer->beat.serves;
     facts->measures = peer->beat.measures;
     facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);
@@ -79,6 +83,7 @@ static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)
     facts->awaits_peers =
         !settled_at || !ovnha_deadline_passed(settled_at + REPORTED_MS, facts->now);
     facts->is_unmanaged = ovnha_view_is_unmanaged(r);
+    facts->promotes_several = ovnha_view(r)->promotes_several;
     facts->is_synchronous = r->context->params.synchronous;
     facts->recovery_ms = ovnha_peers_recovery_ms(r);
     gather_holder(r, &facts->holder);

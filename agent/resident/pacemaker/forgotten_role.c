@@ -50,6 +50,7 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
         .expects_promoted = call->expects_promoted,
         .is_overdue = ovnha_deadline_passed(call->patience, ovnha_now()),
         .has_claimed = call->claims != 0,
+        .has_stalled = call->has_stalled,
         .has_yielded = r->pacemaker->calls.has_yielded,
         .awaits_view = awaits_view(r, call)};
 
@@ -70,7 +71,10 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
                is_candidate ? record->active : "this node",
                is_candidate ? "is still active" : decision->verdict.reason);
     } else if (response == OVNHA_RESPONSE_DEMOTE) {
-        qb_log(LOG_NOTICE, "demoting: Pacemaker monitors this instance as unpromoted");
+        qb_log(LOG_NOTICE, "%s",
+               call->has_stalled
+                   ? "abandoning the promotion, which lacks votes or the CIB"
+                   : "demoting: Pacemaker monitors this instance as unpromoted");
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */
         ovnha_text_copy(call->operation.name, sizeof call->operation.name, "demote");
     }

@@ -21,6 +21,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
+#include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* For what its plan has for the case of a failure, after it was ended. */
@@ -45,6 +46,14 @@ static const char for_something_else[] = "cancelled in favor of another operatio
 
 static void go_on(struct resident *r);
 static void abort_job(struct resident *r, bool begins_again);
+
+/* The time for an absent voter to return, or for the CIB to show that it is off. */
+#define VOTES_MS 2000
+
+static bool promotes_by_order(const struct resident *r)
+{
+    return ovnha_resident_is_promoting(r) && r->pacemaker->calls.call[0]->is_order;
+}
 
 /*
  * Workers.
@@ -235,10 +244,11 @@ static void attempt_recorded(bool refused, const char *text, void *aux)
     if (refused && ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
         r->pacemaker->job.recording = NULL;
         r->pacemaker->job.awaits_server = true;
-    } else if (refused && ovnha_resident_is_promoting(r) &&
-               r->pacemaker->calls.call[0]->is_order &&
-               ovnha_instance_facts(r)->lineage.candidacy != OVNHA_MAY) {
+    } else if (refused && promotes_by_order(r) &&
+               (ovnha_decision(r)->verdict.candidacy != OVNHA_MAY ||
+                !ovnha_view(r)->is_known)) {
         /* The servers are still read-only, so the promote can be skipped after all. */
+        r->pacemaker->calls.call[0]->has_stalled = !ovnha_view(r)->is_known;
         r->pacemaker->job.recording = NULL;
         abort_job(r, true);
     } else {
@@ -472,10 +482,19 @@ static void await_server(struct resident *r)
 
 void ovnha_resident_keep_job(struct resident *r)
 {
-    const struct resident_job *job = &r->pacemaker->job;
+    struct resident_job *job = &r->pacemaker->job;
 
     interrupt_for_hung_disk(r);
-    if (job->awaits_server) {
+    const bool awaits_votes = job->recording && promotes_by_order(r);
+    const bool is_attempt = ovnha_sync_record(r)->attempt_node[0];
+
+    if (ovnha_resident_lasts(&job->short_since,
+                             awaits_votes && ovnha_decision(r)->lacks_votes, VOTES_MS) ||
+        (awaits_votes && is_attempt &&
+         ovnha_deadline_passed(job->recorded_by, ovnha_now()))) {
+        r->pacemaker->calls.call[0]->has_stalled = true;
+        abort_job(r, true);
+    } else if (job->awaits_server) {
         await_server(r);
     } else if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
         end(r); /* no worker could be started */

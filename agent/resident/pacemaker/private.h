@@ -19,6 +19,7 @@ struct resident_job {
     bool has_turn;                   /* the worker is waiting for the daemon */
     struct ovnha_request *recording; /* the step that changes the record */
     ovnha_msec recorded_by;          /* the deadline for that step */
+    ovnha_msec short_since;          /* that step has lacked votes since then; or 0 */
     bool awaits_server;              /* that step is repeated when a busy one responds */
     pid_t aborted;                   /* an aborted worker that has not exited yet; or 0 */
 };
@@ -35,7 +36,8 @@ struct resident_call {
     bool is_order;        /* from Pacemaker, and neither a probe nor a notification */
     bool is_probe;
     bool expects_promoted;
-    uint64_t claims; /* the number of the generation whose end it waits for, or 0 */
+    bool has_stalled; /* as in struct ovnha_order_facts */
+    uint64_t claims;  /* the number of the generation whose end it waits for, or 0 */
 };
 
 struct resident_calls {

@@ -168,8 +168,8 @@ static void look_for(struct resident *r, struct ovnha_partner *partner)
     if (partner->leaves) {
         partner->off = partner->went = true;
     } else if (ovnha_view_await_since(r, ovnha_membership_changed_at(r)) == OVNHA_YES) {
-        partner->off = ovnha_view_node(r, partner->node).is_off;
-        partner->went = ovnha_view_node(r, partner->node).went;
+        partner->off = ovnha_view_node(r, partner->node).state.is_off;
+        partner->went = ovnha_view_node(r, partner->node).state.went;
     }
     if (!partner->off) {
         ovnha_view_refresh(r);

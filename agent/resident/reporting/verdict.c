@@ -70,8 +70,11 @@ static json_t *decision_to_json(const struct resident *r)
         "databases", databases_to_json(r), "record-file", r->context->paths.record,
         "awaited", awaited, "first", verdict->first, "reason-code",
         ovnha_reason_name(decision->code), "holder-serves", decision->holder_serves,
-        "holder-untracked", decision->holder_untracked_at != 0, "withheld",
-        ovnha_reachability_list_withheld(r));
+        "holder-untracked",
+        decision->holder_untracked_at ||
+            (decision->probes_holder && decision->holder == OVNHA_HOLDER_STAYS &&
+             !decision->holder_serves),
+        "withheld", ovnha_reachability_list_withheld(r));
 
     free(record);
     return json;

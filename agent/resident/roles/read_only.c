@@ -11,9 +11,11 @@
 #include <ovnha/log_line.h>
 
 #include "agent/host/operation/execute.h"
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 
@@ -89,6 +91,11 @@ void ovnha_resident_stop_without_corosync(struct resident *r)
     ovnha_resident_look(r);
     ovnha_view_read_saved(r);
     if (!ovnha_resident_may_write(r)) {
+        ovnha_decision_make(r, NULL);
+        if (ovnha_decision(r)->outlasts_daemon) {
+            ovnha_resident_withdraw(r, "the cluster has stopped here, but the unmanaged "
+                                       "active node may still accept writes");
+        }
         qb_loop_stop(r->loop);
     } else if (ovnha_view_is_unmanaged(r)) {
         qb_log(LOG_WARNING, "corosync is gone: this copy stays writable, since it is not "

@@ -7,10 +7,9 @@
 
 /* A request to the child and its result, in shared memory. */
 struct view_request {
-    struct ovnha_repl_state fresh;   /* to swap for the view's record; empty for a read */
-    struct ovnha_voters nodes;       /* to read about */
-    bool is_member[OVNHA_NODES_MAX]; /* of Corosync, and therefore not off */
-    struct resident_view view;       /* before and after */
+    struct ovnha_repl_state fresh; /* to swap for the view's record; empty for a read */
+    struct ovnha_voters nodes;     /* to read about */
+    struct resident_view view;     /* before and after */
     enum ovnha_result result;
     struct ovnha_err err;
 };

@@ -2,13 +2,15 @@
 /* Reads the cluster view, and swaps the replication state, through a provider. */
 #include "private.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include <ovnha/text.h>
 
 #include "libovnha/base/json_member.h"
 
 static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t *bans,
-                                   bool is_member, struct resident_view_node *node,
-                                   struct ovnha_err *err)
+                                   struct resident_view_node *node, struct ovnha_err *err)
 {
     bool is_managed = true;
     enum ovnha_result result = p->ops->is_managed(p, node->name, &is_managed, err);
@@ -16,8 +18,8 @@ static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t 
     node->is_unmanaged = !is_managed;
     ovnha_text_copy(node->ban, sizeof node->ban,
                     ovnha_json_string_or_empty(bans, node->name));
-    if (result == OVNHA_OK && !is_member) {
-        result = p->ops->node_is_off(p, node->name, &node->is_off, &node->went, err);
+    if (result == OVNHA_OK && strcmp(node->name, p->context->invocation->node) != 0) {
+        result = p->ops->get_node(p, node->name, &node->state, err);
     }
     if (result == OVNHA_OK && p->context->invocation->proxied) {
         (void)!p->ops->get_ended(p, node->name, node->ended, NULL);
@@ -40,7 +42,7 @@ static enum ovnha_result read_nodes(const struct ovnha_provider *p,
     for (size_t i = 0; i < view->n_nodes && result == OVNHA_OK; i++) {
         ovnha_text_copy(view->node[i].name, OVNHA_NODE_SIZE,
                         request->nodes.voter[i].node);
-        result = read_node(p, bans, request->is_member[i], &view->node[i], err);
+        result = read_node(p, bans, &view->node[i], err);
     }
     json_decref(bans);
     return result;
@@ -57,12 +59,12 @@ static enum ovnha_result read_record(const struct ovnha_provider *p,
 }
 
 /* The versions are read first, so that they are not newer than the rest.  The proxies of
- * earlier releases know neither the CIB's version nor the score. */
+ * earlier releases lack the properties that begin with '#'. */
 static enum ovnha_result read_view(const struct ovnha_provider *p,
                                    const struct view_request *request,
                                    struct resident_view *view, struct ovnha_err *err)
 {
-    char score[16];
+    char score[16], max[16] = "";
 
     view->maintenance.file_version = p->ops->saved_version(p);
     enum ovnha_result result = p->ops->get_property(p, OVNHA_CIB_VERSION, view->version,
@@ -89,6 +91,8 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
         !p->context->invocation->attribute_node_is_remote &&
         p->ops->get_property(p, OVNHA_CIB_SCORE, score, sizeof score, NULL) == OVNHA_OK &&
         !score[0];
+    (void)!p->ops->get_property(p, OVNHA_CIB_PROMOTED_MAX, max, sizeof max, NULL);
+    view->promotes_several = strtol(max, NULL, 10) > 1;
     view->maintenance.is_on = view->node[0].is_unmanaged;
     view->maintenance.is_in_file = view->maintenance.is_on &&
                                    view->maintenance.file_version &&

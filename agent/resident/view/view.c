@@ -62,6 +62,7 @@ static bool differs(const struct resident_view *a, const struct resident_view *b
     return a->is_known != b->is_known || a->lacks_score != b->lacks_score ||
            a->maintenance.is_on != b->maintenance.is_on ||
            a->is_unmanaged != b->is_unmanaged ||
+           a->promotes_several != b->promotes_several ||
            strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 ||
            memcmp(a->node, b->node, sizeof a->node) != 0;
 }
@@ -138,29 +139,25 @@ static bool send_request(struct resident *r, const struct ovnha_repl_state *fres
     return true;
 }
 
-static void add_node(const struct resident *r, const char *name)
+static void add_node(struct ovnha_voters *nodes, const char *name)
 {
-    struct view_request *request = r->viewer->request;
-    const struct ovnha_cluster_node *node =
-        ovnha_nodes_find(ovnha_membership_nodes(r), name);
-
-    if (request->nodes.n < OVNHA_NODES_MAX && !ovnha_voters_find(&request->nodes, name)) {
-        request->is_member[request->nodes.n] =
-            node && ovnha_resident_is_cluster_member(r, node->id);
-        ovnha_voters_put(&request->nodes, name, "");
+    if (nodes->n < OVNHA_NODES_MAX && !ovnha_voters_find(nodes, name)) {
+        ovnha_voters_put(nodes, name, "");
     }
 }
 
 /* A voter may have been removed from the cluster. */
 static void list_nodes(const struct resident *r)
 {
-    r->viewer->request->nodes.n = 0;
-    add_node(r, ovnha_instance_node(r));
+    struct ovnha_voters *nodes = &r->viewer->request->nodes;
+
+    nodes->n = 0;
+    add_node(nodes, ovnha_instance_node(r));
     for (size_t i = 0; i < ovnha_membership_nodes(r)->n; i++) {
-        add_node(r, ovnha_membership_nodes(r)->node[i].name);
+        add_node(nodes, ovnha_membership_nodes(r)->node[i].name);
     }
     for (size_t i = 0; i < ovnha_sync_record(r)->voters.n; i++) {
-        add_node(r, ovnha_sync_record(r)->voters.voter[i].node);
+        add_node(nodes, ovnha_sync_record(r)->voters.voter[i].node);
     }
 }
 

@@ -177,6 +177,30 @@ step_push() {
 	await_command && update cibadmin --replace --scope configuration --xml-text "$(<"$round/configuration.xml")"
 }
 
+# --- faults -----------------------------------------------------------------------------------
+
+step_cut() { sandbox cut "$1"; }
+step_heal() { sandbox heal; }
+step_power_off() { await_command && sandbox poweroff "$1"; }
+step_stop_servers() { on "$1" pkill -x ovsdb-server && eventually has_no_process "$1" ovsdb-server; }
+
+step_boot() {
+	sandbox boot "$1" && wait_for "$LIMIT" all_are_online && stopped=
+}
+
+# The next promote on the node waits before it calls the agent, until step_release_promote.
+step_hold_promote() {
+	on "$1" sh -c 'cat >/root/agent && chmod +x /root/agent' <<-SCRIPT || return
+		#!/bin/sh
+		[ "\$1" != promote ] || ! mkdir /run/held 2>/dev/null || until [ -e /run/held/released ]; do sleep 0.02; done
+		exec $PREFIX/lib/ocf/resource.d/ovnha/ovndb-servers "\$@"
+	SCRIPT
+	on "$1" mount --bind /root/agent /usr/lib/ocf/resource.d/ovnha/ovndb-servers
+}
+
+step_await_promote() { wait_for "$LIMIT" on "$1" test -e /run/held; }
+step_release_promote() { on "$1" touch /run/held/released; }
+
 # --- waiting ----------------------------------------------------------------------------------
 
 step_sleep() { sleep "$1"; }

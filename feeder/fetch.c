@@ -2,9 +2,6 @@
 /* Fetches rows from the active server. */
 #include "fetch.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "question.h"
 
 #define READ_AHEAD (64 * (size_t)1024)

@@ -52,7 +52,8 @@ static bool close_array(struct feeder_reader *reader)
     return feeder_reader_require(reader, !feeder_reader_element(reader, &n));
 }
 
-bool feeder_uuid_read(struct feeder_reader *reader, uint8_t uuid[DATUM_UUID_SIZE])
+/* Reads ["uuid", "..."]. */
+static bool feeder_uuid_read(struct feeder_reader *reader, uint8_t uuid[DATUM_UUID_SIZE])
 {
     open_tagged(reader, "\"uuid\"");
     const struct feeder_text text = feeder_reader_value(reader);

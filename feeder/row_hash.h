@@ -49,7 +49,4 @@ void feeder_row_hash_free(struct feeder_row_hash *hash);
 /* Parses a UUID without quotes. */
 bool feeder_uuid_parse(struct feeder_text text, uint8_t uuid[DATUM_UUID_SIZE]);
 
-/* Reads ["uuid", "..."]. */
-bool feeder_uuid_read(struct feeder_reader *reader, uint8_t uuid[DATUM_UUID_SIZE]);
-
 #endif

@@ -2,7 +2,6 @@
 /* Routes the messages of a session. */
 #include "session.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/saved_copy.h>

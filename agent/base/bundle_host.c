@@ -2,7 +2,6 @@
 /* Describes a bundle's host to its container. */
 #include "bundle_host.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>

@@ -113,7 +113,8 @@ const xmlNode *ovnha_bundle_find(const xmlNode *status, const char *resource)
     return search(status, "bundle", has_instance, resource);
 }
 
-const char *ovnha_bundle_replica_guest(const xmlNode *replica)
+/* The node name of a <replica>'s container, or "". */
+static const char *ovnha_bundle_replica_guest(const xmlNode *replica)
 {
     const xmlNode *remote = search(replica, "resource", has_agent, ":pacemaker:remote");
 

@@ -23,8 +23,6 @@ bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *p
 
 /* The <bundle> below `status` that contains `resource`, or NULL. */
 const xmlNode *ovnha_bundle_find(const xmlNode *status, const char *resource);
-/* The node name of a <replica>'s container, or "". */
-const char *ovnha_bundle_replica_guest(const xmlNode *replica);
 /* The node that runs a <replica>'s container, or "". */
 const char *ovnha_bundle_replica_host(const xmlNode *replica);
 /* The node that runs the container of `guest`, which is in a <replica> below `status`.

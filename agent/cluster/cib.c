@@ -212,8 +212,9 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
         return read;
     }
     const enum ovnha_result result = read_config(cib, name, err);
-    const char *text = strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0 ? ovnha_promoted_max(&cib->config, cib->resource)
-                                                                 : ovnha_config_property(&cib->config, name);
+    const char *text = strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0
+                           ? ovnha_promoted_max(&cib->config, cib->resource)
+                           : ovnha_config_property(&cib->config, name);
 
     snprintf(value, size, "%s", text ? text : "");
     return result;
@@ -342,19 +343,19 @@ static bool is_fencing_enabled(const struct ovnha_config *config)
                             true);
 }
 
-/* The last operation of the instance, or of the proxy that stands for it on a bundle's host.
- * Fencing erases it, and a clean stop of the cluster does not. */
-#define LAST_OPERATION "//lrm_resource[@id='%s' or @type='cluster-proxy']/lrm_rsc_op[contains(@id,'_last_0')]"
-#define RAN "[not(@operation='stop' and @rc-code=0 or @operation='monitor' and @rc-code=7)]"
-
-/* Whether the state of `node` has such an operation. */
-static enum ovnha_result find_operation(struct ovnha_cib *cib, const char *node, const char *condition,
-                                        bool *exists, struct ovnha_err *err)
+/* Whether the history of `node` has a last operation with `condition`: of the instance, or
+ * of the proxy on a bundle's host.  Fencing erases it, and a clean cluster stop does not. */
+static enum ovnha_result find_operation(struct ovnha_cib *cib, const char *node,
+                                        const char *condition, bool *exists,
+                                        struct ovnha_err *err)
 {
     char path[3 * NAME_SIZE];
     xmlNode *found = NULL;
 
-    snprintf(path, sizeof path, "/cib/status/node_state[@uname='%s'][." LAST_OPERATION "%s]", node, cib->resource, condition);
+    snprintf(path, sizeof path,
+             "/cib/status/node_state[@uname='%s'][.//lrm_resource[@id='%s' or "
+             "@type='cluster-proxy']/lrm_rsc_op[contains(@id,'_last_0')]%s]",
+             node, cib->resource, condition);
     const enum ovnha_result result = query(cib, "the node's history", path, &found, err);
 
     *exists = found != NULL;
@@ -362,18 +363,20 @@ static enum ovnha_result find_operation(struct ovnha_cib *cib, const char *node,
     return result;
 }
 
-enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node, struct ovnha_node_state *known,
-                                       struct ovnha_err *err)
+enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node,
+                                       struct ovnha_node_state *known, struct ovnha_err *err)
 {
+    static const char runs[] =
+        "[not(@operation='stop' and @rc-code=0 or @operation='monitor' and @rc-code=7)]";
     char path[NAME_SIZE];
     xmlNode *state = NULL;
     bool has_history = false, ran = false;
     enum ovnha_result result = read_config(cib, "fencing-enabled", err);
 
     snprintf(path, sizeof path, "/cib/status/node_state[@uname='%s']", node);
-    result = result == OVNHA_OK ? find_operation(cib, node, "", &has_history, err) : result;
-    result = result == OVNHA_OK ? find_operation(cib, node, RAN, &ran, err) : result;
-    result = result == OVNHA_OK ? query(cib, "the node's state", path, &state, err) : result;
+    result = result ? result : find_operation(cib, node, "", &has_history, err);
+    result = result ? result : find_operation(cib, node, runs, &ran, err);
+    result = result ? result : query(cib, "the node's state", path, &state, err);
     const bool unseen = !state || (says_no(state, "in_ccm") && says_no(state, "crmd"));
 
     /* "down" is written when a node has been fenced, or said that it goes. */

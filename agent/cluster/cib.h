@@ -58,7 +58,8 @@ json_t *ovnha_cib_bans(struct ovnha_cib *cib);
 enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char *file,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
-enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node, struct ovnha_node_state *state,
+enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node,
+                                       struct ovnha_node_state *state,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Put `fresh` in the place of exactly `old`; OVNHA_ERR_CONFLICT when the CIB holds

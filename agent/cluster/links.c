@@ -2,8 +2,6 @@
 /* Over which of corosync's links a replica follows the active. */
 #include "links.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/ovsdb.h>

@@ -4,7 +4,6 @@
  * database and works, the others stand by. */
 
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "agent/base/context.h"
@@ -15,7 +14,6 @@
 #include "agent/host/checks/condition.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/program_check.h"
-#include "agent/host/service/ovn_services.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/tls_monitor.h"

@@ -3,7 +3,6 @@
 #include "guest.h"
 
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 

@@ -2,8 +2,6 @@
 /* Limits how long an instance serves without the proxy, and reports when it stops. */
 #include "outage.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,7 +9,6 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/base/log.h"
-#include "agent/base/memory.h"
 #include "agent/cluster/provider.h"
 #include "agent/cluster/publish.h"
 #include "agent/host/operation/gather.h"

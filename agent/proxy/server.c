@@ -20,7 +20,6 @@
 
 #include "agent/base/bundle_host.h"
 #include "agent/base/log.h"
-#include "agent/base/memory.h"
 #include "agent/state/writer.h"
 #include "control.h"
 #include "libovnha/base/subprocess.h"

@@ -5,7 +5,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/accept.h \
 	agent/resident/base.h \
 	agent/resident/base/phase.c \
-	agent/resident/base/state.c \
 	agent/resident/base/wake.c \
 	agent/resident/core.h \
 	agent/resident/core/allocate.c \

@@ -68,32 +68,104 @@ struct resident_base {
 /* State, under the name of its owner. */
 
 /* The results of the last check of the servers. */
-const struct ovnha_facts *ovnha_instance_facts(const struct resident *r);
-const char *ovnha_instance_node(const struct resident *r);
-const struct ovnha_settings *ovnha_instance_settings(const struct resident *r);
-enum ovnha_condition ovnha_instance_condition(const struct resident *r);
+static inline const struct ovnha_facts *ovnha_instance_facts(const struct resident *r)
+{
+    return r->base->facts;
+}
+
+static inline const char *ovnha_instance_node(const struct resident *r)
+{
+    return r->base->facts->self;
+}
+
+static inline const struct ovnha_settings *
+ovnha_instance_settings(const struct resident *r)
+{
+    return &r->base->facts->settings;
+}
+
+static inline enum ovnha_condition ovnha_instance_condition(const struct resident *r)
+{
+    return ovnha_condition(r->base->facts);
+}
+
 /* The ID of the current attachment (replication session), or "". */
-const char *ovnha_instance_attachment(const struct resident *r);
+static inline const char *ovnha_instance_attachment(const struct resident *r)
+{
+    return r->base->attachment;
+}
+
 /* The newest accepted record, as in the file. */
-const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r);
-bool ovnha_synchronous_is_on(const struct resident *r);
+static inline const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r)
+{
+    return r->base->record;
+}
+
+static inline bool ovnha_synchronous_is_on(const struct resident *r)
+{
+    return *r->base->n_gates > 0;
+}
+
 /* The last decision, and what it has left for the next. */
-const struct ovnha_role_decision *ovnha_decision(const struct resident *r);
-const struct ovnha_role_memory *ovnha_decision_memory(const struct resident *r);
+static inline const struct ovnha_role_decision *ovnha_decision(const struct resident *r)
+{
+    return r->base->decision;
+}
+
+static inline const struct ovnha_role_memory *
+ovnha_decision_memory(const struct resident *r)
+{
+    return r->base->memory;
+}
+
 /* This node's barrier, or "". */
-const char *ovnha_roles_barrier(const struct resident *r);
+static inline const char *ovnha_roles_barrier(const struct resident *r)
+{
+    return r->base->barrier;
+}
+
 /* Whether a promotion waits for enough voters to store its record. */
-bool ovnha_roles_promotion_pending(const struct resident *r);
+static inline bool ovnha_roles_promotion_pending(const struct resident *r)
+{
+    return *r->base->promoting != NULL;
+}
+
 /* The current job.  The operation is meaningful unless the job is RESIDENT_IDLE. */
-enum resident_job_kind ovnha_pacemaker_job(const struct resident *r);
-const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r);
+static inline enum resident_job_kind ovnha_pacemaker_job(const struct resident *r)
+{
+    return *r->base->job;
+}
+
+static inline const struct ovnha_operation *
+ovnha_pacemaker_operation(const struct resident *r)
+{
+    return *r->base->operation;
+}
+
 /* Whether the agent is stopping the resource, so that no job may start. */
-bool ovnha_pacemaker_is_stopping(const struct resident *r);
-const struct ovnha_published_score *ovnha_pacemaker_published(const struct resident *r);
+static inline bool ovnha_pacemaker_is_stopping(const struct resident *r)
+{
+    return *r->base->is_stopping;
+}
+
+static inline const struct ovnha_published_score *
+ovnha_pacemaker_published(const struct resident *r)
+{
+    return r->base->published;
+}
+
 /* Whether the daemon was asked to exit. */
-bool ovnha_core_is_exiting(const struct resident *r);
+static inline bool ovnha_core_is_exiting(const struct resident *r)
+{
+    return r->base->exit->request || r->base->exit->votes_until;
+}
+
 /* Sets r->context->deadline, before the loop itself calls the servers. */
-void ovnha_core_blocking_call_begins(struct resident *r, ovnha_msec deadline);
+static inline void ovnha_core_blocking_call_begins(struct resident *r,
+                                                   ovnha_msec deadline)
+{
+    *r->base->deadline = deadline;
+}
 
 /* The phase and the role (ovnha_node_role()), as they are now. */
 

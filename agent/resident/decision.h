@@ -8,8 +8,7 @@
 
 void ovnha_decision_destroy(struct resident_decision *decision);
 
-/* Call on every turn.  Also starts the probes and forecasts that the decision asks for.
- */
+/* Call on every turn.  Also starts the probes and forecasts that it asks for. */
 void ovnha_decision_keep(struct resident *r);
 /* Call before anything that needs a verdict on the latest facts.  * `order` is NULL
  * unless the caller acts on the response. */

@@ -134,7 +134,7 @@ bool ovnha_peer_was_heard_lately(const struct resident_peer *peer);
 /* Whether this replica's Southbound lags beside a synchronous Northbound. */
 bool ovnha_peers_is_outdated(const struct resident *r);
 /* Whether the peer's version sets `beat.ineligible`. */
-bool ovnha_peer_reports_eligibility(const struct resident_peer *peer);
+bool ovnha_peer_supports_lag(const struct resident_peer *peer);
 /* Whether no database of this node can acknowledge a write without a gate. */
 bool ovnha_peers_all_are_gated(const struct resident *r);
 /* Whether a client has written to a database without a gate since this node opened its

@@ -13,7 +13,7 @@
  * (libovnha/rules/outage_rule.h). */
 
 void ovnha_reachability_destroy(struct resident_reachability *reachability);
-void ovnha_reachability_start(struct resident *r);
+void ovnha_ports_load(struct resident *r);
 
 /* Call on every turn, after a check of the servers. */
 void ovnha_reachability_run(struct resident *r);

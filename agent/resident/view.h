@@ -23,8 +23,7 @@ struct resident_maintenance {
 };
 
 struct resident_view {
-    /* False if the last read has failed or is overdue.  The rest then keeps its values.
-     */
+    /* False if the last read has failed or is overdue.  The rest keeps its values. */
     bool is_known;
     struct ovnha_err error;
     ovnha_msec read_at; /* the start of the last successful read */

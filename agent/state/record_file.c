@@ -9,8 +9,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <ovnha/text.h>
-
 #include "writer.h"
 
 #define RECORD_TEXT_MAX 65536

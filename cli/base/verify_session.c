@@ -4,7 +4,6 @@
 
 #include <poll.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include <uuid/uuid.h>
 

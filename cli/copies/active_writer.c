@@ -6,7 +6,6 @@
 
 #include "active_writer.h"
 
-#include <errno.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>

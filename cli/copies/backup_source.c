@@ -3,7 +3,6 @@
 #include "backup_source.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -15,17 +14,10 @@
 #include "saved_file.h"
 #include "libovnha/base/shell_word.h"
 
-static const char *base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash ? slash + 1 : path;
-}
-
 /* "x.tar.gz", "x.tgz", "x.txz" and so on. */
 static bool is_named_like_tar(const char *path)
 {
-    const char *name = base_name(path), *suffix = strrchr(name, '.');
+    const char *name = basename(path), *suffix = strrchr(name, '.');
 
     return strstr(name, ".tar") || (suffix && suffix[1] == 't');
 }
@@ -81,7 +73,7 @@ static enum ovnha_result check_directory(const char *path, const char *command,
     if (ovnha_glob_prefix(path, "/*/" OVNHA_CLI_MANIFEST, 0, &found)) {
         char *last = found.gl_pathv[found.gl_pathc - 1];
 
-        last[base_name(last) - 1 - last] = '\0';
+        last[basename(last) - 1 - last] = '\0';
         result = ovnha_fail(err, OVNHA_ERR_INVALID,
                             "%s is not a backup, but contains %zu: select one, as in "
                             "'ovnha %s %s'",
@@ -95,7 +87,7 @@ enum ovnha_result ovnha_backup_source_find(const char *given, const char *comman
                                            struct ovnha_backup_source *source,
                                            struct ovnha_err *err)
 {
-    const char *name = base_name(given);
+    const char *name = basename(given);
     struct stat status;
 
     if (stat(given, &status) != 0) {

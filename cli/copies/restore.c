@@ -32,6 +32,7 @@
 #include "restore_transaction.h"
 #include "saved.h"
 #include "scratch.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/db_log.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/base/shell_word.h"
@@ -177,7 +178,7 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
 static enum ovnha_result check_schema(const struct job *job, struct part *part,
                                       json_t *of_server, struct ovnha_err *err)
 {
-    const char *present = ovnha_cli_schema_text(of_server, "cksum");
+    const char *present = ovnha_json_string_or_empty(of_server, "cksum");
     char *saved = NULL;
     enum ovnha_result result =
         ask_tool(job, "db-cksum", part->for_tool, NULL, &saved, err);

@@ -12,7 +12,6 @@
 
 #include "cli/base/container.h"
 #include "libovnha/base/json_member.h"
-#include "restore_progress.h"
 #include "saved.h"
 #include "libovnha/base/patience.h"
 

@@ -3,7 +3,6 @@
 #include "restore_progress.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <ovnha/marks.h>
 #include <ovnha/ovsdb.h>

@@ -2,7 +2,6 @@
 /* Translates the stored paths of a bundle's databases for the host. */
 #include "salvage_places.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/text.h>

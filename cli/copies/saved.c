@@ -17,6 +17,7 @@
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "cli/base/temporary.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/row_stream.h"
 #include "saved_file.h"
@@ -161,13 +162,6 @@ static json_t *sha256_of(const char *path)
     return sum;
 }
 
-const char *ovnha_cli_schema_text(json_t *schema, const char *key)
-{
-    const char *text = json_string_value(json_object_get(schema, key));
-
-    return text ? text : "";
-}
-
 enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server,
                                            const char *path, json_t *entries,
                                            struct ovnha_err *err)
@@ -188,8 +182,8 @@ enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server
             entries,
             json_pack("{s:s,s:s,s:s,s:s,s:s,s:I,s:O,s:O}", "name", server->database->name,
                       "schema", server->database->schema, "file", strrchr(path, '/') + 1,
-                      "version", ovnha_cli_schema_text(contents.schema, "version"),
-                      "cksum", ovnha_cli_schema_text(contents.schema, "cksum"), "size",
+                      "version", ovnha_json_string_or_empty(contents.schema, "version"),
+                      "cksum", ovnha_json_string_or_empty(contents.schema, "cksum"), "size",
                       (json_int_t)st.st_size, "sha256", sha256, "rows", contents.counts));
     }
     json_decref(sha256);
@@ -268,13 +262,6 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
     return result == OVNHA_OK ? sync_path(directory, err) : result;
 }
 
-static const char *last_part(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash ? slash + 1 : path;
-}
-
 /* rename(2) does not replace a directory that has contents, so of several commands that
  * chose the same name, on whichever hosts, only one gets it. */
 static bool keep(struct ovnha_temporary *partial, char path[OVNHA_CLI_PATH_SIZE],
@@ -282,7 +269,7 @@ static bool keep(struct ovnha_temporary *partial, char path[OVNHA_CLI_PATH_SIZE]
 {
     const size_t length = strlen(path);
 
-    for (int n = 2; !ovnha_temporary_keep(partial, last_part(path)); n++) {
+    for (int n = 2; !ovnha_temporary_keep(partial, basename(path)); n++) {
         if (errno != EEXIST || !may_number) {
             return false;
         }
@@ -298,7 +285,7 @@ static enum ovnha_result save(const struct ovnha_cli_site *site,
 {
     char parent[OVNHA_CLI_PATH_SIZE], directory[OVNHA_CLI_PATH_SIZE + NAME_MAX + 1];
     struct ovnha_temporary partial;
-    const char *name = last_part(path);
+    const char *name = basename(path);
 
     snprintf(parent, sizeof parent, "%.*s", name > path ? (int)(name - path) : 2,
              name > path ? path : "./");

@@ -43,7 +43,4 @@ enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The member `key` of a schema, such as "cksum"; "" if it has none. */
-const char *ovnha_cli_schema_text(json_t *schema, const char *key);
-
 #endif

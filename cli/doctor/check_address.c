@@ -3,7 +3,6 @@
 #include "doctor.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>

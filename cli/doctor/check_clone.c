@@ -2,8 +2,6 @@
 /* Checks of the clone: what it needs to have one active. */
 #include "doctor.h"
 
-#include <string.h>
-
 /* Pacemaker takes a clone's options from the clone and from rsc_defaults, never from the
  * primitive or group in it. */
 static const char *get_option(const struct ovnha_doctor_facts *facts, const char *name)

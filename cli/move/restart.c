@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/view/judge_preference.h"
 #include "cli/view/overview.h"
 #include "cli/view/relay.h"
 #include "cli/view/rollout.h"

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/view/judge.h"
 #include "cli/view/relay.h"
 #include "cli/view/vip.h"
 

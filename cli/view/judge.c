@@ -125,18 +125,15 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
 void ovnha_find_promoted_max(struct ovnha_findings *f,
                              const struct ovnha_cli_cluster *cluster)
 {
-    const char *name =
-        ovnha_cli_meta(cluster->db, "promoted-max") ? "promoted-max" : "master-max";
-    const char *max = ovnha_cli_meta(cluster->db, name);
+    const char *max = ovnha_cli_in_bundle(cluster)
+                          ? cluster->bundle.promoted_max
+                          : ovnha_cli_meta(cluster->db, "promoted-max");
 
+    max = max ? max : ovnha_cli_meta(cluster->db, "master-max");
     if (max && ovnha_cli_score(max) > 1) {
-        ovnha_findings_add(
-            f, OVNHA_WARNING, OVNHA_FINDING_PROMOTED_MAX, "",
-            "%s is %s, but only one node may be promoted: no switchover is possible",
-            name, max);
-        ovnha_by_pcs(f, "pcs resource meta %s %s=1", ovnha_cli_top_of(cluster->db), name);
-        ovnha_by_crm(f, "crm resource meta %s set %s 1", ovnha_cli_top_of(cluster->db),
-                     name);
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PROMOTED_MAX, "",
+                           "promoted-max is %s, but only one node may be promoted", max);
+        ovnha_advise(f, "set it to 1; 'ovnha doctor' prints the command");
     }
 }
 
@@ -425,11 +422,10 @@ void ovnha_find_silent_holder(struct ovnha_findings *f,
             name);
         return;
     }
-    if (cluster->maintenance_mode || node->maintenance) {
-        ovnha_by_remedy(f, "",
-                        cluster->maintenance_mode ? OVNHA_END_MAINTENANCE_MODE
-                                                  : OVNHA_END_MAINTENANCE,
-                        cluster->maintenance_mode ? "" : name);
+    if (cluster->maintenance_mode) {
+        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
+    } else if (node->maintenance) {
+        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE, name);
     } else {
         by_management(f, cluster);
     }

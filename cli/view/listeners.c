@@ -29,7 +29,8 @@ void ovnha_cli_params(const struct ovnha_cli_cluster *cluster,
                     cluster->db->id);
 }
 
-bool ovnha_cli_supports_rbac(const struct ovnha_database *database)
+/* Only Southbound has RBAC. */
+static bool ovnha_cli_supports_rbac(const struct ovnha_database *database)
 {
     return strcmp(database->name, "sb") == 0;
 }

@@ -68,9 +68,6 @@ ovnha_cli_client_access(const struct ovnha_cli_listeners *listeners,
 bool ovnha_cli_has_rbac_role(const struct ovnha_cli_listeners *listeners,
                              const char *role);
 
-/* Only Southbound has RBAC. */
-bool ovnha_cli_supports_rbac(const struct ovnha_database *database);
-
 /* `value` if it is safe to print and to paste into a shell, otherwise `placeholder`.
  * Values from a database are arbitrary text. */
 const char *ovnha_cli_word_or(const char *value, const char *placeholder);

@@ -17,4 +17,12 @@ static inline uint64_t hash_text(uint64_t value, const char *text)
     return value;
 }
 
+/* The finalizer of SplitMix64.  Sums of plain FNV hashes cancel too easily. */
+static inline uint64_t hash_mix(uint64_t x)
+{
+    x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9U;
+    x = (x ^ (x >> 27)) * 0x94d049bb133111ebU;
+    return x ^ (x >> 31);
+}
+
 #endif

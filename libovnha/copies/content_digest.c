@@ -25,21 +25,13 @@ enum {
  * Hashing.
  */
 
-/* The finalizer of SplitMix64.  Sums of plain FNV hashes cancel too easily. */
-static uint64_t mix(uint64_t x)
-{
-    x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9U;
-    x = (x ^ (x >> 27)) * 0x94d049bb133111ebU;
-    return x ^ (x >> 31);
-}
-
 static uint64_t hash_atom(uint64_t seed, const json_t *atom)
 {
     const json_t *string = json_is_array(atom) ? json_array_get(atom, 1) : atom;
     char number[32];
 
     if (json_is_string(string)) {
-        return mix(hash_text(seed, json_string_value(string)));
+        return hash_mix(hash_text(seed, json_string_value(string)));
     }
     if (json_is_integer(atom)) {
         snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT,
@@ -49,7 +41,7 @@ static uint64_t hash_atom(uint64_t seed, const json_t *atom)
     } else {
         snprintf(number, sizeof number, "%s", json_is_true(atom) ? "true" : "false");
     }
-    return mix(hash_text(seed, number));
+    return hash_mix(hash_text(seed, number));
 }
 
 /* Independent of the order of elements, and of whether a set of one is a bare atom. */
@@ -83,7 +75,8 @@ static uint64_t hash_columns(uint64_t identity, json_t *columns, const json_t *r
         const char *name = json_object_iter_key(i);
 
         if (name[0] != '_') {
-            sum += hash_value(mix(hash_text(identity, name)), json_object_get(row, name));
+            sum += hash_value(hash_mix(hash_text(identity, name)),
+                              json_object_get(row, name));
         }
     }
     return sum;
@@ -113,7 +106,7 @@ static void note_rewritten(struct ovnha_digest *digest, const char *uuid,
 void ovnha_digest_update(struct ovnha_digest *digest, const char *uuid, json_t *old,
                          json_t *row)
 {
-    const uint64_t identity = mix(hash_text(HASH_EMPTY, uuid));
+    const uint64_t identity = hash_mix(hash_text(HASH_EMPTY, uuid));
     const size_t bucket = identity % OVNHA_DIGEST_BUCKETS;
     /* The `old` of a modification has only the columns that changed. */
     const uint64_t change = (row ? hash_columns(identity, old ? old : row, row) : 0) -
@@ -132,8 +125,8 @@ void ovnha_digest_update(struct ovnha_digest *digest, const char *uuid, json_t *
 void ovnha_digest_exclude(struct ovnha_digest *digest, const char *uuid,
                           const char *column, const json_t *elements)
 {
-    const uint64_t identity = mix(hash_text(HASH_EMPTY, uuid));
-    const uint64_t sum = hash_value(mix(hash_text(identity, column)), elements);
+    const uint64_t identity = hash_mix(hash_text(HASH_EMPTY, uuid));
+    const uint64_t sum = hash_value(hash_mix(hash_text(identity, column)), elements);
 
     digest->sum[identity % OVNHA_DIGEST_BUCKETS] -= sum;
     if (json_object_get(digest->rewritten_rows, uuid)) {

@@ -13,6 +13,7 @@
 #include "../ovsdb/db_log.h"
 #include "../ovsdb/ownership.h"
 #include "../base/patience.h"
+#include "libovnha/base/no_memory.h"
 
 struct reader {
     struct salvage *s;
@@ -21,11 +22,6 @@ struct reader {
     uint32_t time;
     size_t n_allocated; /* records */
 };
-
-static enum ovnha_result no_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
 
 /*
  * The server.
@@ -39,7 +35,7 @@ static enum ovnha_result take_server_row(void *aux, const char *name, const char
         uuid ? salvage_add_row(s, salvage_table(s, name), uuid) : NULL;
 
     if (!row) {
-        return no_memory(err);
+        return ovnha_fail_memory(err);
     }
     const struct ovnha_row_visitor store = ovnha_row_store_visitor(s->server);
 
@@ -227,7 +223,7 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
                                           .is_insert = values && !row->in_file};
 
     if (!salvage_add_fragment(r->s, row, values, &kind)) {
-        return no_memory(err);
+        return ovnha_fail_memory(err);
     }
     row->is_equal = !row->born && values && row->on_server &&
                     r->s->records[r->time].kind == SALVAGE_SNAPSHOT &&
@@ -327,7 +323,7 @@ static enum ovnha_result read_record(struct reader *r,
         return OVNHA_OK;
     }
     if (!begin_record(r, reset->length > 0 || search.deleted)) {
-        return no_memory(err);
+        return ovnha_fail_memory(err);
     }
     if (reset->length > 0) {
         result = ovnha_row_stream_record(reset, NULL, &take, deadline, err);

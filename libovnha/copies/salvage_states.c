@@ -21,14 +21,6 @@ struct row_hash {
     uint64_t counted;                    /* the same before `next`; 0 if it is deleted */
 };
 
-/* FNV-1a spreads its last bytes too little for terms that are combined. */
-static uint64_t mix(uint64_t hash)
-{
-    hash = (hash ^ (hash >> 30)) * 0xbf58476d1ce4e5b9U;
-    hash = (hash ^ (hash >> 27)) * 0x94d049bb133111ebU;
-    return hash ^ (hash >> 31);
-}
-
 /* Default values have no term, so that a column that only one schema has is ignored. */
 static uint64_t cell_term(const struct row_hash *h, const struct salvage_column *column,
                           const char *key, json_t *element)
@@ -39,7 +31,7 @@ static uint64_t cell_term(const struct row_hash *h, const struct salvage_column 
     }
     char *text = json_dumps(element, JSON_COMPACT | JSON_ENCODE_ANY);
     const uint64_t hash = hash_text(hash_text(HASH_EMPTY, h->row->uuid), column->name);
-    const uint64_t term = text ? mix(hash_text(mix(hash), text)) : 0;
+    const uint64_t term = text ? hash_mix(hash_text(hash_mix(hash), text)) : 0;
 
     h->s->out_of_memory |= !text;
     free(text);
@@ -74,7 +66,7 @@ void salvage_hash_states(struct salvage *s)
         struct row_hash h = {.s = s,
                              .row = row,
                              .next = row->first,
-                             .terms = mix(hash_text(HASH_EMPTY, row->uuid))};
+                             .terms = hash_mix(hash_text(HASH_EMPTY, row->uuid))};
 
         json_decref(salvage_replay(s, row, observe, &h));
         count_fragments_before(&h, SALVAGE_NEVER);

@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/no_memory.h"
 #include "libovnha/ovsdb/row_replay.h"
 #include "resync.h"
 
@@ -30,11 +31,6 @@ struct reader {
     int64_t previous;              /* the date of the one before */
     bool is_snapshot; /* a compaction wrote the record, perhaps without replication */
 };
-
-static enum ovnha_result no_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
 
 /*
  * Transactions and their rows.
@@ -58,7 +54,7 @@ static enum ovnha_result begin_transaction(struct reader *r,
                                  sizeof *undo->transactions);
 
         if (!all) {
-            return no_memory(err);
+            return ovnha_fail_memory(err);
         }
         undo->transactions = all;
         r->n_allocated = 2 * r->n_allocated + 16;
@@ -127,7 +123,8 @@ static enum ovnha_result note_row(struct reader *r, const char *name, const char
 
     row->in_file = values != NULL;
     row->is_daemons = row->is_daemons || ovnha_row_is_daemons(values);
-    return salvage_add_fragment(r->s, row, values, &kind) ? OVNHA_OK : no_memory(err);
+    return salvage_add_fragment(r->s, row, values, &kind) ? OVNHA_OK
+                                                          : ovnha_fail_memory(err);
 }
 
 static enum ovnha_result take_row(void *aux, const char *table, const char *uuid,

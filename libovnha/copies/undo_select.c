@@ -2,7 +2,6 @@
 /* Finds the transactions that changed users' data in the window, and selects some. */
 #include "undo_model.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 

@@ -7,6 +7,8 @@
 #include "datum.h"
 #include "row_store.h"
 
+#include "libovnha/base/no_memory.h"
+
 /* Each column is checked by itself.  OVN's schemas have at most two. */
 struct check {
     const char *table, *column;
@@ -15,11 +17,6 @@ struct check {
     bool is_fatal;
     struct ovnha_record_info info;
 };
-
-static enum ovnha_result no_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
 
 /* *columns is a new reference: NULL without such a row, and empty for the default. */
 static enum ovnha_result get_value(const struct check *c, const char *uuid,
@@ -50,7 +47,7 @@ static enum ovnha_result take_row(void *aux, const char *table, const char *uuid
     }
     json_t *change = row ? json_pack("{s:O*}", c->column, value) : NULL;
     enum ovnha_result result =
-        row && !change ? no_memory(err) : get_value(c, uuid, &before, err);
+        row && !change ? ovnha_fail_memory(err) : get_value(c, uuid, &before, err);
 
     if (result == OVNHA_OK) {
         result =
@@ -61,7 +58,8 @@ static enum ovnha_result take_row(void *aux, const char *table, const char *uuid
         json_object_del(c->misread, uuid);
     } else if (is_default(before) || json_object_get(c->misread, uuid)) {
         c->is_fatal |= is_default(after);
-        result = json_object_set(c->misread, uuid, after) ? no_memory(err) : result;
+        result =
+            json_object_set(c->misread, uuid, after) ? ovnha_fail_memory(err) : result;
     }
     json_decref(change);
     json_decref(before);
@@ -122,14 +120,15 @@ static enum ovnha_result check_column(struct ovnha_db_log *log, struct check *c,
     json_t *schema = json_pack("{s:{s:{s:{s:O}}}}", "tables", c->table, "columns",
                                c->column, definition);
     json_t *tables = json_pack("{s:{}}", c->table);
-    enum ovnha_result result =
-        schema && tables ? ovnha_row_store_new(schema, &c->rows, err) : no_memory(err);
+    enum ovnha_result result = schema && tables
+                                   ? ovnha_row_store_new(schema, &c->rows, err)
+                                   : ovnha_fail_memory(err);
 
     c->misread = json_object_get(tables, c->table);
     result = result ? result : read_records(log, c, err);
     if (result == OVNHA_OK && json_object_size(c->misread) > 0 &&
         json_object_update_recursive(findings->record, tables) != 0) {
-        result = no_memory(err);
+        result = ovnha_fail_memory(err);
     }
     findings->is_fatal |= c->is_fatal;
     ovnha_row_store_free(c->rows);
@@ -165,7 +164,7 @@ enum ovnha_result ovnha_default_sets_find(struct ovnha_db_log *log, json_t *sche
                                           json_t **correction, struct ovnha_err *err)
 {
     struct findings findings = {.record = json_object()};
-    enum ovnha_result result = findings.record ? OVNHA_OK : no_memory(err);
+    enum ovnha_result result = findings.record ? OVNHA_OK : ovnha_fail_memory(err);
     const char *name;
     json_t *table;
 

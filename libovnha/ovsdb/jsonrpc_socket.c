@@ -130,7 +130,8 @@ static void keep_alive(int fd)
     (void)setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &seconds, sizeof seconds);
 }
 
-enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
+/* `addr` is numeric text without brackets, `port` a number as text. */
+static enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
                                       ovnha_msec deadline, struct jsonrpc_socket *sock,
                                       struct ovnha_err *err)
 {

@@ -28,11 +28,6 @@ enum ovnha_result jsonrpc_connect_unix(const char *path, ovnha_msec deadline,
                                        struct jsonrpc_socket *sock,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* `addr` is numeric text without brackets, `port` a number as text. */
-enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
-                                      ovnha_msec deadline, struct jsonrpc_socket *sock,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
-
 /* `method` is "unix:PATH" or "tcp:ADDR:PORT". */
 enum ovnha_result jsonrpc_connect(const char *method, ovnha_msec deadline,
                                   struct jsonrpc_socket *sock,

@@ -30,11 +30,11 @@ static enum ovnha_result connect_with(connector *attempt, const char *target,
     return result;
 }
 
-enum ovnha_result jsonrpc_connect_patiently(const char *method,
-                                            const struct ovnha_patience *patience,
-                                            ovnha_msec deadline,
-                                            struct jsonrpc_socket *sock,
-                                            struct ovnha_err *err)
+static enum ovnha_result jsonrpc_connect_patiently(const char *method,
+                                                   const struct ovnha_patience *patience,
+                                                   ovnha_msec deadline,
+                                                   struct jsonrpc_socket *sock,
+                                                   struct ovnha_err *err)
 {
     return connect_with(jsonrpc_connect, method, patience, deadline, sock, err);
 }

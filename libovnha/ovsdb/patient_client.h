@@ -23,10 +23,4 @@ enum ovnha_result ovnha_unixctl_open_patiently(const char *path,
                                                struct ovnha_unixctl **ctl,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
-enum ovnha_result jsonrpc_connect_patiently(const char *method,
-                                            const struct ovnha_patience *patience,
-                                            ovnha_msec deadline,
-                                            struct jsonrpc_socket *sock,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
-
 #endif

@@ -8,6 +8,8 @@
 
 #include "datum.h"
 
+#include "libovnha/base/no_memory.h"
+
 struct column {
     const char *name;
     struct datum_type type;
@@ -40,11 +42,6 @@ struct field {
     uint32_t column, size;
 };
 
-static enum ovnha_result out_of_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
-
 /*
  * The schema.
  */
@@ -60,7 +57,7 @@ static enum ovnha_result parse_table(struct table *table, const char *name, json
     table->columns =
         calloc(json_object_size(table->schema_columns) + 1, sizeof *table->columns);
     if (!table->columns) {
-        return out_of_memory(err);
+        return ovnha_fail_memory(err);
     }
     json_object_foreach(table->schema_columns, column_name, column)
     {
@@ -91,7 +88,7 @@ enum ovnha_result ovnha_row_store_new(json_t *schema, struct ovnha_row_store **s
 
     if (!new || !(new->tables = calloc(json_object_size(tables), sizeof *new->tables))) {
         free(new);
-        return out_of_memory(err);
+        return ovnha_fail_memory(err);
     }
     new->schema = json_incref(schema);
     json_object_foreach(tables, name, table)
@@ -255,7 +252,8 @@ static struct row *build_row(const struct table *table, const struct row *old,
 {
     struct builder builder = {0};
     const char *invalid = build_fields(&builder, table, old, json, is_diff);
-    const bool exhausted = builder.fields.out_of_memory || builder.given.out_of_memory ||
+    const bool exhausted = builder.fields.out_of_memory ||
+                           builder.given.out_of_memory ||
                            builder.merged.out_of_memory;
     struct row *row =
         invalid || exhausted ? NULL : calloc(1, sizeof *row + builder.fields.size);
@@ -270,7 +268,7 @@ static struct row *build_row(const struct table *table, const struct row *old,
                              "column %s of table %s does not match the schema", invalid,
                              table->name);
     } else {
-        *result = out_of_memory(err);
+        *result = ovnha_fail_memory(err);
     }
     free(builder.fields.bytes);
     free(builder.given.bytes);
@@ -298,7 +296,7 @@ static enum ovnha_result put_row(struct table *table, const unsigned char *key,
         table->n_rows++;
     } else {
         free(row);
-        return out_of_memory(err);
+        return ovnha_fail_memory(err);
     }
     return OVNHA_OK;
 }
@@ -418,7 +416,7 @@ enum ovnha_result ovnha_row_store_get(const struct ovnha_row_store *store,
     const struct row *stored = find_row(found, uuid);
 
     *row = stored ? unpack_row(found, stored) : NULL;
-    return stored && !*row ? out_of_memory(err) : OVNHA_OK;
+    return stored && !*row ? ovnha_fail_memory(err) : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_row_store_differences(const struct ovnha_row_store *store,
@@ -433,7 +431,7 @@ enum ovnha_result ovnha_row_store_differences(const struct ovnha_row_store *stor
 
     *columns = other ? unpack_columns(found, stored, other) : NULL;
     if (other && !*columns) {
-        result = out_of_memory(err);
+        result = ovnha_fail_memory(err);
     }
     free(other);
     return result;
@@ -461,7 +459,7 @@ static void visit_node(const void *node, VISIT which, void *aux)
     datum_uuid_format(row->uuid, uuid);
     walk->result =
         json ? visitor->row(visitor->aux, walk->table->name, uuid, json, walk->err)
-             : out_of_memory(walk->err);
+             : ovnha_fail_memory(walk->err);
     json_decref(json);
 }
 

@@ -9,14 +9,12 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/spawn.h>
-#include <ovnha/text.h>
 
 #include "../base/subprocess.h"
 #include "../base/wait.h"

@@ -3,12 +3,8 @@
 #include "weak_refs.h"
 
 #include "../base/json_member.h"
+#include "libovnha/base/no_memory.h"
 #include "datum.h"
-
-static enum ovnha_result no_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
 
 /*
  * The schema.
@@ -156,7 +152,7 @@ static enum ovnha_result search_row(void *aux, const char *table, const char *uu
             search->out_of_memory |= json_array_append_new(search->dangling, entry);
         }
     }
-    return search->out_of_memory ? no_memory(err) : OVNHA_OK;
+    return search->out_of_memory ? ovnha_fail_memory(err) : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_weak_refs_find(const struct ovnha_row_store *rows,
@@ -165,7 +161,8 @@ enum ovnha_result ovnha_weak_refs_find(const struct ovnha_row_store *rows,
     struct search search = {.rows = rows, .dangling = json_array()};
     const struct ovnha_row_visitor visitor = {.row = search_row, .aux = &search};
     json_t *schema = ovnha_weak_refs_schema(ovnha_row_store_schema(rows)), *table;
-    enum ovnha_result result = schema && search.dangling ? OVNHA_OK : no_memory(err);
+    enum ovnha_result result =
+        schema && search.dangling ? OVNHA_OK : ovnha_fail_memory(err);
     const char *name;
 
     json_object_foreach(json_object_get(schema, "tables"), name, table)
@@ -228,7 +225,7 @@ static enum ovnha_result read_server(const char *method, struct ovnha_row_store 
     const enum ovnha_result result =
         operations ? ovnha_row_stream_transact(method, ovnha_json_string(schema, "name"),
                                                operations, &visitor, deadline, err)
-                   : no_memory(err);
+                   : ovnha_fail_memory(err);
 
     json_decref(operations);
     return result;
@@ -240,7 +237,7 @@ enum ovnha_result ovnha_weak_refs_query(const char *method, json_t *schema,
 {
     json_t *reduced = ovnha_weak_refs_schema(schema);
     struct ovnha_row_store *rows = NULL;
-    enum ovnha_result result = reduced ? OVNHA_OK : no_memory(err);
+    enum ovnha_result result = reduced ? OVNHA_OK : ovnha_fail_memory(err);
 
     *dangling = NULL;
     if (json_object_size(json_object_get(reduced, "tables")) > 0) {
@@ -289,8 +286,9 @@ static enum ovnha_result send_removals(const char *method, const char *database,
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < json_array_size(dangling) && result == OVNHA_OK; i++) {
-        result = add_removal(operations, json_array_get(dangling, i)) ? OVNHA_OK
-                                                                      : no_memory(err);
+        result = add_removal(operations, json_array_get(dangling, i))
+                     ? OVNHA_OK
+                     : ovnha_fail_memory(err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_row_stream_transact(method, database, operations, &visitor,

@@ -425,8 +425,7 @@ static void check_replication(struct turn *t, struct ovnha_promotion_facts *repl
     t->out->code = ovnha_promotion_decide(replication, &t->out->verdict);
 }
 
-/* Only an estimate: the commit rule in duty.c also knows IDs and changes of the voters.
- */
+/* Only an estimate: the commit rule in duty.c also knows IDs and earlier voters. */
 static void count_votes(struct turn *t)
 {
     const struct ovnha_role_facts *f = t->facts;
@@ -452,8 +451,7 @@ static void count_votes(struct turn *t)
 }
 
 /* A lagging node is the last resort.  While no node serves, it waits for any in-sync
- * member that has not reported that it cannot be promoted: for a candidate without limit.
- */
+ * member that has not reported itself ineligible: for a candidate without limit. */
 static void find_better_node(struct turn *t, bool is_promotable)
 {
     const struct ovnha_role_facts *f = t->facts;

@@ -403,25 +403,12 @@ void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan
     plan_reinit(facts, plan);
 }
 
-static const struct {
-    const char *name;
-    bool tolerated;
-} preparations[OVNHA_PREPARATIONS_N] = {
-    [OVNHA_PREPARE_SAVE_GUARD_CHECK] = {"save-guard-check", true},
-    [OVNHA_PREPARE_PROTECT_FILES] = {"protect-files", true},
-    [OVNHA_PREPARE_MOVE_FILES] = {"move-files", false},
-    [OVNHA_PREPARE_FINISH_REINIT] = {"finish-reinit", false},
-    [OVNHA_PREPARE_REFUSE_REINIT] = {"refuse-reinit", true},
-    [OVNHA_PREPARE_STOP_GATES] = {"stop-gates", true},
-    [OVNHA_PREPARE_KILL_SERVERS] = {"kill-servers", false},
-    [OVNHA_PREPARE_AWAIT_EXIT] = {"await-exit", false},
-    [OVNHA_PREPARE_KILL_HUNG] = {"kill-hung", false},
+static const bool is_tolerated[OVNHA_PREPARATIONS_N] = {
+    [OVNHA_PREPARE_SAVE_GUARD_CHECK] = true,
+    [OVNHA_PREPARE_PROTECT_FILES] = true,
+    [OVNHA_PREPARE_REFUSE_REINIT] = true,
+    [OVNHA_PREPARE_STOP_GATES] = true,
 };
-
-const char *ovnha_preparation_to_str(enum ovnha_preparation preparation)
-{
-    return preparations[preparation].name;
-}
 
 enum ovnha_result ovnha_job_prepare(const struct ovnha_job_plan *plan,
                                     ovnha_preparation_run *run, void *aux,
@@ -430,7 +417,7 @@ enum ovnha_result ovnha_job_prepare(const struct ovnha_job_plan *plan,
     for (size_t k = 0; k < plan->n_preparations; k++) {
         const enum ovnha_result result = run(plan->preparation[k], aux, err);
 
-        if (result != OVNHA_OK && !preparations[plan->preparation[k]].tolerated) {
+        if (result != OVNHA_OK && !is_tolerated[plan->preparation[k]]) {
             return result;
         }
     }

@@ -47,8 +47,6 @@ bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts);
  * valid once all other facts are known. */
 unsigned ovnha_job_wants_gate_checks(const struct ovnha_job_facts *facts);
 
-const char *ovnha_preparation_to_str(enum ovnha_preparation preparation);
-
 typedef enum ovnha_result ovnha_preparation_run(enum ovnha_preparation preparation,
                                                 void *aux, struct ovnha_err *err);
 

@@ -3,7 +3,6 @@
 #include <ovnha/candidacy.h>
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
-#include <ovnha/plan.h>
 #include <ovnha/recovery.h>
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))

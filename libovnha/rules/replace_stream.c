@@ -10,6 +10,7 @@
 #include "../base/spool.h"
 #include "../ovsdb/datum.h"
 #include "../ovsdb/weak_refs.h"
+#include "libovnha/base/no_memory.h"
 
 /* The root table and Connection mix our data with the user's.  They are small, so they
  * are collected whole and left to ovnha_replace_operations().  For all other tables, each
@@ -28,11 +29,6 @@ struct comparison {
     bool complete;
 };
 
-static enum ovnha_result out_of_memory(struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-}
-
 /* Takes over the reference.  Write errors are found when the spool is sent. */
 static enum ovnha_result emit(struct comparison *c, json_t *operation,
                               struct ovnha_err *err)
@@ -50,7 +46,7 @@ static enum ovnha_result emit(struct comparison *c, json_t *operation,
 
     free(text);
     json_decref(operation);
-    return emitted ? OVNHA_OK : out_of_memory(err);
+    return emitted ? OVNHA_OK : ovnha_fail_memory(err);
 }
 
 /* The rows of `table` in `results`, or NULL if it is not a mixed table. */
@@ -69,7 +65,7 @@ static enum ovnha_result append_row(void *rows, const char *table, const char *u
 {
     (void)table;
     (void)uuid;
-    return json_array_append(rows, row) == 0 ? OVNHA_OK : out_of_memory(err);
+    return json_array_append(rows, row) == 0 ? OVNHA_OK : ovnha_fail_memory(err);
 }
 
 /* Deletes the row if `columns` is NULL. */
@@ -162,7 +158,7 @@ static enum ovnha_result compare(struct comparison *c, ovnha_msec deadline,
            *query = ovnha_replace_query(schema);
     enum ovnha_result result = query && c->mixed_saved && c->mixed_present
                                    ? ovnha_row_store_new(schema, &c->seen, err)
-                                   : out_of_memory(err);
+                                   : ovnha_fail_memory(err);
 
     if (!result) {
         result = ovnha_row_stream_transact(r->method, r->database->schema, query,
@@ -209,7 +205,7 @@ static enum ovnha_result commit(struct comparison *c, ovnha_msec deadline,
     json_t *selects =
         r->replaced.row ? ovnha_replace_query(ovnha_row_store_schema(r->saved)) : NULL;
     enum ovnha_result result =
-        r->replaced.row && !selects ? out_of_memory(err) : OVNHA_OK;
+        r->replaced.row && !selects ? ovnha_fail_memory(err) : OVNHA_OK;
 
     c->n_selects = json_array_size(selects);
     for (size_t i = 0; i < json_array_size(r->trailer) && !result; i++) {

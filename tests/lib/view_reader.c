@@ -19,7 +19,7 @@ enum ovnha_tristate ovnha_view_reader_receive(struct resident *r, int ms)
     return OVNHA_YES;
 }
 
-void ovnha_view_reader_stop(struct resident *r)
+void ovnha_view_stop(struct resident *r)
 {
     (void)r;
 }

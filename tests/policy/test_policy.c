@@ -206,8 +206,20 @@ static void say_all_substeps(struct lines *lines, const struct job_text *private
 
 static void say_preparations(struct lines *lines, const struct ovnha_job_plan *plan)
 {
+    static const char *const names[OVNHA_PREPARATIONS_N] = {
+        [OVNHA_PREPARE_SAVE_GUARD_CHECK] = "save-guard-check",
+        [OVNHA_PREPARE_PROTECT_FILES] = "protect-files",
+        [OVNHA_PREPARE_MOVE_FILES] = "move-files",
+        [OVNHA_PREPARE_FINISH_REINIT] = "finish-reinit",
+        [OVNHA_PREPARE_REFUSE_REINIT] = "refuse-reinit",
+        [OVNHA_PREPARE_STOP_GATES] = "stop-gates",
+        [OVNHA_PREPARE_KILL_SERVERS] = "kill-servers",
+        [OVNHA_PREPARE_AWAIT_EXIT] = "await-exit",
+        [OVNHA_PREPARE_KILL_HUNG] = "kill-hung",
+    };
+
     for (size_t k = 0; k < plan->n_preparations; k++) {
-        add_line(lines, "prepare: %s", ovnha_preparation_to_str(plan->preparation[k]));
+        add_line(lines, "prepare: %s", names[plan->preparation[k]]);
     }
     if (plan->objection[0]) {
         add_line(lines, "objection: %s", plan->objection);

@@ -2,7 +2,6 @@
 /* Checks one server's process and role. */
 #include "server_check.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

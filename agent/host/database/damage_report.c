@@ -9,7 +9,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/glob_prefix.h"
 

@@ -2,7 +2,6 @@
 /* Keeps a resource to the databases that its record is about. */
 #include "served.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>

@@ -11,7 +11,6 @@
 
 #include "agent/host/service/feeder_process.h"
 #include "libovnha/base/atomic_file.h"
-#include "libovnha/base/server_progress.h"
 #include "libovnha/base/socket_diag.h"
 #include "stream.h"
 

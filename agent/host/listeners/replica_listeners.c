@@ -2,13 +2,10 @@
 /* Maintains the read-only replication listeners of the active server. */
 #include "replica_listeners.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#include <ovnha/text.h>
 
 #include "agent/base/server_user.h"
 #include "agent/cluster/links.h"

@@ -7,8 +7,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <ovnha/recovery.h>
-
 #include "conversion.h"
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/file_notes.h"

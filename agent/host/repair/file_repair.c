@@ -12,7 +12,6 @@
 #include "agent/state/record_file.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/damage_report.h"
-#include "agent/host/checks/database_check.h"
 #include "libovnha/base/owned_file.h"
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"

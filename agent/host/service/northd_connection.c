@@ -3,7 +3,6 @@
 #include "northd_connection.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -12,7 +11,6 @@
 #include "agent/host/database/ask.h"
 #include "ovn_ctl.h"
 #include "run_northd.h"
-#include "service.h"
 #include "words.h"
 #include "libovnha/base/earlier.h"
 

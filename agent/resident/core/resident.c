@@ -71,7 +71,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
         ovnha_divergence_load(r);
-        ovnha_reachability_start(r);
+        ovnha_ports_load(r);
         ovnha_resident_load_change(r);
         ovnha_reporting_start_history(r);
         ovnha_view_start(r);

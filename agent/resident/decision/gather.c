@@ -71,7 +71,7 @@ static void gather_peer(const struct resident *r, size_t p,
     facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);
     facts->is_candidate = peer->report.candidate;
     facts->is_ineligible = lags_silently ? !peer->offered : peer->beat.ineligible;
-    facts->is_legacy = !ovnha_peer_reports_eligibility(peer);
+    facts->is_legacy = !ovnha_peer_supports_lag(peer);
 }
 
 static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)

@@ -142,14 +142,9 @@ static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
     return (ovnha_msec)(bytes * ms_per_mb / 1000000);
 }
 
-static bool supports_lag(const struct resident_peer *peer)
+bool ovnha_peer_supports_lag(const struct resident_peer *peer)
 {
     return strverscmp(peer->version, FIRST_VERSION) >= 0;
-}
-
-bool ovnha_peer_reports_eligibility(const struct resident_peer *peer)
-{
-    return supports_lag(peer);
 }
 
 int ovnha_peers_recovery_ms(const struct resident *r)
@@ -168,7 +163,8 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
                (ovnha_peers_lag_never_bars(r) ||
                 (peer->lag.entry[0] && (lag == 0 || lag < max_lag)));
     }
-    if (!peer->lag.entry[0] || !supports_lag(peer) || largest_lag(r, peer) >= max_lag) {
+    if (!peer->lag.entry[0] || !ovnha_peer_supports_lag(peer) ||
+        largest_lag(r, peer) >= max_lag) {
         return false;
     }
     return peer->lag.detached_ms < max_lag ||
@@ -358,7 +354,7 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
         ovnha_members_find(&parent->in_sync, peer->state.node);
     const bool is_running = peer->state.present && !peer->state.leaves;
     const bool is_known =
-        entry && is_running && supports_lag(peer) &&
+        entry && is_running && ovnha_peer_supports_lag(peer) &&
         (continues ? survives_restart(r, peer, entry) : completed_switchover(r, peer));
     const bool stays = ovnha_synchronous_is_on(r)
                            ? ovnha_peers_is_strict(r) && peer->ranks_lagging &&

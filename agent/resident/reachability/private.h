@@ -117,7 +117,6 @@ ovnha_port_public_state(const struct resident_port *port)
 }
 
 /* ports.c */
-void ovnha_ports_load(struct resident *r);
 void ovnha_ports_save(struct resident *r);
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,

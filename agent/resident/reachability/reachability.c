@@ -26,11 +26,6 @@ void ovnha_reachability_destroy(struct resident_reachability *self)
     json_decref(self->reached);
 }
 
-void ovnha_reachability_start(struct resident *r)
-{
-    ovnha_ports_load(r);
-}
-
 static const char *served_generation(const struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);

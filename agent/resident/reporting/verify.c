@@ -6,7 +6,6 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <ovnha/text.h>
 
@@ -15,6 +14,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 
 #define FIRST_VERSION "0.3.0" /* of daemons that take part */
@@ -42,13 +42,6 @@ struct ovnha_verify {
     struct jsonrpc_socket to_child; /* on child.fd */
 };
 
-static const char *text_of(const json_t *object, const char *key)
-{
-    const char *text = json_string_value(json_object_get(object, key));
-
-    return text ? text : "";
-}
-
 static json_int_t number_of(const json_t *message)
 {
     return json_integer_value(json_object_get(message, "step"));
@@ -56,7 +49,7 @@ static json_int_t number_of(const json_t *message)
 
 static bool is_op(const json_t *step, const char *op)
 {
-    return strcmp(text_of(step, "op"), op) == 0;
+    return strcmp(ovnha_json_string_or_empty(step, "op"), op) == 0;
 }
 
 static bool is_addressed_to(const json_t *step, const char *node)
@@ -236,8 +229,8 @@ static enum ovnha_result pass_to_child(struct resident *r, struct ovnha_err *err
  * and so is one that was promoted. */
 static bool exclude(struct resident *r, const json_t *step)
 {
-    const char *attachment =
-        text_of(json_object_get(step, "attachments"), ovnha_instance_node(r));
+    const char *attachment = ovnha_json_string_or_empty(
+        json_object_get(step, "attachments"), ovnha_instance_node(r));
 
     if (!ovnha_instance_attachment(r)[0] ||
         strcmp(attachment, ovnha_instance_attachment(r)) != 0) {
@@ -334,9 +327,10 @@ static void send_step(struct resident *r)
 
 static void send_end(struct resident *r, const json_t *step)
 {
-    ovnha_resident_beat_with(
-        r, "verify",
-        json_pack("{s:s,s:s}", "session", text_of(step, "session"), "op", "end"));
+    ovnha_resident_beat_with(r, "verify",
+                             json_pack("{s:s,s:s}", "session",
+                                       ovnha_json_string_or_empty(step, "session"), "op",
+                                       "end"));
 }
 
 static json_t *expected_answers(const struct resident *r, const json_t *step)
@@ -359,7 +353,7 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
 {
     struct ovnha_verify *v = state_of(r);
     json_t *step = json_loads(text, 0, NULL);
-    const size_t length = strlen(text_of(step, "session"));
+    const size_t length = strlen(ovnha_json_string_or_empty(step, "session"));
 
     if (!v || length == 0 || length >= OVNHA_UUID_SIZE) {
         ovnha_request_refuse(request, v ? "invalid verification request: it needs a "
@@ -369,7 +363,8 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
         send_end(r, step);
         ovnha_request_reply(request, "{}");
     } else if (v->asked.request ||
-               (v->session[0] && strcmp(v->session, text_of(step, "session")) != 0)) {
+               (v->session[0] &&
+                strcmp(v->session, ovnha_json_string_or_empty(step, "session")) != 0)) {
         ovnha_request_reply(request, "{}");
     } else {
         v->asked.request = request;
@@ -391,13 +386,14 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
 static bool is_asked(const struct ovnha_verify *v, const json_t *message)
 {
     return v->asked.request && number_of(message) == number_of(v->asked.step) &&
-           strcmp(text_of(message, "session"), text_of(v->asked.step, "session")) == 0;
+           strcmp(ovnha_json_string_or_empty(message, "session"),
+                  ovnha_json_string_or_empty(v->asked.step, "session")) == 0;
 }
 
 static void hear_step(struct resident *r, json_t *step)
 {
     struct ovnha_verify *v = r->reporting->verify;
-    const char *session = text_of(step, "session");
+    const char *session = ovnha_json_string_or_empty(step, "session");
 
     if (v->session[0] && strcmp(v->session, session) != 0) {
         if (is_asked(v, step)) {
@@ -424,7 +420,7 @@ static void hear_step(struct resident *r, json_t *step)
 static void hear_answer(struct resident *r, const json_t *message)
 {
     json_t *answers = r->reporting->verify->asked.answers;
-    const char *node = text_of(message, "node");
+    const char *node = ovnha_json_string_or_empty(message, "node");
 
     if (is_asked(r->reporting->verify, message) &&
         json_is_null(json_object_get(answers, node))) {

@@ -2,8 +2,6 @@
 /* The state of the roles module, and access to it. */
 #include "private.h"
 
-#include "agent/resident/instance.h"
-
 void ovnha_roles_destroy(struct resident_roles *roles)
 {
     ovnha_task_kill(&roles->handover.reader.task);

@@ -2,8 +2,6 @@
 /* Compares the local rows with the digests of a switchover. */
 #include "private.h"
 
-#include "agent/resident/instance.h"
-
 enum ovnha_tristate ovnha_resident_holds_tails(struct resident *r,
                                                struct ovnha_summary_reader *reader,
                                                const char *barrier,

@@ -62,7 +62,8 @@ static int settle(int fd, void *aux)
     return EXIT_FAILURE;
 }
 
-pid_t ovnha_resident_start_settling(const struct resident *r)
+/* Returns a PID that the caller must wait for, or 0 after a logged failure. */
+static pid_t ovnha_resident_start_settling(const struct resident *r)
 {
     const char *program = r->context->invocation->helper;
     const struct ovnha_subprocess_options options = {0};

@@ -76,7 +76,4 @@ bool ovnha_storage_may_repair(const struct resident *r, size_t i);
 /* Keeps the list of inherited generations current while this node serves. */
 void ovnha_storage_update_inheritance(struct resident *r);
 
-/* Returns a PID that the caller must wait for, or 0 after a logged failure. */
-pid_t ovnha_resident_start_settling(const struct resident *r);
-
 #endif

@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include "agent/host/database/database_file.h"
-#include "agent/state/writer.h"
 #include "libovnha/rules/disk_rule.h"
 
 void ovnha_storage_destroy(struct resident_storage *storage)

@@ -38,6 +38,5 @@ enum ovnha_result ovnha_view_reader_send(struct resident *r,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 /* Waits up to `ms` for the result.  OVNHA_NO if the child has died. */
 enum ovnha_tristate ovnha_view_reader_receive(struct resident *r, int ms);
-void ovnha_view_reader_stop(struct resident *r);
 
 #endif

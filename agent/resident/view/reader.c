@@ -53,7 +53,7 @@ enum ovnha_tristate ovnha_view_reader_receive(struct resident *r, int ms)
     return recv(result.fd, &byte, 1, MSG_DONTWAIT) == 1 ? OVNHA_YES : OVNHA_NO;
 }
 
-void ovnha_view_reader_stop(struct resident *r)
+void ovnha_view_stop(struct resident *r)
 {
     if (r->viewer->child.fd >= 0) {
         qb_loop_poll_del(r->loop, r->viewer->child.fd);

@@ -52,7 +52,7 @@ static void back_off(struct resident *r, const char *why)
 
 static void abandon(struct resident *r, const char *why)
 {
-    ovnha_view_reader_stop(r);
+    ovnha_view_stop(r);
     r->viewer->sent_at = 0;
     back_off(r, why);
 }
@@ -179,11 +179,6 @@ void ovnha_view_start(struct resident *r)
     if (r->viewer->sent_at) {
         finish_read(r, SWAP_MS);
     }
-}
-
-void ovnha_view_stop(struct resident *r)
-{
-    ovnha_view_reader_stop(r);
 }
 
 void ovnha_view_keep(struct resident *r)

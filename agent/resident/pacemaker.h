@@ -62,8 +62,6 @@ void ovnha_resident_release_job(struct resident *r);
 
 /* The promotion score and the informational node attributes.  Children write both. */
 
-/* Publishes the score again later, because it can be lost when partitions merge. */
-void ovnha_resident_repeat_score(struct resident *r);
 /* Has the decision made, and publishes its score if it says so. */
 void ovnha_resident_publish_if_changed(struct resident *r);
 void ovnha_resident_write_attributes(struct resident *r);

@@ -36,7 +36,8 @@ struct resident_view {
     char no_quorum_policy[32];           /* "" means the default, stop */
     char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
     bool promotes_several;               /* promoted-max is above 1 */
-    bool lacks_score; /* this node is known to have no promotion score */
+    bool knows_score;
+    long score; /* of this node, or 0 if it has none */
     size_t n_nodes;
     struct resident_view_node node[OVNHA_NODES_MAX]; /* this node is the first */
 };

@@ -607,15 +607,15 @@ static void refused_score_is_repeated_with_pauses(void **state)
     assert_true(ovnha_pacemaker_published(active->helper)->is_known);
 }
 
-/* The DC erases it when a controller restarts without fencing. */
+/* The DC erases it when a controller restarts without fencing, and an old value can
+ * remain when partitions merge. */
 static void dropped_score_returns(void **state)
 {
     (void)state;
     active = start(others);
-    pass(20000); /* the score is repeated once after a daemon has joined */
     for (struct host *host = hosts; host < hosts + 3; host++) {
         host->dropped_score = host->world.score;
-        host->world.score = 0;
+        host->world.score = host == others[0] ? OVNHA_SCORE_PREFERRED : 0;
     }
     pass(5000);
     assert_int_equal(active->world.score, OVNHA_SCORE_ACTIVE);

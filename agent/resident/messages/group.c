@@ -83,7 +83,6 @@ static void joined(void *aux)
             r); /* a new daemon needs the streams to adopt its gates */
     }
     ovnha_view_refresh(r);
-    ovnha_resident_repeat_score(r);
 }
 
 static int32_t group_readable(int32_t fd, int32_t events, void *aux)

@@ -62,7 +62,6 @@ struct resident_score {
     struct ovnha_published_score published;
     struct ovnha_task task;
     int pending;          /* the score that is being published */
-    ovnha_msec again_at;  /* when to publish again; 0: never */
     ovnha_msec stored_by; /* a later view must have the score */
     int n_restores;       /* since a view last had it */
 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Publishes the promotion score, and notices when Pacemaker has dropped it. */
+/* Publishes the promotion score, and notices when Pacemaker has dropped or changed it. */
 #include "private.h"
 
 #include <qb/qblog.h>
@@ -8,10 +8,6 @@
 
 #include "agent/resident/decision.h"
 #include "agent/resident/view.h"
-
-/* By then attrd's instances have come to agree.  A value that is there already costs
- * nothing when it is written again. */
-#define REPEAT_MS 15000
 
 /* The time that attrd has to write a score to the CIB.  It doubles with each attempt to
  * restore the score. */
@@ -75,23 +71,15 @@ static void publish(struct resident *r, const struct ovnha_role_decision *decisi
     }
 }
 
-void ovnha_resident_repeat_score(struct resident *r)
-{
-    r->pacemaker->score.again_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
-}
-
 static void check_published(struct resident *r)
 {
     struct resident_score *self = &r->pacemaker->score;
     const struct resident_view *view = ovnha_view(r);
+    const bool differs = view->knows_score && view->score != self->published.score;
 
-    if (self->again_at && ovnha_deadline_passed(self->again_at, ovnha_now())) {
-        self->again_at = 0;
-        self->published.is_known = false;
-    }
-    self->published.is_dropped = self->published.is_known && view->is_known &&
-                                 view->lacks_score && view->read_at > self->stored_by;
-    self->n_restores = view->lacks_score ? self->n_restores : 0;
+    self->published.is_dropped = self->published.is_known && view->is_known && differs &&
+                                 view->read_at > self->stored_by;
+    self->n_restores = differs ? self->n_restores : 0;
 }
 
 void ovnha_resident_publish_if_changed(struct resident *r)

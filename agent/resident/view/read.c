@@ -2,11 +2,11 @@
 /* Reads the cluster view, and swaps the replication state, through a provider. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/text.h>
 
+#include "agent/base/scalar.h"
 #include "libovnha/base/json_member.h"
 
 static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t *bans,
@@ -64,7 +64,7 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
                                    const struct view_request *request,
                                    struct resident_view *view, struct ovnha_err *err)
 {
-    char score[16], max[16] = "";
+    char score[16] = "", max[16] = "";
 
     view->maintenance.file_version = p->ops->saved_version(p);
     enum ovnha_result result = p->ops->get_property(p, OVNHA_CIB_VERSION, view->version,
@@ -87,12 +87,12 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     if (result != OVNHA_OK) {
         return result;
     }
-    view->lacks_score =
+    view->knows_score =
         !p->context->invocation->attribute_node_is_remote &&
-        p->ops->get_property(p, OVNHA_CIB_SCORE, score, sizeof score, NULL) == OVNHA_OK &&
-        !score[0];
+        p->ops->get_property(p, OVNHA_CIB_SCORE, score, sizeof score, NULL) == OVNHA_OK;
+    view->score = ovnha_parse_score(score);
     (void)!p->ops->get_property(p, OVNHA_CIB_PROMOTED_MAX, max, sizeof max, NULL);
-    view->promotes_several = strtol(max, NULL, 10) > 1;
+    view->promotes_several = ovnha_parse_score(max) > 1;
     view->maintenance.is_on = view->node[0].is_unmanaged;
     view->maintenance.is_in_file = view->maintenance.is_on &&
                                    view->maintenance.file_version &&

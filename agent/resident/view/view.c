@@ -59,7 +59,7 @@ static void abandon(struct resident *r, const char *why)
 
 static bool differs(const struct resident_view *a, const struct resident_view *b)
 {
-    return a->is_known != b->is_known || a->lacks_score != b->lacks_score ||
+    return a->is_known != b->is_known || a->score != b->score ||
            a->maintenance.is_on != b->maintenance.is_on ||
            a->is_unmanaged != b->is_unmanaged ||
            a->promotes_several != b->promotes_several ||

@@ -252,8 +252,7 @@ static struct row *build_row(const struct table *table, const struct row *old,
 {
     struct builder builder = {0};
     const char *invalid = build_fields(&builder, table, old, json, is_diff);
-    const bool exhausted = builder.fields.out_of_memory ||
-                           builder.given.out_of_memory ||
+    const bool exhausted = builder.fields.out_of_memory || builder.given.out_of_memory ||
                            builder.merged.out_of_memory;
     struct row *row =
         invalid || exhausted ? NULL : calloc(1, sizeof *row + builder.fields.size);

@@ -116,7 +116,7 @@ need_cluster() { # NODES NOTIFY [PARAMETER...]
 	[[ ! $(hosts) ]] || return 0
 	(($1 != 2)) || options=(--two-node --fencing)
 	# A gate identifies a replica by the addresses of its connection, which the delay proxy would change.
-	if [[ $* == *synchronous=* ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
+	if [[ $* == *synchronous=* || ${has_no_proxy-} ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
 	cluster_up "$1" "${options[@]}"
 	stopped='' intervals=2,3
 	ok "the resource is created" create_resource order=vip-between notify="$2" -- master_ip="$VIP" \

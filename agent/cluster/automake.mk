@@ -30,8 +30,7 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/relocation.c \
 	agent/cluster/relocation.h \
 	agent/cluster/placement.c \
-	agent/cluster/placement.h \
-	agent/cluster/publisher.h
+	agent/cluster/placement.h
 
 agent_libcluster_a_SOURCES += \
 	agent/cluster/corosync.c \

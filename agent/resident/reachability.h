@@ -29,7 +29,7 @@ unsigned ovnha_reachability_impediments(const struct resident *r);
 struct ovnha_trial ovnha_reachability_trial(const struct resident *r);
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p);
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
-/* The peer's ovnha_takeover_is_withheld(). */
+/* The `is_withheld` of the peer's decision. */
 bool ovnha_reachability_is_withheld(const struct resident *r, size_t p);
 /* Whether a release would restore the score of `node`; and all such nodes, as the keys of
  * a new object. */

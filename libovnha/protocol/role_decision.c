@@ -146,6 +146,7 @@ static void decide_score(struct turn *t)
         {"promoted-max", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS &&
                          f->promotes_several, NEVER,
          "leaves the role to %s, because promoted-max is not 1", .subject = f->record->active},
+        /* find_holder() has the rule.  The end of a maintenance has an absent holder fenced. */
         {"holder-stays", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS, NEVER,
          "leaves the role to %s, which Pacemaker cannot demote", .subject = f->record->active},
         {"mistaken", is_replica_score(score) && t->memory->is_mistaken, NEVER,
@@ -218,7 +219,7 @@ static void decide_response(struct turn *t, const struct ovnha_order_facts *orde
                                d->sound_role == OVNHA_ROLE_ACTIVE;
     const bool is_succeeded = order->has_yielded || !f->node.is_recorded;
     const struct row *row = first((const struct row[]){
-        /* A restart would erase that this node has stayed in sync, and fencing waits for it. */
+        /* It reports success, because a restart would erase that this node has stayed in sync. */
         {"stalled", order->has_stalled, .result = OVNHA_RESPONSE_DEMOTE},
         {"awaits-view", f->awaits_view || order->awaits_view, .result = OVNHA_RESPONSE_WAIT},
         {"awaits-peers", promotes && d->verdict.candidacy == OVNHA_MUST_WAIT && f->awaits_peers,
@@ -350,8 +351,9 @@ static void find_holder(struct turn *t)
                                            : OVNHA_HOLDER_YIELDS;
     out->holder_untracked_at =
         out->probes_holder && t->memory->holder_is_unmanaged ? h->alive_at : 0;
-    out->outlasts_daemon = out->holder != OVNHA_HOLDER_GONE && !h->is_gated &&
-                           (t->memory->holder_is_unmanaged || f->is_unmanaged);
+    out->outlasts_daemon =
+        out->holder != OVNHA_HOLDER_GONE && !h->is_gated &&
+        (h->is_unmanaged || f->is_unmanaged || out->holder_untracked_at);
     out->active_state = find_active_state(f);
 }
 

@@ -28,7 +28,7 @@
  *   first-start    Without any record: all nodes have reported (awaits-nodes), and no other
  *                  has different data (other-has-data, data-differs, state-lost).
  *   newest-state   All nodes in the newest known record have reported, or a majority of the
- *                  voters has, or this node has stayed in sync and quorate (awaits-nodes).
+ *                  voters has, or this node has stayed listed and quorate (awaits-nodes).
  *   readable       The local databases can be read (databases-unreadable).
  *   in-sync        The record lists this node as in sync or as lagging (not-in-sync; or
  *                  awaits-nodes while none of the listed nodes has reported).
@@ -39,7 +39,8 @@
  *   final-barrier  It has the barrier with which an in-sync node stopped (awaits-nodes).
  *   power          It has kept its power, or no in-sync Corosync member may have kept its own
  *                  (may-lack-writes if that one is a candidate, else awaits-nodes).
- *   voters         At least half of the voters can store its attempt (awaits-voters). */
+ *   voters         At least half of the voters are present (awaits-voters).  If exactly half
+ *                  are, its promote stalls unless the others are off ("vote-missing"). */
 /* clang-format on */
 
 enum ovnha_node_role {

@@ -690,6 +690,13 @@ static void replica_serves_after_a_reboot_in_maintenance(void **state)
     assert_recovers();
 }
 
+static void await_promote(const struct host *host)
+{
+    while (!host->managed.calling || strcmp(host->managed.calling, "promote") != 0) {
+        pass(1);
+    }
+}
+
 static void lose_active(struct host *host)
 {
     host->after_work = NULL;
@@ -702,10 +709,7 @@ static void promote_without_votes_costs_nothing(void **state)
     (void)state;
     active = start_two(others);
     toggle_ban(active);
-    while (!others[0]->managed.calling ||
-           strcmp(others[0]->managed.calling, "promote") != 0) {
-        pass(1);
-    }
+    await_promote(others[0]);
     const pid_t server = others[0]->pid[0];
 
     others[0]->after_work = lose_active;
@@ -713,6 +717,35 @@ static void promote_without_votes_costs_nothing(void **state)
     assert_ptr_equal(the_active(), others[0]);
     assert_int_equal(others[0]->pid[0], server);
     assert_recovers();
+}
+
+static void silence_cib(struct host *host)
+{
+    host->after_work = NULL;
+    host->has_silent_cib = true;
+}
+
+static void promote_without_the_cib_costs_nothing(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    toggle_ban(active);
+    await_promote(others[0]);
+    others[0]->after_work = silence_cib;
+    pass(8000);
+    others[0]->has_silent_cib = false;
+    assert_recovers();
+}
+
+static void slow_cib_still_records_a_lost_replica(void **state)
+{
+    (void)state;
+    active = start(others);
+    active->view.delay_ms = 4500;
+    pass(10000);
+    power_off(others[0]);
+    pass(25000);
+    assert_null(ovnha_members_find(&active->shared.in_sync, others[0]->name));
 }
 
 static void replica_that_left_first_does_not_win_by_its_power(void **state)
@@ -748,6 +781,8 @@ static const struct CMUnitTest stories[] = {
     STORY(silent_holder_keeps_the_role_until_it_is_fenced),
     STORY(replica_serves_after_a_reboot_in_maintenance),
     STORY(promote_without_votes_costs_nothing),
+    STORY(promote_without_the_cib_costs_nothing),
+    STORY(slow_cib_still_records_a_lost_replica),
     STORY(replica_that_left_first_does_not_win_by_its_power),
     STORY(role_stays_with_two_promoted_instances),
     STORY(failed_read_keeps_the_bans_and_backs_off),

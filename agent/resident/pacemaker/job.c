@@ -248,7 +248,9 @@ static void attempt_recorded(bool refused, const char *text, void *aux)
                (ovnha_decision(r)->verdict.candidacy != OVNHA_MAY ||
                 !ovnha_view(r)->is_known)) {
         /* The servers are still read-only, so the promote can be skipped after all. */
-        r->pacemaker->calls.call[0]->has_stalled = !ovnha_view(r)->is_known;
+        r->pacemaker->calls.call[0]->has_stalled =
+            !ovnha_view(r)->is_known ||
+            ovnha_decision(r)->sound_role != OVNHA_ROLE_BACKUP;
         r->pacemaker->job.recording = NULL;
         abort_job(r, true);
     } else {

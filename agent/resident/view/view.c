@@ -85,8 +85,9 @@ static void take_view(struct resident *r, ovnha_msec began_at)
     }
     self->view = request->view;
     self->view.read_at = began_at;
-    self->retry_ms = 0;
-    self->due = began_at + READ_EVERY_MS;
+    /* Slow reads that followed each other would leave no time for a swap. */
+    self->retry_ms = ovnha_now() - began_at > OVERDUE_MS ? 4 * RETRY_FIRST_MS : 0;
+    self->due = self->retry_ms ? ovnha_now() + self->retry_ms : began_at + READ_EVERY_MS;
 }
 
 static void finish_read(struct resident *r, int ms)
@@ -254,7 +255,11 @@ enum ovnha_result ovnha_view_swap_record(struct resident *r,
     }
     self->sent_at = 0;
     self->view.record = self->request->view.record;
-    return self->request->result == OVNHA_OK
-               ? OVNHA_OK
-               : ovnha_fail(err, self->request->result, "%s", self->request->err.text);
+    const enum ovnha_result result = self->request->result;
+
+    if (result == OVNHA_ERR_LOST || result == OVNHA_ERR_TIMEOUT ||
+        result == OVNHA_ERR_UNAVAILABLE) {
+        back_off(r, self->request->err.text);
+    }
+    return result ? ovnha_fail(err, result, "%s", self->request->err.text) : OVNHA_OK;
 }

@@ -348,7 +348,7 @@ static void test_queries(void **state)
     assert_int_equal(ops->get_property(&client, "secret", value, sizeof value, &err),
                      OVNHA_ERR_INVALID);
     assert_int_equal(ops->get_node(&client, "node2", &known, &err), OVNHA_OK);
-    assert_true(known.is_off && known.went && known.is_unfenced);
+    assert_true(known.is_off && known.went);
     assert_int_equal(ops->get_node(&client, "a' or '", &known, &err), OVNHA_ERR_INVALID);
     assert_false(known.is_off || known.went);
     assert_true(ops->saved_version(&client) == UINT64_MAX);
@@ -437,9 +437,11 @@ static void test_wire_format(void **state)
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
     expect_reply(&wire,
                  "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
-                 "{\"off\":false,\"result\":\"ok\",\"went\":false}");
+                 "{\"off\":false,\"result\":\"ok\",\"unfenced\":false,\"went\":false}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
+    expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",
+                 "\"unfenced\":true");
     expect_reply(&wire, "{\"version\":2,\"method\":\"track-quorum\"}",
                  "version 1, not 2");
     expect_reply(&wire, "{\"version\":1,\"method\":\"new\"}", "\"result\":\"refused\"");

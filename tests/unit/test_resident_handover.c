@@ -483,6 +483,7 @@ static void discarded_updates_are_not_reported_as_read(void **state)
 {
     (void)state;
     fake_provider.group_try_send = drop_message;
+    r->base->woken = true; /* this daemon has no timer */
     r->core->context.params.settings = r->instance->facts.settings;
     r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;

@@ -2,15 +2,14 @@
 /* Reads the cluster view, and swaps the replication state, through a provider. */
 #include "private.h"
 
-#include <string.h>
-
 #include <ovnha/text.h>
 
 #include "agent/base/scalar.h"
 #include "libovnha/base/json_member.h"
 
 static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t *bans,
-                                   struct resident_view_node *node, struct ovnha_err *err)
+                                   bool is_peer, struct resident_view_node *node,
+                                   struct ovnha_err *err)
 {
     bool is_managed = true;
     enum ovnha_result result = p->ops->is_managed(p, node->name, &is_managed, err);
@@ -18,7 +17,7 @@ static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t 
     node->is_unmanaged = !is_managed;
     ovnha_text_copy(node->ban, sizeof node->ban,
                     ovnha_json_string_or_empty(bans, node->name));
-    if (result == OVNHA_OK && strcmp(node->name, p->context->invocation->node) != 0) {
+    if (result == OVNHA_OK && is_peer) {
         result = p->ops->get_node(p, node->name, &node->state, err);
     }
     if (result == OVNHA_OK && p->context->invocation->proxied) {
@@ -42,7 +41,7 @@ static enum ovnha_result read_nodes(const struct ovnha_provider *p,
     for (size_t i = 0; i < view->n_nodes && result == OVNHA_OK; i++) {
         ovnha_text_copy(view->node[i].name, OVNHA_NODE_SIZE,
                         request->nodes.voter[i].node);
-        result = read_node(p, bans, &view->node[i], err);
+        result = read_node(p, bans, i > 0, &view->node[i], err);
     }
     json_decref(bans);
     return result;

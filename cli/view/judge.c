@@ -132,7 +132,8 @@ void ovnha_find_promoted_max(struct ovnha_findings *f,
     max = max ? max : ovnha_cli_meta(cluster->db, "master-max");
     if (max && ovnha_cli_score(max) > 1) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PROMOTED_MAX, "",
-                           "promoted-max is %s, but only one node may be promoted", max);
+                           "promoted-max is %s instead of 1, which prevents a switchover",
+                           max);
         ovnha_advise(f, "set it to 1; 'ovnha doctor' prints the command");
     }
 }
@@ -431,8 +432,8 @@ void ovnha_find_silent_holder(struct ovnha_findings *f,
     }
     ovnha_advise(
         f,
-        "end the maintenance, so that Pacemaker fences %s; or, if it is still running, "
-        "restore its network and start its cluster",
+        "if %s is running, restore its network and start its cluster; if not, have "
+        "Pacemaker fence it",
         name);
 }
 

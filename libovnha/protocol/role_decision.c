@@ -309,7 +309,8 @@ static void remember_holder(const struct ovnha_role_facts *f, bool has_retired,
 }
 
 /* Pacemaker has dealt with a node outside the membership before it promotes. */
-static enum ovnha_active_state find_active_state(const struct ovnha_role_facts *f)
+static enum ovnha_active_state find_active_state(const struct ovnha_role_facts *f,
+                                                 enum ovnha_holder holder)
 {
     const struct ovnha_holder_facts *h = &f->holder;
 
@@ -319,7 +320,8 @@ static enum ovnha_active_state find_active_state(const struct ovnha_role_facts *
     if (h->is_present) {
         return h->serves ? OVNHA_ACTIVE_SERVING : OVNHA_ACTIVE_RETIRED;
     }
-    return h->is_member || (f->order && f->order->is_manual && !h->is_off)
+    return h->is_member || (f->order && f->order->is_manual &&
+                            (!h->is_off || holder == OVNHA_HOLDER_STAYS))
                ? OVNHA_ACTIVE_UNHEARD
                : OVNHA_ACTIVE_RETIRED;
 }
@@ -354,7 +356,7 @@ static void find_holder(struct turn *t)
     out->outlasts_daemon =
         out->holder != OVNHA_HOLDER_GONE && !h->is_gated &&
         (h->is_unmanaged || f->is_unmanaged || out->holder_untracked_at);
-    out->active_state = find_active_state(f);
+    out->active_state = find_active_state(f, out->holder);
 }
 
 /*

@@ -86,11 +86,17 @@ MOCK(void, ovnha_resident_hasten, struct resident *resident)
     (void)resident;
 }
 
-/* A turn of the loop, with a view that has just been read. */
-static void share_record(void)
+/* A failed swap leaves the view unknown. */
+static void read_view(void)
 {
     r->viewer->retry_ms = 0;
     ovnha_view_start(r);
+}
+
+/* A turn of the loop, with a view that has just been read. */
+static void share_record(void)
+{
+    read_view();
     r->viewer->asked_at = r->viewer->view.read_at;
     ovnha_resident_share_record(r);
 }
@@ -196,6 +202,7 @@ static void test_what_the_cib_surely_refused_is_put_back(void **state)
         assert_everywhere(&before);
         assert_int_equal(told, 0);
         assert_false(r->sync->unshared);
+        read_view();
     }
     cib_says = OVNHA_OK;
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_OK);
@@ -217,6 +224,7 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
         assert_only_here(&fresh);
         assert_int_equal(told, i + 1);
         assert_true(r->sync->unshared);
+        read_view();
     }
     /* the active puts it right */
     cib_says = OVNHA_OK;

@@ -415,7 +415,8 @@ void ovnha_find_silent_holder(struct ovnha_findings *f,
     ovnha_findings_add(
         f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
         "no node is promoted: %s may still accept writes outside the cluster", name);
-    if (!node || ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF) {
+    if (!node || ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF ||
+        (cluster->db->managed && !cluster->maintenance_mode && !node->maintenance)) {
         ovnha_advise(
             f,
             "start the cluster on %s, after adding that node again if it was removed; "

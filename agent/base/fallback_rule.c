@@ -26,7 +26,7 @@ void ovnha_values_set(json_t *values, const char *name, const char *text)
     }
 }
 
-static const char *get_value(const char *name, void *aux)
+const char *ovnha_values_read(const char *name, void *aux)
 {
     return ovnha_values_get(aux, name);
 }
@@ -43,7 +43,8 @@ static enum ovnha_tristate protection(const struct ovnha_param *param, json_t *v
 
     memset(&value, 0, sizeof value);
     row.offset = row.database = 0;
-    if (ovnha_params_read(&row, 1, false, get_value, values, &value, NULL) != OVNHA_OK) {
+    if (ovnha_params_read(&row, 1, false, ovnha_values_read, values, &value, NULL) !=
+        OVNHA_OK) {
         return OVNHA_UNKNOWN;
     }
     if (row.type == OVNHA_PARAM_REMOTES || row.type == OVNHA_PARAM_ANY_REMOTES) {

@@ -25,6 +25,7 @@ struct ovnha_fallback_facts {
 
 /* The text of a parameter, or "" if it is not set. */
 const char *ovnha_values_get(const json_t *values, const char *name);
+const char *ovnha_values_read(const char *name, void *aux); /* as a callback */
 void ovnha_values_set(json_t *values, const char *name, const char *text);
 
 /* Returns a new reference to the values to use: the configured ones, except that a

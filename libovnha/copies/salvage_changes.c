@@ -53,11 +53,6 @@ static bool is_listed(const struct salvage *s, const struct salvage_row *row,
            ((row->listed | (row->twin ? row->twin->listed : 0)) & columns) != 0;
 }
 
-static json_t *cell(json_t *cells, const struct salvage_column *column, const char *key)
-{
-    return json_object_get(json_object_get(cells, column->name), key);
-}
-
 static struct sides read_sides(struct salvage *s, struct salvage_row *row)
 {
     struct sides sides = {.row = row,
@@ -142,10 +137,10 @@ static bool has_new_value(const struct salvage *s, const struct sides *sides,
         }
         json_object_foreach(json_object_get(cells, column->name), key, element)
         {
-            json_t *seen = json_array_get(cell(sides->history, column, key), 1);
+            json_t *seen = json_array_get(cell_of(sides->history, column, key), 1);
 
-            if (!json_equal(cell(sides->saved, column, key),
-                            cell(sides->now, column, key)) &&
+            if (!json_equal(cell_of(sides->saved, column, key),
+                            cell_of(sides->now, column, key)) &&
                 (!seen || json_integer_value(seen) < 0) &&
                 !salvage_is_daemons_cell(s, sides->row, column, key, element)) {
                 return true;
@@ -192,7 +187,7 @@ static bool is_cell_listed(const struct salvage *s, const struct salvage_row *ro
 /* The history names a recreated row by its UUID in the file. */
 static json_t *history_of_twin(const struct sides *sides, const struct salvage_change *c)
 {
-    return c->to && c->to->twin ? cell(sides->history, c->column, c->to->twin->uuid)
+    return c->to && c->to->twin ? cell_of(sides->history, c->column, c->to->twin->uuid)
                                 : NULL;
 }
 
@@ -210,7 +205,7 @@ static bool classify(struct salvage *s, const struct sides *sides, const char *k
                      struct salvage_change *c)
 {
     const struct salvage_row *row = sides->row, *to = c->to;
-    json_t *entry = cell(sides->history, c->column, key);
+    json_t *entry = cell_of(sides->history, c->column, key);
 
     entry = entry ? entry : history_of_twin(sides, c);
     if (!entry) {
@@ -250,7 +245,7 @@ static bool classify_twin(struct salvage *s, const struct sides *sides, const ch
 
     c->conflict = is_link ? SALVAGE_NO_CONFLICT : SALVAGE_RECREATED;
     return is_new ? c->saved && !json_equal(c->saved, c->column->omitted)
-                  : cell(sides->history, c->column, key) || history_of_twin(sides, c);
+                  : cell_of(sides->history, c->column, key) || history_of_twin(sides, c);
 }
 
 static bool is_generated(const struct salvage *s, const struct salvage_change *c,
@@ -282,8 +277,8 @@ static void compare_cell(struct salvage *s, const struct sides *sides,
 {
     struct salvage_change c = {.row = sides->row,
                                .column = column,
-                               .saved = cell(sides->saved, column, key),
-                               .now = cell(sides->now, column, key)};
+                               .saved = cell_of(sides->saved, column, key),
+                               .now = cell_of(sides->now, column, key)};
 
     if (json_equal(c.saved, c.now) ||
         salvage_is_daemons_cell(s, c.row, column, key, c.saved ? c.saved : c.now)) {
@@ -318,8 +313,8 @@ static void replace_whole(struct salvage *s, const struct sides *sides,
     json_array_foreach(later, i, key)
     {
         whole.conflict = whole.row->twin ? SALVAGE_RECREATED : SALVAGE_CHANGED;
-        whole.saved = cell(sides->saved, whole.column, json_string_value(key));
-        whole.now = cell(sides->now, whole.column, json_string_value(key));
+        whole.saved = cell_of(sides->saved, whole.column, json_string_value(key));
+        whole.now = cell_of(sides->now, whole.column, json_string_value(key));
         salvage_add_update(s, &whole);
     }
     for (struct salvage_change *c = first; c; c = c->next) {
@@ -340,7 +335,7 @@ static void compare_column(struct salvage *s, const struct sides *sides,
     }
     json_object_foreach(json_object_get(sides->now, column->name), key, element)
     {
-        if (!cell(sides->saved, column, key)) {
+        if (!cell_of(sides->saved, column, key)) {
             compare_cell(s, sides, column, key, later);
         }
     }

@@ -364,4 +364,10 @@ json_t *salvage_name(const struct salvage_table *table, json_t *cells);
 void salvage_describe(struct salvage *s, const char *prefix, FILE *out);
 
 #pragma GCC visibility pop
+static inline json_t *cell_of(json_t *cells, const struct salvage_column *column,
+                              const char *key)
+{
+    return json_object_get(json_object_get(cells, column->name), key);
+}
+
 #endif

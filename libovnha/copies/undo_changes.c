@@ -35,11 +35,6 @@ static bool is_selected(const struct walk *w, uint32_t time)
     return time > 0 && w->undo->transactions[time - 1].is_selected;
 }
 
-static json_t *cell(json_t *cells, const struct salvage_column *column, const char *key)
-{
-    return json_object_get(json_object_get(cells, column->name), key);
-}
-
 static json_t *element_of(json_t *pair, size_t i)
 {
     return json_is_null(json_array_get(pair, i)) ? NULL : json_array_get(pair, i);
@@ -98,7 +93,7 @@ static bool follows_selected(const struct walk *w, const struct salvage_column *
 {
     const struct salvage_column *request =
         salvage_column(w->row->table, column->derived_from);
-    json_t *run = request ? cell(w->runs, request, "") : NULL;
+    json_t *run = request ? cell_of(w->runs, request, "") : NULL;
 
     return run && !json_object_get(run, "overwritten") &&
            salvage_is_derived(column, w->last);
@@ -109,7 +104,7 @@ static void observe(void *aux, const struct salvage_column *column, const char *
 {
     struct walk *w = aux;
     const char *value = column->is_whole ? "" : key;
-    json_t *run = cell(w->runs, column, value);
+    json_t *run = cell_of(w->runs, column, value);
 
     if (time <= w->row->born ||
         undo_is_daemons_change(w->s, w->row, column, key, before, after)) {
@@ -174,7 +169,7 @@ static enum salvage_conflict find_conflict(const struct walk *w,
         column->is_whole
             ? is_same(json_object_get(w->now, column->name),
                       json_object_get(w->last, column->name))
-            : is_same(cell(w->now, column, value), cell(w->last, column, value));
+            : is_same(cell_of(w->now, column, value), cell_of(w->last, column, value));
 
     return is_current && !json_object_get(run, "overwritten") ? SALVAGE_NO_CONFLICT
                                                               : SALVAGE_CHANGED;
@@ -196,7 +191,7 @@ static void revert_run(struct walk *w, const struct salvage_column *column,
                                    .column = column,
                                    .conflict = conflict,
                                    .saved = element_of(pair, 0),
-                                   .now = cell(w->now, column, key)};
+                                   .now = cell_of(w->now, column, key)};
 
         if (!conflict || (w->s->request->force && !is_restored)) {
             set_target(w, column, key, c.saved);

@@ -16,6 +16,8 @@
 #include <nettle/base16.h>
 #include <nettle/sha1.h>
 
+#include "json_nesting.h"
+
 #define MAGIC        "OVSDB JSON "
 #define MAGIC_LENGTH (sizeof MAGIC - 1)
 #define SHA1_LENGTH  (OVNHA_DB_LOG_SHA1_SIZE - 1)
@@ -154,11 +156,6 @@ enum ovnha_db_log_status ovnha_db_log_read_header(struct ovnha_db_log *log, off_
     }
     record->end = record->body + (off_t)header.length;
     return OVNHA_DB_LOG_OK;
-}
-
-static bool is_json_space(char c)
-{
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
 /* Tracks the first and the last character that is not white space. */

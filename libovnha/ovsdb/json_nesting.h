@@ -28,4 +28,9 @@ static inline void json_nesting_step(struct json_nesting *nesting, char c)
     }
 }
 
+static inline bool is_json_space(char c)
+{
+    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
+}
+
 #endif

@@ -44,15 +44,10 @@ static bool fill(struct json_pull *pull)
     return !pull->result && pull->head < pull->used;
 }
 
-static bool is_space(char c)
-{
-    return c == ' ' || c == '\n' || c == '\t' || c == '\r';
-}
-
 int json_pull_peek(struct json_pull *pull)
 {
     for (; fill(pull); pull->head++) {
-        if (!is_space(pull->buffer[pull->head])) {
+        if (!is_json_space(pull->buffer[pull->head])) {
             return (unsigned char)pull->buffer[pull->head];
         }
     }
@@ -116,7 +111,7 @@ static bool scan_literal(struct json_pull *pull)
     for (; pull->head < pull->used; pull->head++) {
         const char c = pull->buffer[pull->head];
 
-        if (c == ',' || c == ']' || c == '}' || is_space(c)) {
+        if (c == ',' || c == ']' || c == '}' || is_json_space(c)) {
             return true;
         }
     }

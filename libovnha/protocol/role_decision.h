@@ -213,8 +213,7 @@ struct ovnha_role_decision {
     bool holder_serves;   /* there is evidence for that, and not just none against it */
     bool probes_holder;   /* its servers must be asked, because its daemon is silent */
     bool outlasts_daemon; /* unmanaged, it would acknowledge untracked writes */
-    /* When it last showed that it may acknowledge writes and track no replica. */
-    ovnha_msec holder_untracked_at;
+    ovnha_msec holder_untracked_at; /* when it was last found serving without a daemon */
     enum ovnha_active_state active_state; /* for a promote that Pacemaker did not order */
 
     bool lacks_votes; /* a promotion attempt could not be committed */

@@ -235,27 +235,28 @@ const char *scene_apply(struct scene *scene, const char *key, char *words)
 
 void scene_init(struct scene *scene)
 {
-    *scene = (struct scene){.facts = {.now = 1000000,
-                                      .record = &scene->record,
-                                      .replication = &scene->replication,
-                                      .recovery_ms = 30000,
-                                      .holder = {.is_configured = true,
-                                                 .is_member = true,
-                                                 .is_present = true,
-                                                 .was_heard = true,
-                                                 .is_heard = true,
-                                                 .knows_generation = true,
-                                                 .serves = true,
-                                                 .holds_role = true},
-                                      .n_peers = 2,
-                                      .node = {OVNHA_COPY_BACKUP, OVNHA_ROLE_BACKUP},
-                                      .is_unbroken = true},
-                            .replication = {.self = "node1",
-                                            .quorate = OVNHA_YES,
-                                            .lived_through = true,
-                                            .marks_known = true},
-                            .memory = {.generation = "g1", .generation_seen_at = 1},
-                            .order.is_ordered = true};
+    *scene = (struct scene){
+        .facts = {.now = 1000000,
+                  .record = &scene->record,
+                  .replication = &scene->replication,
+                  .recovery_ms = 30000,
+                  .holder = {.is_configured = true,
+                             .is_member = true,
+                             .is_present = true,
+                             .was_heard = true,
+                             .is_heard = true,
+                             .knows_generation = true,
+                             .serves = true,
+                             .holds_role = true},
+                  .n_peers = 2,
+                  .node = {.condition = OVNHA_COPY_BACKUP, .assigned = OVNHA_ROLE_BACKUP},
+                  .is_unbroken = true},
+        .replication = {.self = "node1",
+                        .quorate = OVNHA_YES,
+                        .lived_through = true,
+                        .marks_known = true},
+        .memory = {.generation = "g1", .generation_seen_at = 1},
+        .order.is_ordered = true};
     ovnha_repl_attempt(&scene->record, "node2", "g1");
     ovnha_repl_open(&scene->record);
     for (size_t i = 0; i < N(names); i++) {

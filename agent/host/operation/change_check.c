@@ -25,11 +25,6 @@ static enum ovnha_ocf check_directory(const struct ovnha_context *context,
     return OVNHA_OCF_SUCCESS;
 }
 
-static const char *get_value(const char *name, void *aux)
-{
-    return ovnha_values_get(aux, name);
-}
-
 static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      struct ovnha_err *err)
 {
@@ -40,7 +35,8 @@ static enum ovnha_result check_ports(const struct ovnha_context *context,
     struct ovnha_params last;
 
     if (result == OVNHA_OK && stored) {
-        ovnha_params_parse_leniently(get_value, json_object_get(stored, "values"), &last);
+        ovnha_params_parse_leniently(ovnha_values_read, json_object_get(stored, "values"),
+                                     &last);
         result = ovnha_port_check_new(context, &last, err);
     }
     json_decref(stored);

@@ -25,14 +25,9 @@ struct ovnha_divergence {
     bool compaction_requested[OVNHA_DB_MAX];
 };
 
-static const char *name_of(const struct resident *r, size_t i)
-{
-    return r->instance->facts.settings.db[i].database->name;
-}
-
 static json_t *finding_of(const struct resident *r, size_t i)
 {
-    return json_object_get(ovnha_divergence_to_json(r), name_of(r, i));
+    return json_object_get(ovnha_divergence_to_json(r), db_name(r, i));
 }
 
 /* Takes `databases`. */
@@ -71,7 +66,7 @@ static json_t *unknown_findings(const struct resident *r)
     json_t *databases = json_object();
 
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        json_object_set_new(databases, name_of(r, i),
+        json_object_set_new(databases, db_name(r, i),
                             json_pack("{s:[s],s:i,s:s}", "tables", "unknown", "pid",
                                       (int)r->instance->facts.server[i].pid, "stream",
                                       ""));
@@ -122,7 +117,7 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
     if (!r->instance->divergence) {
         replace(r, json_object());
     }
-    json_object_set_new(ovnha_divergence_to_json(r), name_of(r, i),
+    json_object_set_new(ovnha_divergence_to_json(r), db_name(r, i),
                         json_pack("{s:o,s:i,s:s,s:o*}", "tables", tables, "pid",
                                   (int)r->instance->facts.server[i].pid, "stream",
                                   stream.name, "logged", logged ? json_true() : NULL));
@@ -138,7 +133,7 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
 void ovnha_divergence_note(struct resident *r, const json_t *tables)
 {
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        json_t *differing = json_object_get(tables, name_of(r, i));
+        json_t *differing = json_object_get(tables, db_name(r, i));
 
         if (differing) {
             add_finding(r, i, json_incref(differing), false);
@@ -183,12 +178,12 @@ void ovnha_divergence_session_ended(struct resident *r, size_t i)
 void ovnha_divergence_note_preserved(struct resident *r, const json_t *preserved)
 {
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        json_t *path = json_object_get(preserved, name_of(r, i));
+        json_t *path = json_object_get(preserved, db_name(r, i));
 
         if (json_is_string(path) && finding_of(r, i)) {
             json_object_set(finding_of(r, i), "preserved", path);
             qb_log(LOG_NOTICE, "%s: the diverged database is preserved as %s",
-                   name_of(r, i), json_string_value(path));
+                   db_name(r, i), json_string_value(path));
             save(r);
         }
     }
@@ -293,7 +288,7 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
                      used == 0 ? ""
                      : t == 0  ? "; "
                                : ", ",
-                     t == 0 ? name_of(r, i) : "", t == 0 ? ": " : "",
+                     t == 0 ? db_name(r, i) : "", t == 0 ? ": " : "",
                      name && t < TABLES_MAX ? name : "...");
         }
     }

@@ -35,11 +35,6 @@ static const char *const states[] = {
     [OVNHA_FEEDER_REPLICATING] = "replicating",
 };
 
-static const char *name_of(const struct resident_feeder *feeder)
-{
-    return feeder->r->instance->facts.settings.db[feeder->i].database->name;
-}
-
 static bool is_for_relay(const struct resident_feeder *feeder)
 {
     return feeder != &feeder->r->instance->feeder[feeder->i];
@@ -57,8 +52,8 @@ static void send_command(struct resident_feeder *feeder, const char *method,
 
     if (ovnha_ask_daemon(feeder->control, &command, 1, NULL,
                          ovnha_deadline_after(ovnha_now(), SEND_MS), &err) != OVNHA_OK) {
-        qb_log(LOG_INFO, "%s: the feeder has not taken an answer: %s", name_of(feeder),
-               err.text);
+        qb_log(LOG_INFO, "%s: the feeder has not taken an answer: %s",
+               db_name(feeder->r, feeder->i), err.text);
     }
 }
 
@@ -84,8 +79,9 @@ static void send_question(struct resident_feeder *feeder)
     } else {
         ovnha_resident_beat_with(
             r, "feeder-question",
-            json_pack("{s:s,s:s,s:b}", "database", name_of(feeder), "question", question,
-                      "client-resume", ovnha_feeder_text(feeder, "relay")[0] != '\0'));
+            json_pack("{s:s,s:s,s:b}", "database", db_name(feeder->r, feeder->i),
+                      "question", question, "client-resume",
+                      ovnha_feeder_text(feeder, "relay")[0] != '\0'));
     }
 }
 
@@ -132,15 +128,15 @@ void ovnha_feeder_link_close(struct resident_feeder *feeder)
 
 static void log_resume(const struct resident_feeder *feeder)
 {
-    qb_log(LOG_INFO,
-           "%s: resumed %s in %lld ms (%s): %lld rows inserted, %lld updated, %lld "
-           "deleted",
-           name_of(feeder), is_for_relay(feeder) ? "a relay" : "replication",
-           (long long)ovnha_feeder_number(feeder, "ms"),
-           ovnha_feeder_text(feeder, "method"),
-           (long long)ovnha_feeder_number(feeder, "inserted"),
-           (long long)ovnha_feeder_number(feeder, "updated"),
-           (long long)ovnha_feeder_number(feeder, "deleted"));
+    qb_log(
+        LOG_INFO,
+        "%s: resumed %s in %lld ms (%s): %lld rows inserted, %lld updated, %lld "
+        "deleted",
+        db_name(feeder->r, feeder->i), is_for_relay(feeder) ? "a relay" : "replication",
+        (long long)ovnha_feeder_number(feeder, "ms"), ovnha_feeder_text(feeder, "method"),
+        (long long)ovnha_feeder_number(feeder, "inserted"),
+        (long long)ovnha_feeder_number(feeder, "updated"),
+        (long long)ovnha_feeder_number(feeder, "deleted"));
 }
 
 /* A state that this version does not know needs no action. */

@@ -44,11 +44,6 @@
 static const struct ovnha_restart_rate restart_rate = {.max = FEEDER_RESTARTS_MAX,
                                                        .within_ms = 60000};
 
-static const char *name_of(const struct resident *r, size_t i)
-{
-    return r->instance->facts.settings.db[i].database->name;
-}
-
 /*
  * Consent to a resume.
  */
@@ -111,7 +106,7 @@ static bool consent(struct resident_feeder *feeder)
         (void)ovnha_task_take(&feeder->apply, &outcome, NULL);
     }
     if (outcome.result != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s: cannot resume: %s", name_of(feeder->r, feeder->i),
+        qb_log(LOG_WARNING, "%s: cannot resume: %s", db_name(feeder->r, feeder->i),
                outcome.err.text);
         feeder->refusals += feeder->refused != session;
         feeder->refused = session;
@@ -249,7 +244,7 @@ static void follow_again(struct resident_feeder *feeder)
     }
     if (ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, FOLLOW_MS, NULL)) {
         qb_log(LOG_NOTICE, "%s: the server has lost its %s: connecting it again",
-               name_of(r, feeder->i), has_feeder ? "feeder" : "source");
+               db_name(r, feeder->i), has_feeder ? "feeder" : "source");
         ovnha_restart_rate_note(&restart_rate, feeder->restarted_at, ovnha_now());
         feeder->act_at = ovnha_deadline_after(ovnha_now(), ACT_MS);
     }
@@ -348,13 +343,13 @@ void ovnha_feeders_release(struct resident *r)
             continue;
         }
         qb_log(LOG_NOTICE, "%s: replicating without a feeder for the next daemon",
-               name_of(r, i));
+               db_name(r, i));
         if (!can_replicate || !ovnha_instance_reconnect(r, i, source, "")) {
             (void)ovnha_instance_reconnect(r, i, facts->settings.hold, "");
         }
         if (ovnha_feeder_stop(r->context, i, ovnha_deadline_after(ovnha_now(), STOP_MS),
                               &err) != OVNHA_OK) {
-            qb_log(LOG_WARNING, "%s: cannot stop the feeder: %s", name_of(r, i),
+            qb_log(LOG_WARNING, "%s: cannot stop the feeder: %s", db_name(r, i),
                    err.text);
         }
     }

@@ -246,4 +246,9 @@ void ovnha_instance_read_schemas(struct resident *r);
 /* unflushed.c.  Call on every turn. */
 void ovnha_instance_guard_unflushed_rows(struct resident *r);
 
+static inline const char *db_name(const struct resident *r, size_t i)
+{
+    return r->instance->facts.settings.db[i].database->name;
+}
+
 #endif

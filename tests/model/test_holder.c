@@ -7,8 +7,9 @@
  * A, put it in maintenance, unmanage the resource, and stop the cluster on A.  A's daemon
  * can freeze, and its host can be lost.
  *
- * The model assumes that B reads the current configuration before it judges, and that
- * A answers probes while it is writable.  It has no network partition. */
+ * The model assumes that B reads the current configuration before it judges.  Without
+ * fencing, A answers probes while it is writable.  With fencing, it can be unreachable
+ * while its cluster is stopped. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -42,7 +43,10 @@ enum {
     HAS_LEFT = 1 << 19,
     CLAIMS = 1 << 20,
     FAILED = 1 << 21, /* an operation */
-    N_STATES = 1 << 22,
+    /* With fencing. */
+    A_DOWN = 1 << 22, /* Pacemaker has stopped or fenced it */
+    A_CUT = 1 << 23,
+    N_STATES = 1 << 24,
 };
 
 /* Each variant withholds one fact from the rule, and must violate a property. */
@@ -55,6 +59,8 @@ enum variant {
     NO_CLAIM,
     NO_SUCCESSOR,
     NO_MISTAKE,
+    WHOLE_WITH_FENCING, /* as are the following */
+    NO_UNFENCED,
     N_VARIANTS
 };
 static const char *const names[] = {
@@ -65,7 +71,9 @@ static const char *const names[] = {
     "without node maintenance",
     "without claims",
     "without knowing of the successor",
-    "without a low score after a skipped promote"};
+    "without a low score after a skipped promote",
+    "the whole rule, with fencing and an unreachable holder",
+    "without waiting for the fencing of a silent holder"};
 static enum variant variant;
 
 typedef unsigned state;
@@ -73,6 +81,11 @@ typedef unsigned state;
 static state put(state s, state bits, bool value)
 {
     return value ? s | bits : s & ~bits;
+}
+
+static bool is_unfenced(state s)
+{
+    return variant >= WHOLE_WITH_FENCING && !(s & A_DOWN);
 }
 
 static bool a_has_daemon(state s)
@@ -103,6 +116,7 @@ static struct ovnha_holder_facts holder(state s)
         .answers = s & SILENT || variant == NO_PROBE ? OVNHA_NO
                    : s & ANSWERED                    ? OVNHA_YES
                                                      : OVNHA_UNKNOWN,
+        .is_unfenced = is_unfenced(s) && variant != NO_UNFENCED,
         .is_unmanaged = !a_is_managed(s),
         .in_maintenance =
             s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};
@@ -163,7 +177,8 @@ static struct result (*results)[N_ORDERS]; /* by state */
 
 static struct result decide(state s, enum order kind)
 {
-    s &= ~(A_FROZEN | BANNED | B_PROMOTED | B_ORDERED | B_SCORED | CLAIMS | FAILED);
+    s &= ~(A_FROZEN | BANNED | B_PROMOTED | B_ORDERED | B_SCORED | CLAIMS | FAILED |
+           A_CUT);
     if (!results[s][kind].is_known) {
         results[s][kind] = compute(s, kind);
     }
@@ -193,7 +208,8 @@ static state hear(state s)
 static state probe(state s)
 {
     return decide(s, NO_ORDER).probes
-               ? (s & ~(ANSWERED | SILENT)) | (s & A_SERVES ? ANSWERED : SILENT)
+               ? (s & ~(ANSWERED | SILENT)) |
+                     (s & A_SERVES && !(s & A_CUT) ? ANSWERED : SILENT)
                : s;
 }
 
@@ -269,8 +285,22 @@ static state monitor_promoted_a(state s)
     return s & A_PROMOTED ? monitor_a(s) : s;
 }
 
+static state lose(state s)
+{
+    return (s | A_LOST) & ~(A_SERVES | A_PROMOTED | HEARD | A_CUT);
+}
+
+/* A node that has left cleanly is fenced only when it is managed again. */
+static state fence(state s)
+{
+    return is_unfenced(s) && (s & A_OUTSIDE ? a_is_managed(s) : s & A_LOST)
+               ? lose(s) | A_DOWN
+               : s;
+}
+
 static state (*const fair[])(state) = {
-    hear, probe, publish, promote_in_time, hand_over, schedule, monitor_promoted_a};
+    fence,           hear,      probe,    publish,
+    promote_in_time, hand_over, schedule, monitor_promoted_a};
 
 #define N_FAIR (sizeof fair / sizeof fair[0])
 
@@ -291,7 +321,15 @@ static state stop_cluster(state s)
         return s;
     }
     s = remember((remember(s) | A_OUTSIDE) & ~(A_PROMOTED | HEARD));
-    return a_is_managed(s) ? s & ~A_SERVES : s;
+    return a_is_managed(s) ? put(s & ~A_SERVES, A_DOWN, is_unfenced(s)) : s;
+}
+
+/* B discards the probes from before a change of the membership. */
+static state rejoin(state s)
+{
+    return s & A_OUTSIDE
+               ? s & ~(A_OUTSIDE | A_CUT | SILENT | ANSWERED | (s & A_LOST ? 0 : A_DOWN))
+               : s;
 }
 
 /*
@@ -318,10 +356,11 @@ static const char *find_violation(state s)
         (settle(s) & (A_SERVES | B_PROMOTED)) != A_SERVES) {
         return "a node in maintenance does not keep the role";
     }
-    if (s & A_LOST && !(s & UNMANAGED) && !(settle(s) & B_SERVES)) {
+    if (s & A_LOST && !(s & UNMANAGED) && !is_unfenced(fence(s)) &&
+        !(settle(s) & B_SERVES)) {
         return "a lost node is not replaced";
     }
-    s = settle(s & ~(MAINTENANCE | UNMANAGED | A_FROZEN | A_OUTSIDE));
+    s = settle(rejoin(s) & ~(MAINTENANCE | UNMANAGED | A_FROZEN));
     if (!(s & B_SERVES) &&
         (s & (A_SERVES | A_PROMOTED | B_PROMOTED | BANNED)) != (A_SERVES | A_PROMOTED)) {
         return "the node that Pacemaker wants does not serve in the end";
@@ -357,8 +396,9 @@ static void add_successors(state s)
     add(monitor_a(s));
     add(monitor_promoted_b(s));
     add(stop_cluster(s));
-    add(s & ~A_OUTSIDE);
-    add((s | A_LOST) & ~(A_SERVES | A_PROMOTED | HEARD));
+    add(rejoin(s));
+    add(s & A_OUTSIDE && is_unfenced(s) ? s ^ A_CUT : s);
+    add(lose(s));
 }
 
 static const char *explore(void)
@@ -389,7 +429,8 @@ int main(void)
             abort();
         }
         const char *violation = explore();
-        const bool is_right = !violation == (variant == WHOLE);
+        const bool is_right =
+            !violation == (variant == WHOLE || variant == WHOLE_WITH_FENCING);
 
         printf("%s %d - %s: %s (%zu states)\n", is_right ? "ok" : "not ok",
                (int)variant + 1, names[variant], violation ? violation : "no violation",

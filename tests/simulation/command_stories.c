@@ -679,6 +679,23 @@ static void silent_holder_keeps_the_role_until_it_is_fenced(void **state)
     assert_recovers();
 }
 
+/* Corosync starts at once, and Pacemaker only later. */
+static void earlier_silence_does_not_count_after_the_holder_rejoins(void **state)
+{
+    (void)state;
+    active = start_two(others);
+    active->managed.rests_on_monitor = true;
+    toggle_node_maintenance(active);
+    stop_cluster(active);
+    unplug(active);
+    active->is_outside = false;
+    heal();
+    pass(10000);
+    assert_ptr_equal(the_active(), active);
+    refresh(active);
+    assert_recovers();
+}
+
 static void replica_serves_after_a_reboot_in_maintenance(void **state)
 {
     (void)state;
@@ -779,6 +796,7 @@ static void role_stays_with_two_promoted_instances(void **state)
 
 static const struct CMUnitTest stories[] = {
     STORY(silent_holder_keeps_the_role_until_it_is_fenced),
+    STORY(earlier_silence_does_not_count_after_the_holder_rejoins),
     STORY(replica_serves_after_a_reboot_in_maintenance),
     STORY(promote_without_votes_costs_nothing),
     STORY(promote_without_the_cib_costs_nothing),

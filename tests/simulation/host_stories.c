@@ -515,10 +515,11 @@ static void nobody_serves_before_the_others_know(void **state)
     while (!others[0]->helper->sync->record.attempt_node[0]) {
         pass(1);
     }
-    others[1]->managed.monitor_at = ovnha_now() + 5000;
+    others[1]->managed.is_left_alone = true; /* any operation would start its daemon */
     kill_helper(others[1]);
     pass(4000);
     assert_false(somebody_serves());
+    others[1]->managed.is_left_alone = false;
     pass(SETTLE_MS);
     assert_ptr_equal(the_active(), others[0]);
 }

@@ -231,7 +231,7 @@ static const struct {
     {"slow_disk", &slow_disk_stories},
 };
 
-#define STORIES_MAX 400
+#define STORIES_MAX 500
 
 /* With --list, prints the groups. */
 int main(int argc, char **argv)

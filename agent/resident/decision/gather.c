@@ -48,7 +48,11 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .is_off = in_view.state.is_off,
         .is_unfenced = in_view.state.is_unfenced};
     if (strcmp(r->decision->holder.node, record->active) == 0) {
-        facts->answers = r->decision->holder.answers;
+        /* The silence of a node that has rejoined since may have been a network fault. */
+        const bool is_outdated = facts->is_member && r->decision->holder.asked_at <
+                                                         ovnha_membership_changed_at(r);
+
+        facts->answers = is_outdated ? OVNHA_UNKNOWN : r->decision->holder.answers;
         facts->alive_at = r->decision->holder.alive_at;
     }
 }

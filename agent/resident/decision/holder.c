@@ -39,10 +39,11 @@ static void take_probe(void *aux)
 
     if (ovnha_task_take(&self->probe, &outcome, &found) && outcome.result == OVNHA_OK) {
         self->answers = found.answers;
+        self->asked_at = self->probe_due - PROBE_EVERY_MS;
         if (found.answers == OVNHA_NO) {
             self->alive_at = 0;
         } else if (found.responds || !self->alive_at) {
-            self->alive_at = self->probe_due - PROBE_EVERY_MS;
+            self->alive_at = self->asked_at;
         }
         ovnha_resident_wake(r);
     }

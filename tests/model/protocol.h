@@ -55,8 +55,8 @@ struct judgement_query {
     uint8_t online, reported, populated, unbroken, candidates, ineligible;
     uint8_t lived_through, marker, parent, token;
     uint8_t recent[RECENT_MAX];
-    uint16_t skips_lagging_wait; /* wide, so that the structure has no padding */
     uint8_t final; /* the hosts that have the final barrier of their generation */
+    uint16_t skips_lagging_wait; /* wide, so that the structure has no padding */
 };
 
 struct judgement {

@@ -55,7 +55,10 @@ static bool reconnect(const struct ovnha_context *context)
 {
     static struct resident_instance instance;
     static struct resident_core core;
-    const struct resident r = {.context = context, .instance = &instance, .core = &core};
+    static struct resident_base base = {.facts = &instance.facts,
+                                        .deadline = &core.context.deadline};
+    const struct resident r = {
+        .context = context, .base = &base, .instance = &instance, .core = &core};
 
     instance.facts.settings = context->params.settings;
     return ovnha_instance_reconnect(&r, 0, instance.facts.settings.hold, "");

@@ -76,7 +76,7 @@ selected() { # VARIABLE [ONLY=PATTERNS]
 
 if grep -q '^CMOCKA_LIBS = .' "$OVNHA_BUILDDIR/Makefile"; then
 	is "check-quick runs the unit and policy tests" \
-		"$(selected TESTS | cut -d/ -f1,2 | sort -u | xargs)" "tests/policy tests/unit"
+		"$(selected TESTS | cut -d/ -f1,2 | sort -u | xargs)" "tests/decision tests/policy tests/unit"
 	is "it runs one C test alone" "$(selected TESTS ONLY=tests/unit/test_rows)" tests/unit/test_rows
 	is "... and builds no other program" "$(selected check_PROGRAMS ONLY=tests/unit/test_rows)" ""
 fi

@@ -36,6 +36,7 @@ static ovnha_msec now;
 static unsigned random_state;
 static void (*watch_all)(void);
 static char directory[32];
+static bool is_loop_destroyed; /* of the helper that is being freed */
 
 /*
  * The clock.
@@ -146,6 +147,7 @@ static void end_helper(struct host *host)
     host->helper = NULL;
     ovnha_resident_refuse(&helper->core->exit.request, "the helper has ended");
     ovnha_resident_free(helper);
+    is_loop_destroyed = false;
     hang_up(host);
     host->is_over = host->is_mute = host->has_lost_socket = false;
     host->life++;
@@ -200,6 +202,7 @@ qb_loop_t *qb_loop_create(void)
 void qb_loop_destroy(qb_loop_t *loop)
 {
     (void)loop;
+    is_loop_destroyed = true;
 }
 
 void qb_loop_stop(qb_loop_t *loop)
@@ -245,6 +248,7 @@ int32_t qb_loop_poll_add(qb_loop_t *loop, enum qb_loop_priority priority, int32_
 int32_t qb_loop_poll_del(qb_loop_t *loop, int32_t fd)
 {
     (void)loop;
+    assert_false(is_loop_destroyed);
     for (size_t i = 0; i < POLLS_MAX; i++) {
         if (here->poll[i].fd == fd) {
             here->poll[i].fd = 0;

@@ -139,9 +139,11 @@ enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
 
 void ovnha_resident_free(struct resident *r)
 {
+    qb_loop_t *loop = r->loop; /* pending tasks still use it */
+
     tear_down(r);
-    qb_loop_destroy(r->loop);
     ovnha_resident_deallocate(r);
+    qb_loop_destroy(loop);
 }
 
 int ovnha_resident_run(const struct ovnha_invocation *invocation,

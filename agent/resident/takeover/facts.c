@@ -31,11 +31,6 @@ static unsigned in_cib(const struct resident *r, const char *node)
            ovnha_impediment_if(ovnha_view_is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
 }
 
-static unsigned read_cib(const struct resident *r, size_t p)
-{
-    return in_cib(r, ovnha_peers_at(r, p)->state.node);
-}
-
 /*
  * What the daemons know.
  */
@@ -129,7 +124,7 @@ void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts 
         facts->self.impediments |=
             ovnha_impediment_if(would_leave_behind(r, facts, p), OVNHA_IS_UPGRADED);
         facts->peer[p].in_cib =
-            read_cib(r, p) |
+            in_cib(r, facts->peer[p].name) |
             ovnha_impediment_if(!ovnha_view(r)->is_known, OVNHA_LACKS_FORECAST);
         facts->peer[p].has_forecast = ovnha_takeover_has_forecast(r, p, FORECAST_FRESH);
         facts->peer[p].in_forecast = r->takeover->prospect[p].in_forecast;
@@ -161,9 +156,9 @@ enum resident_successor ovnha_takeover_find(struct resident *r,
         if (is_impeded(r, p, motive, 0)) {
             continue;
         }
-        const unsigned more = read_cib(r, p) || !has_role
-                                  ? read_cib(r, p)
-                                  : ovnha_takeover_forecast(r, p, FORECAST_KEPT);
+        const unsigned known = in_cib(r, ovnha_peers_at(r, p)->state.node);
+        const unsigned more =
+            known || !has_role ? known : ovnha_takeover_forecast(r, p, FORECAST_KEPT);
 
         if (!is_impeded(r, p, motive, more)) {
             return SUCCESSOR_FOUND;

@@ -55,8 +55,7 @@ static bool reconnect(const struct ovnha_context *context)
 {
     static struct resident_instance instance;
     static struct resident_core core;
-    static struct resident_base base = {.facts = &instance.facts,
-                                        .deadline = &core.context.deadline};
+    static struct resident_base base = {.exit = &core.exit};
     const struct resident r = {
         .context = context, .base = &base, .instance = &instance, .core = &core};
 

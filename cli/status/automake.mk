@@ -13,6 +13,8 @@ cli_libcli_a_SOURCES += \
 	cli/status/node_table.c \
 	cli/status/service.c \
 	cli/status/service.h \
+	cli/status/outage.c \
+	cli/status/outage.h \
 	cli/status/overload.c \
 	cli/status/overload.h \
 	cli/status/overview_json.c \

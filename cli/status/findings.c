@@ -19,6 +19,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "cli/view/rollout.h"
+#include "outage.h"
 #include "overload.h"
 #include "rejected.h"
 #include "relays.h"
@@ -46,21 +47,28 @@ static void find_missing_report(const struct ovnha_overview *o,
                     "-e -u pacemaker -u 'ovnha-*.scope'");
 }
 
-/* Less is seen without one of them, which is wrong only where more should be. */
-static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings *f)
+/* An online node with an instance, preferably the active one; or NULL. */
+static const struct ovnha_overview_node *find_running(const struct ovnha_overview *o)
 {
-    const struct ovnha_overview_node *self = ovnha_overview_node(o, o->self);
-    const struct ovnha_overview_node *other = NULL; /* where more is seen */
+    const struct ovnha_overview_node *found = NULL;
 
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &o->node[i];
 
         if (node->seen->online && ovnha_overview_runs(o, node) &&
-            (!other || (ovnha_overview_is_active(o, node) &&
-                        !ovnha_overview_is_active(o, other)))) {
-            other = node;
+            (!found || ovnha_overview_is_active(o, node))) {
+            found = node;
         }
     }
+    return found;
+}
+
+/* Less is seen without one of them, which is wrong only where more should be. */
+static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    const struct ovnha_overview_node *self = ovnha_overview_node(o, o->self);
+    const struct ovnha_overview_node *other = find_running(o); /* where more is seen */
+
     if (!o->cluster_known) {
         ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NO_CLUSTER, "",
                            "the cluster state is unknown: %s", o->cluster_trouble);
@@ -281,12 +289,17 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
 {
     char absent[OVNHA_FINDING_TEXT / 2] = "";
     size_t n_absent = 0;
+    const struct ovnha_members *listed = &o->cluster.record.in_sync;
+    /* A node that has withdrawn awaits nobody, but needs one that has the writes. */
+    const bool needs_listed = o->n_awaited == 0 && !ovnha_has_candidate(o) &&
+                              code == OVNHA_REASON_MAY_LACK_WRITES;
 
-    for (size_t i = 0; i < o->n_awaited; i++) {
+    for (size_t i = 0; i < (needs_listed ? listed->n : o->n_awaited); i++) {
+        const char *name = needs_listed ? listed->member[i].node : o->awaited[i];
         const size_t length = strlen(absent);
 
-        if (!is_up(o, o->awaited[i])) {
-            snprintf(absent + length, sizeof absent - length, " %s", o->awaited[i]);
+        if (!is_up(o, name)) {
+            snprintf(absent + length, sizeof absent - length, " %s", name);
             n_absent++;
         }
     }
@@ -305,6 +318,9 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
                      "; to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
         ovnha_by_recovery(f, &o->cluster, failure);
+    } else if (!o->helper_known && o->guarded && find_running(o)) {
+        ovnha_advise(f, "for the reason, run as root on %s: ovnha status",
+                     find_running(o)->name);
     } else {
         ovnha_advise(f, "a failover or a start takes some seconds; if this persists, "
                         "check the promotion scores and failures: crm_mon -1 -Arf");
@@ -381,7 +397,14 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
                            target_role, o->top);
         ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
     } else if (o->holder_untracked && (n == 0 || !o->holder_serves)) {
-        ovnha_find_silent_holder(f, &o->cluster);
+        ovnha_findings_add(
+            f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
+            "no node is promoted: %s may still accept writes outside the cluster",
+            o->cluster.record.active);
+        ovnha_advise(f,
+                     "start the cluster on %s, after adding that node again if it was "
+                     "removed; or stop its clients and power it off",
+                     o->cluster.record.active);
     } else if (n == 0 && (!all_in_sync_are_banned(o) || o->n_awaited > 0)) {
         say_nobody(o, f);
     }
@@ -719,5 +742,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_unfinished_rollout(f, &o->cluster);
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
+    ovnha_advise_on_outages(o, f);
     put_worst_first(f);
 }

@@ -47,27 +47,9 @@ static const struct ovnha_overview_node *find_writable(const struct ovnha_overvi
     return NULL;
 }
 
-#define MANUAL_PROMOTION OVNHA_SEE("Manual promotion during maintenance")
-
-#define PROMOTE_MANUALLY                                                                 \
-    "only if the former active node is demoted or off, run on an in-sync replica: "      \
-    "%s; " MANUAL_PROMOTION
-
 struct words {
     char text[OVNHA_OVERVIEW_TEXT + 64];
 };
-
-/* crm_resource cannot run the actions of a bundled resource. */
-static struct words promote_command(const struct ovnha_overview *o)
-{
-    struct words command = {"ovnha manual promote"};
-
-    if (!o->in_bundle) {
-        snprintf(command.text, sizeof command.text,
-                 "crm_resource --resource %s --force-promote --force", o->resource);
-    }
-    return command;
-}
 
 /* An instance's path as it is called on the host, if it is mounted from there. */
 static struct words on_host(const struct ovnha_overview *o, const char *node,
@@ -92,30 +74,11 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     ovnha_advise(f,
                  "after a manual promotion, have Pacemaker detect the new roles: "
-                 "crm_resource --refresh%s --resource %s; %s" MANUAL_PROMOTION,
+                 "crm_resource --refresh%s --resource %s; %s" OVNHA_SEE_MANUAL_PROMOTION,
                  o->in_bundle ? " --force" : "", o->in_bundle ? o->resource : o->top,
                  o->cluster.maintenance_mode && o->vip[0]
                      ? "clients are not served until you also move the virtual IP; "
                      : "");
-}
-
-static void judge_management(const struct ovnha_overview *o,
-                             const struct ovnha_overview_node *node,
-                             struct ovnha_findings *f)
-{
-    const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
-    const bool has_active = ovnha_cli_cluster_count_promoted(&o->cluster) > 1 ||
-                            (promoted && promoted->online) || find_writable(o);
-
-    if (!ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, node->seen) || has_active) {
-        return;
-    }
-    const enum ovnha_finding_kind kind = f->finding[f->n - 1].kind;
-
-    if (kind == OVNHA_FINDING_MAINTENANCE_MODE || kind == OVNHA_FINDING_UNMANAGED) {
-        ovnha_advise(f, PROMOTE_MANUALLY "; or let Pacemaker promote a node",
-                     promote_command(o).text);
-    }
 }
 
 /* By Pacemaker's word. */
@@ -135,7 +98,7 @@ static void judge_instance(const struct ovnha_overview *o,
                                  : OVNHA_WARNING,
                              &o->cluster, seen);
     (void)ovnha_find_failures(f, OVNHA_WARNING, &o->cluster, seen);
-    judge_management(o, node, f);
+    (void)ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, seen);
     if (is_missing(o, node)) {
         ovnha_find_stopped(f, OVNHA_WARNING, name, o->resource);
     }
@@ -198,7 +161,16 @@ static void find_wrong_mode(const struct ovnha_overview *o,
     } else if (find_writable(o)) {
         by_refresh(o, f);
     } else {
-        ovnha_advise(f, PROMOTE_MANUALLY, promote_command(o).text);
+        struct words command = {"ovnha manual promote"};
+
+        if (!o->in_bundle) { /* there, crm_resource cannot run the actions */
+            snprintf(command.text, sizeof command.text,
+                     "crm_resource --resource %s --force-promote --force", o->resource);
+        }
+        ovnha_advise(f,
+                     "only if the former active node is demoted or off, run on an "
+                     "in-sync replica: %s; " OVNHA_SEE_MANUAL_PROMOTION,
+                     command.text);
     }
 }
 
@@ -568,16 +540,10 @@ static void judge_northd(const struct ovnha_overview *o,
         f, OVNHA_CRITICAL, OVNHA_FINDING_NORTHD, node->name,
         "ovn-northd is %s on the active node %s: Northbound changes are not applied",
         is_absent ? "not running" : "paused", node->name);
-    if (node->seen->managed) {
-        ovnha_advise(f,
-                     "ovn-northd is restarted within seconds; otherwise, on %s: tail "
-                     "%s/ovn-northd.log",
-                     node->name,
-                     OVNHA_SHELL(on_host(o, node->name, "/var/log/ovn").text));
-    } else {
-        ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
-                     o->resource, node->name);
-    }
+    ovnha_advise(f,
+                 "ovn-northd is restarted within seconds; otherwise, on %s: tail "
+                 "%s/ovn-northd.log",
+                 node->name, OVNHA_SHELL(on_host(o, node->name, "/var/log/ovn").text));
 }
 
 /* A separate ovn-northd may run on another node, and only sb_cfg describes it then. */

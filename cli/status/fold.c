@@ -577,7 +577,8 @@ static void note_outage(const struct ovnha_overview *o, const struct ovnha_findi
     }
     folding->outage[root] = true;
     /* The transition waits for fencing, but not for a node's return. */
-    if (one->kind == F(ROLE_MOVES) && cause->kind != F(UNCLEAN)) {
+    if ((one->kind == F(ROLE_MOVES) && cause->kind != F(UNCLEAN)) ||
+        cause->kind == F(MAINTENANCE_MODE) || cause->kind == F(UNMANAGED)) {
         folding->remedy[root] = i;
     }
 }

@@ -236,8 +236,11 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
         print_repetitions(page, findings, folding, root);
         print_impacts(page, findings, folding, root);
     }
-    print_step(page, "next step", &findings->finding[folding->remedy[root]]);
-    if (folding->remedy[root] != root) {
+    const struct ovnha_finding *remedy = &findings->finding[folding->remedy[root]];
+
+    print_step(page, "next step", remedy);
+    if (folding->remedy[root] != root &&
+        (!remedy->pcs[0] || strcmp(remedy->pcs, findings->finding[root].pcs) != 0)) {
         print_step(page, "afterwards", &findings->finding[root]);
     }
     for (size_t i = 0; i < findings->n && page->all; i++) {

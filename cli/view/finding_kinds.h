@@ -8,12 +8,13 @@ enum ovnha_finding_trait {
     OVNHA_IS_OUTAGE = 1 << 1,        /* if it is critical, clients are not served */
     OVNHA_ONCE_PER_NODE = 1 << 2,    /* repetitions for other databases are folded */
     OVNHA_ONCE_PER_CLUSTER = 1 << 3, /* all repetitions are folded */
+    OVNHA_AWAITS_PACEMAKER = 1 << 4, /* it may last because Pacemaker must not act */
 };
 
 /* Every kind of finding: its enumerator, its code and its traits.  The codes are listed
  * in cli/ovnha.schema.json, and never change their meaning. */
 #define OVNHA_FINDING_KINDS(X)                                                           \
-    X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE)                               \
+    X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE | OVNHA_AWAITS_PACEMAKER)      \
     X(NO_CLUSTER, "no-cluster", 0)                                                       \
     X(NOT_ASKED, "not-asked", 0)                                                         \
     X(NOT_GUARDED, "not-guarded", 0)                                                     \
@@ -46,7 +47,7 @@ enum ovnha_finding_trait {
     X(PROMOTED_MAX, "promoted-max", 0)                                                   \
     X(UNCLEAN, "unclean", 0)                                                             \
     X(JOINING, "joining", 0)                                                             \
-    X(OFFLINE, "offline", 0)                                                             \
+    X(OFFLINE, "offline", OVNHA_AWAITS_PACEMAKER)                                        \
     X(STANDBY, "standby", 0)                                                             \
     X(BLOCKED, "blocked", 0)                                                             \
     X(MAINTENANCE_MODE, "maintenance-mode", 0)                                           \
@@ -67,9 +68,10 @@ enum ovnha_finding_trait {
     X(NOT_ACTIVE, "not-active", OVNHA_ONCE_PER_NODE)                                     \
     X(NOT_BACKUP, "not-backup", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE)                \
     X(SERVER_ABSENT, "server-absent",                                                    \
-      OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_NODE)                        \
+      OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_NODE |                       \
+          OVNHA_AWAITS_PACEMAKER)                                                        \
     X(SERVER_BUSY, "server-busy", OVNHA_ONCE_PER_NODE)                                   \
-    X(SERVER_SILENT, "server-silent", OVNHA_ONCE_PER_NODE)                               \
+    X(SERVER_SILENT, "server-silent", OVNHA_ONCE_PER_NODE | OVNHA_AWAITS_PACEMAKER)      \
     X(NOT_LISTENING, "not-listening", OVNHA_ONCE_PER_NODE)                               \
     X(NOT_REPLICATING, "not-replicating", OVNHA_ONCE_PER_NODE)                           \
     X(FILE_MISMATCH, "file-mismatch", OVNHA_ONCE_PER_NODE)                               \
@@ -81,7 +83,7 @@ enum ovnha_finding_trait {
     X(FILE_DAMAGED, "file-damaged", 0)                                                   \
     X(CANNOT_RESUME, "cannot-resume", 0)                                                 \
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
-    X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
+    X(NORTHD, "northd", OVNHA_SHOWS_IMPACT | OVNHA_AWAITS_PACEMAKER)                     \
     X(OTHER_NORTHD, "other-northd", 0)                                                   \
     X(NORTHD_STALLED, "northd-stalled", OVNHA_SHOWS_IMPACT)                              \
     X(RELAYS_LOST, "relays-lost", OVNHA_SHOWS_IMPACT)                                    \
@@ -105,10 +107,10 @@ enum ovnha_finding_trait {
     X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE)                 \
     X(GATE_DOWN, "gate-down", 0)                                                         \
     X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0)                                     \
-    X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", 0)                                     \
+    X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", OVNHA_AWAITS_PACEMAKER)                \
     X(SYNCHRONOUS_DEGRADED, "synchronous-degraded", OVNHA_SHOWS_IMPACT)                  \
     X(SYNCHRONOUS_SLOW, "synchronous-slow", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE)    \
-    X(GATE_UNSUPERVISED, "gate-unsupervised", 0)                                         \
+    X(GATE_UNSUPERVISED, "gate-unsupervised", OVNHA_AWAITS_PACEMAKER)                    \
     X(SYNCHRONOUS_BYPASS, "synchronous-bypass", 0)                                       \
     X(GATE_TLS, "gate-tls", 0)                                                           \
     X(CONNECTION_NOT_SERVED, "connection-not-served", 0)                                 \

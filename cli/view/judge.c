@@ -179,7 +179,7 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
                        : fenced ? "is being fenced"
                                 : "cannot be fenced: no fencing device is configured");
     if (cluster->quorate && fenced && cluster->maintenance_mode) {
-        ovnha_advise(f, "end maintenance mode, so that Pacemaker fences %s", name);
+        ovnha_by_remedy(f, "let Pacemaker fence it", OVNHA_END_MAINTENANCE_MODE, "");
     } else if (cluster->quorate && fenced) {
         ovnha_advise(f,
                      "wait for fencing (pcs stonith history); only if fencing has failed "
@@ -406,36 +406,16 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
     return true;
 }
 
-void ovnha_find_silent_holder(struct ovnha_findings *f,
-                              const struct ovnha_cli_cluster *cluster)
+void ovnha_by_managing(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_node *node)
 {
-    const char *name = cluster->record.active;
-    const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
-
-    ovnha_findings_add(
-        f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
-        "no node is promoted: %s may still accept writes outside the cluster", name);
-    if (!node || ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF ||
-        (cluster->db->managed && !cluster->maintenance_mode && !node->maintenance)) {
-        ovnha_advise(
-            f,
-            "start the cluster on %s, after adding that node again if it was removed; "
-            "or stop its clients and power it off",
-            name);
-        return;
-    }
     if (cluster->maintenance_mode) {
         ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
     } else if (node->maintenance) {
-        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE, name);
+        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE, node->name);
     } else {
         by_management(f, cluster);
     }
-    ovnha_advise(
-        f,
-        "if %s is running, restore its network and start its cluster; if not, have "
-        "Pacemaker fence it",
-        name);
 }
 
 /*
@@ -454,16 +434,11 @@ void ovnha_by_daemon_restart(struct ovnha_findings *f,
                              const struct ovnha_cli_cluster *cluster,
                              const struct ovnha_cli_node *node)
 {
-    static const char when[] =
-        "no monitor restarts the ovnha daemon during maintenance; to end it";
-
-    if (cluster->maintenance_mode) {
-        ovnha_by_remedy(f, when, OVNHA_END_MAINTENANCE_MODE, "");
-    } else if (node->maintenance) {
-        ovnha_by_remedy(f, when, OVNHA_END_MAINTENANCE, node->name);
-    } else if (ovnha_cli_is_true(ovnha_cli_meta(cluster->db, "maintenance"))) {
-        by_management(f, cluster);
-        ovnha_advise(f, "%s", when);
+    if (cluster->maintenance_mode || node->maintenance ||
+        ovnha_cli_is_true(ovnha_cli_meta(cluster->db, "maintenance"))) {
+        ovnha_by_managing(f, cluster, node);
+        ovnha_advise(
+            f, "no monitor restarts the ovnha daemon during maintenance; to end it");
     } else {
         ovnha_advise(f,
                      "the next monitor restarts the ovnha daemon; if this persists, run "

@@ -12,8 +12,9 @@
  * refuse a move.  True when it is so. */
 
 /* For advice: the section of the manual that has the whole procedure. */
-#define OVNHA_SEE(section)  "see \"" section "\" in doc/troubleshooting.md"
-#define OVNHA_SEE_DOWNGRADE "to downgrade deliberately, see doc/upgrade.md"
+#define OVNHA_SEE(section)         "see \"" section "\" in doc/troubleshooting.md"
+#define OVNHA_SEE_DOWNGRADE        "to downgrade deliberately, see doc/upgrade.md"
+#define OVNHA_SEE_MANUAL_PROMOTION OVNHA_SEE("Manual promotion during maintenance")
 
 /* Pacemaker cannot tell a host that is off from one whose cluster is stopped. */
 #define OVNHA_IF_UNREACHABLE                                                             \
@@ -33,8 +34,6 @@ void ovnha_find_mixed_versions(struct ovnha_findings *findings);
 
 void ovnha_find_promoted_max(struct ovnha_findings *f,
                              const struct ovnha_cli_cluster *cluster);
-void ovnha_find_silent_holder(struct ovnha_findings *f,
-                              const struct ovnha_cli_cluster *cluster);
 bool ovnha_find_several_promoted(struct ovnha_findings *findings,
                                  const struct ovnha_cli_cluster *cluster);
 
@@ -48,6 +47,9 @@ bool ovnha_find_absence(struct ovnha_findings *findings, enum ovnha_severity sev
 bool ovnha_find_unmanaged(struct ovnha_findings *findings, enum ovnha_severity severity,
                           const struct ovnha_cli_cluster *cluster,
                           const struct ovnha_cli_node *node);
+/* The command that ends the first of those settings. */
+void ovnha_by_managing(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_node *node);
 
 /* The command that clears the failures of `resource`.  In a bundle, it must not extend to
  * the other parts (ovnha_cli_is_connection_failure()), and for the bundled instance it

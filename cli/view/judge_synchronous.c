@@ -117,7 +117,6 @@ void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severi
 }
 
 static void find_blocked_by_replica(struct ovnha_findings *f,
-                                    const struct ovnha_overview *o,
                                     const struct ovnha_overview_node *node)
 {
     const struct ovnha_overview_list *nodes = &node->synchronous.blocked_by;
@@ -132,12 +131,7 @@ static void find_blocked_by_replica(struct ovnha_findings *f,
                        "the clients of %s are waiting for %s to %s", node->name, names,
                        is_removal ? "be removed from the in-sync set"
                                   : "confirm a write");
-    if (is_removal && o->cluster.maintenance_mode) {
-        ovnha_advise(f, "end maintenance mode, so that Pacemaker can fence or start %s",
-                     names);
-        ovnha_by_pcs(f, "pcs property set maintenance-mode=false");
-        ovnha_by_crm(f, "crm configure property maintenance-mode=false");
-    } else if (is_removal) {
+    if (is_removal) {
         ovnha_advise(
             f,
             "start the resource on %s, or stop or fence that node; check that it "
@@ -164,7 +158,7 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
         return;
     }
     if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
-        find_blocked_by_replica(f, o, node);
+        find_blocked_by_replica(f, node);
         return;
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED, node->name,

@@ -182,6 +182,19 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
         go(node);
         seen(node)->role = role;
         seen(node)->unclean = true;
+    } else if (strcmp(word, "left") == 0) { /* the cluster, while it was unmanaged */
+        const enum ovnha_cli_role role = seen(node)->role;
+
+        go(node);
+        seen(node)->role = role;
+        node->serving = false;
+    } else if (strcmp(word, "fencing-failed") == 0) {
+        seen(node)->failed_fencings = 1;
+    } else if (strcmp(word, "holds-writes") == 0) {
+        COPY(node->synchronous.state, "blocked");
+        COPY(node->synchronous.reason, "removal");
+    } else if (strcmp(word, "no-score") == 0) {
+        seen(node)->score = "-INFINITY";
     } else if (strcmp(word, "joining") == 0) {
         go(node);
         seen(node)->online = seen(node)->pending = true;
@@ -306,6 +319,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
             COPY(o->node[i].reason, rest);
             COPY(o->node[i].candidacy, "may not be promoted");
         }
+    } else if (strcmp(word, "holder-untracked") == 0) {
+        o->holder_untracked = true;
     } else if (strcmp(word, "no-reason") == 0) {
         o->reason[0] = '\0';
     } else if (strcmp(word, "no-vip") == 0) {
@@ -433,7 +448,8 @@ static void change(struct ovnha_overview *o, const char *changes)
             fail_msg("cannot understand '%s'", one);
         }
     }
-    o->reason_code = ovnha_reason_code("", o->reason);
+    o->reason_code = ovnha_reason_code(
+        strstr(o->reason, "may lack writes") ? "may-lack-writes" : "", o->reason);
     for (size_t i = 0; i < o->n_nodes; i++) {
         o->node[i].reason_code = ovnha_reason_code("", o->node[i].reason);
     }

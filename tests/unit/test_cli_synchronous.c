@@ -254,7 +254,7 @@ static void test_maintenance_mode(void **state)
                 RUNNING),
            REPLICA, 2);
     print_all();
-    assert_printed("end maintenance mode, so that Pacemaker can fence or start node1");
+    assert_printed("restore the service: pcs property set maintenance-mode=false");
 
     all->node[2].heard = OVNHA_HEARD_ABSENT;
     all->node[2].synchronous.state[0] = '\0';

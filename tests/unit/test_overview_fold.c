@@ -217,6 +217,60 @@ static void test_cases(void **state)
     assert_int_equal(n_wrong, 0);
 }
 
+#define END_MAINTENANCE "pcs property set maintenance-mode=false"
+#define IF_RUNNING                                                                       \
+    "if node1 is running, restore its network and start its cluster; if not, let "       \
+    "Pacemaker replace it: "
+#define ONLY_NODE2 "in-sync node1 node2; node3 no-score; "
+#define WITHDRAWN  "reason may lack writes: it was cut off from the active node"
+
+/* Outages, and a part of the next step that is printed first. */
+static const struct {
+    const char *changes, *step;
+} outages[] = {
+    {MAINTENANCE "node1 left", IF_RUNNING END_MAINTENANCE},
+    {MAINTENANCE "node1 offline; holder-untracked", IF_RUNNING END_MAINTENANCE},
+    {"node1 maintenance; node1 offline; holder-untracked",
+     IF_RUNNING "pcs node unmaintenance node1"},
+    {"node1 offline; holder-untracked", "start the cluster on node1"},
+    {MAINTENANCE "node1 lost", "let Pacemaker fence it: " END_MAINTENANCE},
+    {MAINTENANCE NO_ACTIVE, "restore the service: " END_MAINTENANCE},
+    {MAINTENANCE NO_ACTIVE SPLIT, "ovnha accept-loss"},
+    {MAINTENANCE "node1/nb absent", "restore the service: " END_MAINTENANCE},
+    {MAINTENANCE "node1 northd absent", "restore the service: " END_MAINTENANCE},
+    {"node1 maintenance; node1/nb absent", "pcs node unmaintenance node1"},
+    {"node2 maintenance; node1/nb absent", "tail /var/log/ovn"},
+    {ONLY_NODE2 "node1 offline; node2 maintenance", "pcs node unmaintenance node2"},
+    {ONLY_NODE2 "node1 offline; node2 standby", "ovnha unstandby node2"},
+    {ONLY_NODE2 "node1 offline; node2 banned", "pcs constraint delete ban-1"},
+    {"node1 offline; node2 maintenance", "a failover or a start takes some seconds"},
+    {ONLY_NODE2 "node1 offline; node2 no-score; " WITHDRAWN, "pcs cluster start node1"},
+    {"synchronous; node1 holds-writes; node2 lost; node2 fencing-failed",
+     "pcs stonith confirm node2"},
+    {"synchronous; node1 holds-writes; node2 maintenance",
+     "pcs node unmaintenance node2"},
+};
+
+static void test_first_step_ends_the_outage(void **state)
+{
+    size_t n_wrong = 0;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof outages / sizeof outages[0]; i++) {
+        all_is_well(&overview);
+        apply(outages[i].changes);
+        shown();
+        const struct ovnha_next next =
+            ovnha_finding_next(&findings.finding[folding.remedy[folding.cause[0]]]);
+
+        if (findings.worst != OVNHA_CRITICAL || !strstr(next.text, outages[i].step)) {
+            print_error("%s:\n%s\n", outages[i].changes, next.text);
+            n_wrong++;
+        }
+    }
+    assert_int_equal(n_wrong, 0);
+}
+
 static void test_failed_actions(void **state)
 {
     static struct ovnha_cli_failure failures[] = {
@@ -268,6 +322,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_cases),
+        cmocka_unit_test(test_first_step_ends_the_outage),
         cmocka_unit_test(test_failed_actions),
         cmocka_unit_test(test_no_finding_or_severity_is_lost),
     };

@@ -382,7 +382,8 @@ static void test_northd_is_started_where_it_is_managed(void **state)
                 "ovn-northd is restarted within seconds; otherwise, on node1: tail "
                 "/var/log/ovn/ovn-northd.log");
     found_first("node1 northd absent; node1 unmanaged", absent,
-                "ovn-northd is not restarted until ovndb is managed again on node1");
+                "let Pacemaker restore the service with node1: pcs resource manage "
+                "ovndb-clone, or: crm resource manage ovndb-clone");
 }
 
 static void test_a_dead_daemon_has_a_next_step(void **state)
@@ -449,7 +450,8 @@ static void test_who_is_fenced_is_waited_for(void **state)
     free(o);
     found_first("maintenance-mode; in-sync node1 node2; node3 lost",
                 "node3 is unreachable and is not fenced in maintenance mode",
-                "end maintenance mode, so that Pacemaker fences node3");
+                "let Pacemaker fence it: pcs property set maintenance-mode=false, or: "
+                "crm configure property maintenance-mode=false");
 }
 
 static void test_advice_fits_what_prevents_a_failover(void **state)

@@ -154,8 +154,8 @@ static void test_a_bad_night(void **state)
         "timeline\n"
         "\n"
         "CRITICAL     the sb server on node2 is hung\n"
-        "next step    if this persists, run on node2: tail "
-        "/var/log/ovn/ovsdb-server-*.log\n"
+        "next step    wait for fencing (pcs stonith history); only if fencing has failed "
+        "and you have verified that node1 is off: pcs stonith confirm node1\n"
         "\n"
         "WARNING      node1 is unreachable and is being fenced\n"
         "impact       only node2 is in sync: no failover is possible\n"
@@ -322,9 +322,8 @@ static void test_situations_name_cause_and_command(void **state)
          "fails: quorum needs 2 votes, and only 1 would remain",
          "node3"},
         {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
-         "only if the former active node is demoted or off, run on an in-sync replica: "
-         "crm_resource --resource ovndb "
-         "--force-promote --force; see \"Manual promotion during maintenance\""},
+         "see \"Manual promotion during maintenance\" in doc/troubleshooting.md; "
+         "otherwise let Pacemaker restore the service: pcs property set"},
         {MAINTENANCE "node1 follows",
          "CRITICAL     node1 is promoted in Pacemaker, but its nb server is in backup "
          "mode\nalso on      node1 (sb)\n",

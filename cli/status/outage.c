@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The next step of an outage that Pacemaker would end if it were allowed to. */
+#include "outage.h"
+
+#include <string.h>
+
+#include "cli/view/judge.h"
+
+/* This includes every kind of maintenance. */
+static bool is_unmanaged(const struct ovnha_cli_node *seen)
+{
+    return seen->maintenance || (seen->online && !seen->managed && !seen->blocked);
+}
+
+static bool is_barred(const struct ovnha_overview_node *node)
+{
+    return is_unmanaged(node->seen) || node->seen->standby || node->banned[0];
+}
+
+bool ovnha_has_candidate(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->seen->online && !is_barred(node) &&
+            ovnha_cli_score(node->seen->score) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the outage needs that node, if it is online. */
+static bool is_needed(const struct ovnha_overview *o, const struct ovnha_finding *outage,
+                      const struct ovnha_overview_node *node)
+{
+    if (outage->kind != OVNHA_FINDING_NOBODY_PROMOTED) {
+        return is_unmanaged(node->seen) &&
+               (strcmp(node->name, outage->node) == 0 ||
+                (node->in_sync && outage->kind == OVNHA_FINDING_SYNCHRONOUS_BLOCKED));
+    }
+    return !ovnha_has_candidate(o) &&
+           (o->n_awaited > 0
+                ? is_unmanaged(node->seen) && ovnha_overview_awaits(o, node->name)
+                : node->in_sync && node->reason_code != OVNHA_REASON_MAY_LACK_WRITES);
+}
+
+/* Pacemaker fences a lost node before anything else.  It also fences one that has left
+ * with its instance, as soon as it manages that again, which could lose writes. */
+static bool by_absent_node(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_cli_node *seen = o->node[i].seen;
+        const bool may_run = ovnha_cli_role_runs(seen->role) ||
+                             (o->holder_untracked &&
+                              strcmp(o->node[i].name, o->cluster.record.active) == 0);
+
+        if (seen->unclean) {
+            return ovnha_find_absence(f, OVNHA_CRITICAL, &o->cluster, seen);
+        }
+        if (o->node[i].in_cluster && !seen->online && may_run &&
+            (seen->maintenance || o->cluster.maintenance_mode ||
+             !o->cluster.db->managed)) {
+            ovnha_by_managing(f, &o->cluster, seen);
+            ovnha_advise(f,
+                         "if %s is running, restore its network and start its cluster; "
+                         "if not, let Pacemaker replace it",
+                         seen->name);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool by_barred_node(const struct ovnha_overview *o,
+                           const struct ovnha_finding *outage, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (!node->seen->online || !is_barred(node) || !is_needed(o, outage, node)) {
+            continue;
+        }
+        if (is_unmanaged(node->seen)) {
+            ovnha_by_managing(f, &o->cluster, node->seen);
+        } else if (node->seen->standby) {
+            ovnha_by_remedy(f, "", OVNHA_END_STANDBY, node->name);
+        } else {
+            ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, node->banned);
+        }
+        ovnha_advise(f, "let Pacemaker restore the service with %s", node->name);
+        return true;
+    }
+    return false;
+}
+
+static bool by_cluster(const struct ovnha_overview *o, const struct ovnha_finding *outage,
+                       struct ovnha_findings *f)
+{
+    if (!ovnha_find_unmanaged(f, OVNHA_CRITICAL, &o->cluster, NULL)) {
+        return false;
+    }
+    ovnha_advise(f, "%slet Pacemaker restore the service",
+                 outage->kind == OVNHA_FINDING_NOBODY_PROMOTED
+                     ? "to promote by hand, " OVNHA_SEE_MANUAL_PROMOTION "; otherwise "
+                     : "");
+    return true;
+}
+
+void ovnha_advise_on_outages(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < f->n && o->cluster_known && o->cluster.quorate; i++) {
+        struct ovnha_finding *outage = &f->finding[i];
+        struct ovnha_findings found = {.n = 1};
+
+        if (outage->severity == OVNHA_CRITICAL &&
+            ovnha_finding_has(outage, OVNHA_AWAITS_PACEMAKER) &&
+            (outage->node[0] || !ovnha_reason_has_remedy(o->reason_code)) &&
+            (by_absent_node(o, &found) || by_cluster(o, outage, &found) ||
+             by_barred_node(o, outage, &found))) {
+            const struct ovnha_finding *step = &found.finding[found.n - 1];
+
+            memcpy(outage->advice, step->advice, sizeof step->advice);
+            memcpy(outage->pcs, step->pcs, sizeof step->pcs);
+            memcpy(outage->crm, step->crm, sizeof step->crm);
+        }
+    }
+}

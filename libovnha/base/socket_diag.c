@@ -6,6 +6,7 @@
 #include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -252,6 +253,19 @@ void ovnha_socket_walk_end(struct ovnha_socket_walk *walk)
     }
     if (walk->pidfd >= 0) {
         close(walk->pidfd);
+    }
+}
+
+void ovnha_socket_keep_alive(pid_t pid, uint32_t inode)
+{
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(pid);
+    const int fd = ovnha_socket_walk_borrow(&walk, inode), one = 1;
+
+    ovnha_socket_walk_end(&walk);
+    if (fd >= 0) {
+        (void)setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &one, sizeof one);
+        (void)setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &one, sizeof one);
+        close(fd);
     }
 }
 

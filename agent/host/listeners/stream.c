@@ -80,6 +80,7 @@ static bool take_position(const struct ovnha_socket *socket, void *aux)
 
     if (message->idiag_state == OVNHA_TCP_ESTABLISHED && tcp && memory) {
         position->found = true;
+        position->inode = message->idiag_inode;
         position->sent = tcp->tcpi_bytes_acked + message->idiag_wqueue;
         position->read = tcp->tcpi_bytes_received - message->idiag_rqueue;
         position->backlogged =

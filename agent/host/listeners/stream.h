@@ -24,6 +24,7 @@ struct ovnha_stream_position {
     uint64_t sent;   /* bytes that the program at this end has written into it */
     uint64_t read;   /* bytes that the program at this end has read from it */
     bool backlogged; /* the kernel may have refused to take more of them */
+    uint32_t inode;
 };
 
 /* The connection of process `pid` to port `remote_port` of another host, as the words

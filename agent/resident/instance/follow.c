@@ -18,6 +18,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/view.h"
+#include "libovnha/base/socket_diag.h"
 
 /* What is smaller is loaded before a client could notice. */
 #define LARGE_BYTES 5000000
@@ -126,10 +127,18 @@ static void reconnect(const struct resident *r, size_t i)
     const struct ovnha_server_facts *server = &r->instance->facts.server[i];
     const struct ovnha_db_settings *db = &r->instance->facts.settings.db[i];
     struct resident_stream stream;
+    struct ovnha_stream_position position;
 
     if (!server->sync.source[0] || ovnha_feeder_is_wanted(r->context, i) ||
         strcmp(server->sync.source, r->instance->facts.settings.hold) == 0 ||
-        ovnha_peers_search_stream(r, i, &stream, NULL) != OVNHA_OK || stream.name[0]) {
+        ovnha_peers_search_stream(r, i, &stream, NULL) != OVNHA_OK) {
+        return;
+    }
+    /* The session may be from before a reboot that this daemon has not seen. */
+    if (stream.name[0]) {
+        if (ovnha_stream_look(stream.name, false, &position, NULL) == OVNHA_OK) {
+            ovnha_socket_keep_alive(server->pid, position.inode);
+        }
         return;
     }
     qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);

@@ -156,6 +156,18 @@ static void unplug(struct host *host)
     host->is_unplugged = false;
 }
 
+/* A member is fenced, unless the cut is shorter than that takes. */
+static void cut(struct host *host)
+{
+    if (host->is_outside) {
+        unplug(host);
+        return;
+    }
+    cut_off(host);
+    pass(any_of(2) ? any_of(1000) : 10000);
+    heal();
+}
+
 static void undo_all(void)
 {
     is_in_maintenance = false;
@@ -189,20 +201,56 @@ static void crash(struct host *host)
     }
 }
 
-/* Any fault but a reboot may lose what a failover loses, and a crash may fail a monitor.
- */
+static void stop_servers(struct host *host)
+{
+    for (size_t i = 0; i < DATABASES; i++) {
+        if (host->world.server[i].process != GONE) {
+            kill_server(host, i);
+        }
+    }
+}
+
+static bool is_changing_role(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        const char *action = hosts[i].managed.calling;
+
+        if (action && strcmp(action, "monitor") != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns at some moment of an operation, unless a maintenance prevents all. */
+static void begin_switchover(void)
+{
+    print_message("#   during a switchover\n");
+    toggle_ban(active);
+    for (int ms = 0, left = 1 + any_of(60); ms < 3000 && left > 0; ms++) {
+        pass(1);
+        left -= is_changing_role();
+    }
+}
+
+/* Any fault but a reboot may lose what a failover loses, and a killed server may fail an
+ * operation. */
 static void run_any_fault(struct host *host)
 {
     static const struct {
         const char *name;
         void (*run)(struct host *host);
-    } faults[] = {
-        {"power loss", lose_host}, {"reboot", reboot}, {"cut", unplug}, {"crash", crash}};
+    } faults[] = {{"power loss", lose_host},
+                  {"reboot", reboot},
+                  {"cut", cut},
+                  {"crash", crash},
+                  {"stopped servers", stop_servers}};
     const int fault = any_of(sizeof faults / sizeof faults[0]);
 
     print_message("#   %s of %s\n", faults[fault].name, host->name);
-    may_fail = faults[fault].run == crash;
-    may_lose = faults[fault].run == lose_host || may_fail;
+    may_fail = faults[fault].run == crash || faults[fault].run == stop_servers;
+    may_lose =
+        faults[fault].run != reboot && !(faults[fault].run == cut && host->is_outside);
     for (size_t i = 0; i < n_hosts && faults[fault].run == reboot; i++) {
         if (hosts[i].is_outside && &hosts[i] != host) {
             return;
@@ -246,6 +294,9 @@ void run_any_commands(unsigned seed, bool has_fault)
         pass(any_of(4) ? any_of(2000) : 15000);
     }
     if (has_fault) {
+        if (any_of(2)) {
+            begin_switchover();
+        }
         run_any_fault(any_of(2) ? active : &hosts[any_of((int)n_hosts)]);
         pass(any_of(2) ? any_of(2000) : 20000);
     }

@@ -17,6 +17,7 @@ readonly DELAY=100-200
 readonly CLIENTS=$HERE/commands/clients
 
 declare -A node role_nodes
+has_fencing=
 on_exit kill_jobs
 
 eventually() { # QUESTION...: prints the last answer if it stays no
@@ -45,10 +46,7 @@ check() { # [TAG] DESCRIPTION COMMAND...
 start_clients() {
 	local host holder
 	local -a endpoints=("outside=$VIP")
-	for host in $(hosts); do
-		find_holder "$SANDBOX_STATE/hosts/$host/init" || return
-		endpoints+=("$host=/proc/$holder/root/run/ovn/ovnnb_db.sock")
-	done
+	for host in $(hosts); do endpoints+=("$host=$SANDBOX_STATE/hosts/$host/init"); done
 	find_holder "$SANDBOX_STATE/client/init" || return
 	OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
 		"$CLIENTS" write "$title" "${endpoints[@]}" </dev/null >>"$round/acks" &
@@ -110,11 +108,12 @@ check_history() {
 
 # --- rounds -----------------------------------------------------------------------------------
 
-# Two nodes have fencing, and three have none.
+# Two nodes always have fencing, and three if the caller sets has_fencing.
 need_cluster() { # NODES NOTIFY [PARAMETER...]
 	local -a options=()
 	[[ ! $(hosts) ]] || return 0
-	(($1 != 2)) || options=(--two-node --fencing)
+	(($1 != 2)) || options=(--two-node) has_fencing=yes
+	options+=(${has_fencing:+--fencing})
 	# A gate identifies a replica by the addresses of its connection, which the delay proxy would change.
 	if [[ $* == *synchronous=* || ${has_no_proxy-} ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
 	cluster_up "$1" "${options[@]}"
@@ -140,7 +139,7 @@ prepare_round() { # INTERVALS
 }
 
 begin_round() { # INTERVALS: of the promoted and the unpromoted monitor, such as 10,30
-	round=$scratch/round failed_before=$tap_failed
+	round=$scratch/round failed_before=$tap_failed victim=
 	rm -rf "$round" && mkdir "$round" && : >"$round/acks"
 	check "the cluster is healthy, and clients write" prepare_round "$1"
 }

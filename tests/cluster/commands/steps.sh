@@ -6,18 +6,20 @@
 #
 # The steps run what pcs would run, because pcs needs a second of CPU time for each command.
 
-# shellcheck disable=SC2154 # round.sh sets round and node
+# shellcheck disable=SC2154 # round.sh sets round, node and has_fencing
 
 # The step that undoes a step, with the same node or parameter.
 declare -rA INVERSES=([standby]=unstandby [ovnha_standby]=unstandby [ban]=clear [ban_role]=clear [move]=clear
 	[stop]=start [unmanage]=manage [unmanage_address]=manage_address [node_maintenance]=end_node_maintenance
 	[resource_maintenance]=end_resource_maintenance [maintenance]=end_maintenance [disable]=enable
-	[demote_all]=enable [disable_address]=enable_address [disable_monitor]=enable_monitor [set]=unset)
+	[demote_all]=enable [disable_address]=enable_address [disable_monitor]=enable_monitor [set]=unset
+	[power_off]=boot [fence_off]=fence_reboot [break_fencing]=repair_fencing)
 # Seconds for a command that waits for the cluster.  Another command may keep it from ever finishing.
 readonly COMMAND_TIMEOUT=30
 
 stopped= # the node on which the cluster is stopped
 waiting= # the process ID of the command that waits for the cluster
+victim=  # the node that has had a fault
 
 find_inverse() { # STEP: sets inverse, which is empty if there is nothing to undo
 	local name=${1%%:*} step=${1%%=*}
@@ -25,13 +27,20 @@ find_inverse() { # STEP: sets inverse, which is empty if there is nothing to und
 	[[ ! $inverse ]] || inverse+=${step#"$name"}
 }
 
-# Replaces the function of lib.sh, because Pacemaker must run on the host.
+# Replaces the function of lib.sh, because Pacemaker must run on the host.  After a fault, it should have quorum too.
 observer() {
-	local host
-	for host in $(hosts); do
-		[[ $host == "$stopped" ]] || { echo "$host"; return; }
+	local host question
+	for question in ${victim:+has_quorum runs_pacemaker} is_not_stopped true; do
+		for host in $(hosts | grep -vx "$victim") $(hosts | grep -x "$victim"); do
+			if "$question" "$host" >/dev/null 2>&1; then echo "$host" && return; fi
+		done
 	done
 }
+
+is_on() { find_holder "$SANDBOX_STATE/hosts/$1/init"; }
+is_not_stopped() { [[ $1 != "$stopped" ]]; }
+runs_pacemaker() { on "$1" pgrep -x pacemaker-based >/dev/null; }
+has_quorum() { runs_pacemaker "$1" && on "$1" corosync-quorumtool -s; }
 
 admin() { # COMMAND...
 	on "$(observer)" "$@" </dev/null
@@ -54,10 +63,11 @@ in_background() { # COMMAND...
 	waiting=$!
 }
 
+# A fault may have interrupted the command.
 await_command() {
 	local pid=$waiting
 	waiting=
-	[[ ! $pid ]] || wait "$pid"
+	[[ ! $pid ]] || wait "$pid" || [[ $victim ]]
 }
 
 # The command may refuse or time out, but wrong usage or a crash is a failure.
@@ -102,7 +112,7 @@ step_stop() {
 
 step_start() {
 	[[ $stopped == "$1" ]] || return 0
-	await_command && sandbox start-cluster "$1" && wait_for "$LIMIT" all_are_online && stopped=
+	await_command && step_boot "$1"
 }
 
 # As `pcs cluster stop --all`, this stops Corosync only after Pacemaker has stopped on all nodes.
@@ -116,9 +126,14 @@ step_restart_cluster() {
 	sandbox stop-cluster $(hosts) && sandbox start-cluster $(hosts) && wait_for "$LIMIT" all_are_online
 }
 
+# All hosts on which Pacemaker runs.
 all_are_online() {
-	xml_says "//current_dc/@present = 'true' and
-		not(//nodes/node[@type='member' and (@online='false' or @pending='true')])"
+	local host condition="//current_dc/@present = 'true'"
+	for host in $(hosts); do
+		! on "$host" pgrep -x pacemakerd >/dev/null ||
+			condition+=" and //nodes/node[@name='$host' and @online='true' and @pending='false' and @unclean='false']"
+	done
+	xml_says "$condition"
 }
 
 # --- the role ---------------------------------------------------------------------------------
@@ -181,25 +196,57 @@ step_push() {
 
 step_cut() { sandbox cut "$1"; }
 step_heal() { sandbox heal; }
-step_power_off() { await_command && sandbox poweroff "$1"; }
-step_stop_servers() { on "$1" pkill -x ovsdb-server && eventually has_no_process "$1" ovsdb-server; }
+step_power_off() { sandbox poweroff "$1"; }
+step_crash() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnnb_db' || true; }
+step_kill_daemon() { on "$1" pkill -KILL -x ovnha-helper || true; }
+step_stop_servers() { on "$1" pkill -x ovsdb-server || true; }
 
+# As systemd would: the cluster stops first, then every other process, and then the network.
+step_reboot() {
+	await_command && sandbox stop-cluster "$1" || return
+	on "$1" pkill 'ovsdb-server|ovnha-'
+	eventually has_no_process "$1" ovsdb-server && sleep 0.3 && sandbox poweroff "$1" && sleep 3 && step_boot "$1"
+}
+
+# This also starts the cluster of a host that is on.
 step_boot() {
-	sandbox boot "$1" && wait_for "$LIMIT" all_are_online && stopped=
+	sandbox boot "$1" && wait_for "$LIMIT" all_are_online || return
+	[[ $stopped != "$1" ]] || stopped=
 }
 
-# The next promote on the node waits before it calls the agent, until step_release_promote.
-step_hold_promote() {
-	on "$1" sh -c 'cat >/root/agent && chmod +x /root/agent' <<-SCRIPT || return
-		#!/bin/sh
-		[ "\$1" != promote ] || ! mkdir /run/held 2>/dev/null || until [ -e /run/held/released ]; do sleep 0.02; done
-		exec $PREFIX/lib/ocf/resource.d/ovnha/ovndb-servers "\$@"
-	SCRIPT
-	on "$1" mount --bind /root/agent /usr/lib/ocf/resource.d/ovnha/ovndb-servers
+step_fence_off() { update crm_attribute --name stonith-action --update off; }
+step_fence_reboot() { remove crm_attribute --name stonith-action --delete; }
+step_break_fencing() { update crm_resource --resource fencing --set-parameter pcmk_reboot_action --parameter-value fail; }
+step_repair_fencing() { remove crm_resource --resource fencing --delete-parameter pcmk_reboot_action; }
+
+# On every node, this operation waits before it calls the agent, until step_release.
+step_hold() { # ACTION
+	local host
+	for host in $(hosts); do
+		on "$host" sh -c 'cat >/run/agent.new && chmod +x /run/agent.new && mv /run/agent.new /root/agent &&
+			rm -f /run/held && touch /run/hold && mount --bind /root/agent /usr/lib/ocf/resource.d/ovnha/ovndb-servers' <<-SCRIPT || return
+			#!/bin/sh
+			[ "\$1" != $1 ] || while [ -e /run/hold ]; do : >/run/held; sleep 0.02; done
+			exec $PREFIX/lib/ocf/resource.d/ovnha/ovndb-servers "\$@"
+		SCRIPT
+	done
 }
 
-step_await_promote() { wait_for "$LIMIT" on "$1" test -e /run/held; }
-step_release_promote() { on "$1" touch /run/held/released; }
+is_held() {
+	local host
+	for host in $(hosts); do ! on "$host" test -e /run/held || return 0; done
+	return 1
+}
+
+# Another command may keep Pacemaker from running the operation.
+step_await_hold() { wait_for "${1:-5}" is_held || echo "no operation is held"; }
+
+step_release() {
+	local host
+	for host in $(hosts); do
+		on "$host" sh -c 'rm /run/hold && umount --lazy /usr/lib/ocf/resource.d/ovnha/ovndb-servers' || true
+	done
+}
 
 # --- waiting ----------------------------------------------------------------------------------
 
@@ -218,8 +265,8 @@ run_step_of_round() { # STEP
 	[[ $1 != *:* ]] || argument=${1#*:}
 	[[ $argument != [ABC] ]] || argument=${node[$argument]}
 	declare -F "step_$name" >/dev/null || { echo "unknown step '$1': see cluster/commands/steps.sh"; return 1; }
-	# Pacemaker would fence a node that has left the cluster with running resources.  Only two nodes have fencing.
-	if [[ $stopped && $name == @(manage*|end_*maintenance|push) && ${node[B]} == "${node[C]}" ]]; then
+	# Pacemaker would fence a node that has left the cluster with running resources.
+	if [[ $stopped && $name == @(manage*|end_*maintenance|push) && $has_fencing ]]; then
 		step_start "$stopped" || return
 	fi
 	echo "+ $(date +%T.%3N) $name $argument"

@@ -1,0 +1,198 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# fault.sh - the checks for a round with one fault, on a cluster with fencing.  Source it after expected.sh.
+#
+#   1. A clean reboot loses no write, and neither does any fault in synchronous mode.  Other faults lose only the
+#      writes of that moment, and `ovnha salvage` reports each of them.
+#   2. Clients are served if Pacemaker may promote a node that has every write and can know that.
+#   3. Otherwise the status is critical, and its first next step restores the service.
+#   4. No operation fails, except on a node whose own process was killed.
+
+# shellcheck disable=SC2034,SC2154 # shares variables with round.sh, steps.sh, expected.sh and the test
+
+# doc/guarantees.md: max_lag plus 2 s.
+readonly LOSS_MS=7000
+# Seconds for a promotion after the cluster has become idle, if none is expected.
+readonly GRACE=3
+
+note_fault() { # STEP: before it runs
+	case ${1%%:*} in
+	power_off | reboot | cut | crash | stop_servers | kill_daemon)
+		fault=${1%%:*} victim=${node[${1#*:}]} victim_letter=${1#*:} fault_began=$(uptime_ms)
+		boots=$(cat "$SANDBOX_STATE"/hosts/node*/init)
+		;;
+	esac
+}
+
+has_killed_process() { [[ $fault == @(crash|stop_servers|kill_daemon) ]]; }
+
+# --- the service ------------------------------------------------------------------------------
+
+letter_is_free() { # A|B|C: of commands and of the fault
+	[[ $affected$victim_letter != *$1* ]] && ! was_fenced "${node[$1]}" &&
+		admin crm_attribute --name "ovnha-$RESOURCE-record" --query --quiet | grep -E "\"in-sync\":\{[^}]*\"${node[$1]}\":\"[^~^]"
+}
+
+was_fenced() { # HOST
+	[[ $boots != *"$(cat "$SANDBOX_STATE/hosts/$1/init" 2>&1)"* ]]
+}
+
+# Pacemaker can neither demote a node in maintenance nor move its address, unless that node is fenced or has rebooted.
+is_held_by_node_maintenance() {
+	is_pending end_node_maintenance || return
+	[[ $interrupted || $stopped ]] || { has_killed_process && is_pending "end_node_maintenance:$victim_letter"; }
+}
+
+must_serve_after_fault() {
+	local letter n_free=0
+	! is_pending 'enable|enable_address|repair_fencing' && has_quorum "$(observer)" >/dev/null || return
+	if is_pending 'manage|manage_address|end_maintenance|end_resource_maintenance' || is_held_by_node_maintenance; then
+		# No replica is needed, and a cut could have had the active node fenced.
+		[[ ! $interrupted && $affected != ABC && $victim_letter != A && $fault != cut && ${#parameters[@]} == 0 ]] &&
+			! grep -E " (${node[B]}|${node[C]}) " "$round/acks"
+		return
+	fi
+	for letter in A B $( ((nodes == 2)) || echo C); do
+		if letter_is_free "$letter"; then n_free=$((n_free + 1)); fi
+	done
+	((n_free >= needed))
+}
+
+# A host without a cluster has nothing to wait for.
+has_calmed_down() {
+	local seen
+	runs_pacemaker "$(observer)" || return 0
+	seen=$(crm_xml) && all_are_online && is_idle
+}
+
+is_served_within() { # SECONDS
+	wait_for "$1" has_acks outside $(($(count_acks outside) + 3))
+}
+
+read_next_step() { # sets next
+	local text code=0
+	text=$(on "$(observer)" "$PREFIX/sbin/ovnha" status 2>&1) || code=$?
+	if [[ $text =~ next\ step\ +for\ the\ reason,\ run\ as\ root\ on\ (node[0-9]) ]]; then
+		text=$(status_of "${BASH_REMATCH[1]}")
+	fi
+	echo "$text"
+	next=$(sed -n '/^CRITICAL  /,/^$/ s/^next step *//p' <<<"$text" | head -n 1)
+	((code != 3)) || runs_pacemaker "$(observer)" || next="pcs cluster start --all"
+}
+
+# Prints the first command in $next that changes something.  The administrator knows whether a host is on.
+choose_command() {
+	local text=$next
+	if [[ $text =~ ^if\ (node[0-9])\ is\ running ]]; then
+		if is_on "${BASH_REMATCH[1]}"; then text="pcs cluster start ${BASH_REMATCH[1]}"; else text=${text#*if not}; fi
+	fi
+	[[ $text != wait* ]] || return 0
+	grep -oE '(pcs|ovnha|crm_resource) [^;,(]*' <<<"$text" | grep -m 1 -vE 'stonith (history|fence)|ovnha (status|doctor|timeline)'
+}
+
+run_advised() { # COMMAND
+	local host
+	echo "following: $1"
+	case $1 in
+	'pcs cluster start'*)
+		for host in $(tr ' ' '\n' <<<"${1/--all/${node[*]}}" | grep '^node' | sort -u); do step_boot "$host" || return; done
+		;;
+	*accept-loss*) return 1 ;;
+	*cleanup*) has_killed_process && admin sh -c "$1" ;;
+	'pcs stonith confirm'*) ! is_on "${1##* }" && admin sh -c "$1 --force" ;;
+	*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" ;;
+	esac
+}
+
+is_served_or_has_new_step() { # PREVIOUS-STEP
+	is_served_within 0 || { read_next_step && [[ $next != "$1" ]]; }
+}
+
+# Each command that is still in effect may need a step of its own.  A step without a command must resolve by itself.
+follow_status() {
+	local next command n_commands=0 deadline=$((SECONDS + 2 * LIMIT))
+	until eventually has_calmed_down; is_served_within "$GRACE"; do
+		read_next_step
+		((SECONDS < deadline)) || { echo "the next steps do not restore the service"; return 1; }
+		command=$(choose_command)
+		if [[ $command ]]; then
+			((n_commands++ <= ${#pending[@]})) && run_advised "$command" || { echo "this step does not help: $next"; return 1; }
+			sleep 1
+		elif ! wait_for $((LIMIT / 3)) is_served_or_has_new_step "$next" && ! is_served_within "$GRACE"; then
+			echo "clients are not served, and the first next step is: ${next:-missing}"
+			return 1
+		fi
+	done
+}
+
+# Corosync needs up to 4 s to notice a lost host.
+step_recover() {
+	[[ $fault != @(power_off|cut) ]] || sleep 4
+	eventually has_calmed_down || return
+	fault_ended=$(uptime_ms)
+	if must_serve_after_fault; then
+		echo "expected to be served"
+		is_served outside 8
+	else
+		follow_status
+	fi
+}
+
+# --- the end of the round ---------------------------------------------------------------------
+
+# Adds the rows of each preserved database to $round/reported, and marks it as reviewed.
+review_losses() {
+	local host name names
+	for host in $(hosts); do
+		! on "$host" grep -rqsE --include='*Z.json' '"rows": -1,' "/var/lib/ovnha/$RESOURCE/aside" || return
+		names=$(salvage "$host") && [[ $names != *'not copied yet'* ]] || return
+		while read -r name; do
+			salvage "$host" --json "$name" | grep -o '"name": "[^"]*"' | cut -d'"' -f4 >>"$round/reported"
+			salvage "$host" --done "$name" || return
+		done < <(awk '/^[ns]b-/ && $4 != "salvaged" { print $1 }' <<<"$names")
+	done
+}
+
+is_healthy_after_review() {
+	record_has_all && review_losses && is_healthy
+}
+
+# An interrupted switchover leaves a constraint, which expires by itself.
+end_fault() {
+	local host
+	for host in $(printf '%s\n' "${node[@]}" | sort -u); do step_boot "$host" || return; done
+	admin cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id, 'ovnha-move')]" || true
+	step_settle || return
+	if has_killed_process; then
+		xml_says "not(//failures/failure[@node != '$victim'])" || no_failed_actions || return
+		step_cleanup
+	fi
+	: >>"$round/reported"
+	is_served outside && eventually is_healthy_after_review
+}
+
+# A cut lasts until the cluster has dealt with it.
+only_allowed_rows_are_lost() {
+	local from=0 to=0
+	active_has_all_rows && return
+	[[ -s $round/lost ]] || return
+	if [[ $fault != reboot && ${#parameters[@]} == 0 ]]; then
+		from=$((fault_began - LOSS_MS)) to=$((fault_began + 1000))
+		[[ $fault != cut ]] || to=$fault_ended
+	fi
+	awk -v from="$from" -v to="$to" 'FILENAME == ARGV[1] { lost[$1]; next }
+		$1 in lost && ($5 / 1e6 < from || $4 / 1e6 > to) { print $1, "at", $6, "is outside the bounds"; exit 1 }' \
+		"$round/lost" "$round/acks"
+}
+
+lost_rows_are_reported() {
+	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxFf "$round/reported"
+}
+
+check_history_with_fault() {
+	kill_writers
+	check_one_writer || true
+	check '[data-loss]' "no more is lost than the fault allows" only_allowed_rows_are_lost || true
+	check '[data-loss]' "every lost row is reported" lost_rows_are_reported || true
+}

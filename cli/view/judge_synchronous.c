@@ -142,6 +142,19 @@ static void find_blocked_by_replica(struct ovnha_findings *f,
     }
 }
 
+static void find_blocked_by_strictness(struct ovnha_findings *f,
+                                       const struct ovnha_overview *o,
+                                       const struct ovnha_overview_node *node)
+{
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED, node->name,
+                       "no replica is in sync, and synchronous_strict is set: %s is "
+                       "holding writes and reads",
+                       node->name);
+    ovnha_advise(f, "restore a replica; or, to accept writes that only %s stores",
+                 node->name);
+    by_ending_strict_mode(f, o->resource);
+}
+
 static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *o,
                          const struct ovnha_overview_node *node)
 {
@@ -159,15 +172,9 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
     }
     if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
         find_blocked_by_replica(f, node);
-        return;
+    } else {
+        find_blocked_by_strictness(f, o, node);
     }
-    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED, node->name,
-                       "no replica is in sync, and synchronous_strict is set: %s is "
-                       "holding writes and reads",
-                       node->name);
-    ovnha_advise(f, "restore a replica; or, to accept writes that only %s stores",
-                 node->name);
-    by_ending_strict_mode(f, o->resource);
 }
 
 static void find_degraded(struct ovnha_findings *f,
@@ -266,6 +273,10 @@ static void judge_remote_gates(struct ovnha_findings *f, const struct ovnha_over
     const int64_t since = is_blocked ? node->seen->held_since : 0;
     const int64_t age = since > 0 ? o->cluster.now / 1000 - since : 0;
 
+    if (o->synchronous_strict && o->cluster.record.in_sync.n == 1) {
+        find_blocked_by_strictness(f, o, node); /* the attribute can take a minute */
+        return;
+    }
     if (stopped && age <= 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
                            node->name,

@@ -319,6 +319,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
             COPY(o->node[i].reason, rest);
             COPY(o->node[i].candidacy, "may not be promoted");
         }
+    } else if (strcmp(word, "strict") == 0) {
+        o->synchronous_strict = true;
     } else if (strcmp(word, "holder-untracked") == 0) {
         o->holder_untracked = true;
     } else if (strcmp(word, "no-reason") == 0) {

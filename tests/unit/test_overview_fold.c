@@ -249,6 +249,8 @@ static const struct {
      "pcs stonith confirm node2"},
     {"synchronous; node1 holds-writes; node2 maintenance",
      "pcs node unmaintenance node2"},
+    {"synchronous; strict; in-sync node1; node1 older; node2 stopped; node3 stopped",
+     "synchronous_strict=no"},
 };
 
 static void test_first_step_ends_the_outage(void **state)

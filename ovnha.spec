@@ -85,7 +85,7 @@ libovnha.
 %install
 %make_install
 rm %{buildroot}%{_libdir}/libovnha.la
-rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
+rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 
 %check
 %make_build check-pure
@@ -112,7 +112,7 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_libexecdir}/ovnha/ovnha-feeder
 %{_libexecdir}/ovnha/ovnha-gate
 %{_libexecdir}/ovnha/ovnha-helper
-%{_libexecdir}/ovnha/ovnha_cluster.so
+%{_libexecdir}/ovnha/ovnha_*.so
 %{_mandir}/man7/ovnha-alert.7*
 %{_mandir}/man7/ovnha_cluster-proxy.7*
 %{_mandir}/man7/ovnha_ovn-northd.7*

@@ -16,6 +16,9 @@ noinst_LIBRARIES += agent/libhelper.a
 agent_libhelper_a_SOURCES =
 helper_libs = agent/libhelper.a agent/libforecast.a agent/libchild.a agent/libxml.a $(RULES_LIBS)
 
+moduledir = $(pkglibexecdir)
+module_LTLIBRARIES =
+
 include agent/ocf/automake.mk
 include agent/resident/automake.mk
 include agent/host/automake.mk

@@ -10,11 +10,10 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-#include <nettle/sha1.h>
-
 #include "gate/log.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/glob_prefix.h"
+#include "libovnha/base/digest.h"
 
 /* The rows are stored as they are in memory, so no other version may read them. */
 #define FORMAT "ovnha hashes 1 " PACKAGE_VERSION
@@ -63,7 +62,7 @@ static void compute_checksum(const struct iovec *part, uint8_t sum[SHA1_DIGEST_S
     for (size_t i = 0; i < CHECKSUM; i++) {
         sha1_update(&sha1, part[i].iov_len, part[i].iov_len ? part[i].iov_base : sum);
     }
-    sha1_digest(&sha1, SHA1_DIGEST_SIZE, sum);
+    OVNHA_DIGEST(sha1_digest, &sha1, SHA1_DIGEST_SIZE, sum);
 }
 
 static bool write_contents(int fd, const void *aux)

@@ -482,9 +482,9 @@ SH_LOG_COMPILER = bash
 # The module that tests load: `make install` links agent/.libs/ovnha_cluster.so anew, for a moment
 # there is none, and test_install does that beside other tests.
 check_DATA = tests/lib/ovnha_cluster.so
-CLEANFILES += tests/lib/ovnha_cluster.so
-tests/lib/ovnha_cluster.so: agent/ovnha_cluster.la
-	$(AM_V_GEN)$(MKDIR_P) tests/lib && cp agent/.libs/ovnha_cluster.so $@
+CLEANFILES += tests/lib/ovnha_cluster.so tests/lib/ovnha_tls.so
+tests/lib/ovnha_cluster.so: agent/ovnha_cluster.la agent/ovnha_tls.la
+	$(AM_V_GEN)$(MKDIR_P) tests/lib && cp agent/.libs/ovnha_tls.so agent/.libs/ovnha_cluster.so tests/lib
 
 # The example of doc/development/README.md, with no more than programs of others have.
 script_tools += doc/watch

@@ -53,8 +53,7 @@ agent_libcluster_a_SOURCES += \
 	agent/base/log_qb.c \
 	agent/base/log_qb.h
 
-moduledir = $(pkglibexecdir)
-module_LTLIBRARIES = agent/ovnha_cluster.la
+module_LTLIBRARIES += agent/ovnha_cluster.la
 agent_ovnha_cluster_la_SOURCES = $(agent_libcluster_a_SOURCES) \
 	libovnha/ovsdb/endpoint.c libovnha/base/err.c libovnha/base/text.c
 # This gives its objects other names than those of the archive.

@@ -150,7 +150,7 @@ static void perform(const struct ovnha_context *context, struct ovnha_operation 
         !is_done_by_daemon(context, operation)) {
         ovnha_operation_run(operation, invocation);
         if (operation->action == OVNHA_MONITOR && !is_blocked) {
-            ovnha_tls_monitor_databases(invocation, context->deadline);
+            ovnha_tls_monitor_databases(invocation);
         }
         if (invocation->proxied) {
             ovnha_guest_conclude(invocation, &operation->answer);

@@ -61,9 +61,8 @@ static enum ovnha_ocf check_host(const struct ovnha_context *context,
     };
     const enum ovnha_ocf code = ovnha_option_check(&check, context->deadline, err);
 
-    return code == OVNHA_OCF_SUCCESS && tls->privkey
-               ? ovnha_tls_check_files(tls, context->deadline, err)
-               : code;
+    return code == OVNHA_OCF_SUCCESS && tls->privkey ? ovnha_tls_check_files(tls, err)
+                                                     : code;
 }
 
 static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host,

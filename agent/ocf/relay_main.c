@@ -78,8 +78,7 @@ static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host
         code = check_options(invocation, &params, err);
     }
     if (code == OVNHA_OCF_SUCCESS && host && ovnha_relay_params_use_tls(&params)) {
-        code = ovnha_tls_check_files(
-            &params.tls, ovnha_deadline_after(ovnha_now(), invocation->timeout_ms), err);
+        code = ovnha_tls_check_files(&params.tls, err);
     }
     return code;
 }

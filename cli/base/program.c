@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The distribution's programs: ovsdb-client, ovsdb-tool, sha256sum. */
+/* The distribution's programs: ovsdb-client and ovsdb-tool. */
 #include "program.h"
 
 #include <errno.h>

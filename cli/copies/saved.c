@@ -11,12 +11,15 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <nettle/base16.h>
+
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "cli/base/temporary.h"
+#include "libovnha/base/digest.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/row_stream.h"
@@ -24,6 +27,7 @@
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
 #define FORMAT     1
+#define SHA256_HEX_SIZE (2 * SHA256_DIGEST_SIZE + 1)
 #define NUMBER_SIZE 16 /* of the suffix that makes a name unique */
 #define YEAR_10000 253402300800 /* seconds since the epoch */
 
@@ -119,47 +123,44 @@ static enum ovnha_result verify(const char *path, struct contents *contents,
                : result;
 }
 
-static json_t *first_line(pid_t container, const char *program, const char *option,
-                          const char *operand)
-{
-    const char *const argv[] = {program, option, operand, NULL};
-    char *text = NULL;
-    json_t *json = NULL;
-
-    if (ovnha_cli_capture(container, argv, &text, NULL) == OVNHA_OK) {
-        text[strcspn(text, "\n")] = '\0';
-        json = json_string_nocheck(text); /* a path need not be UTF-8 */
-    }
-    free(text);
-    return json ? json : json_string("");
-}
-
 /* "ovsdb-client (Open vSwitch) 3.1.0" */
 static json_t *version_of(pid_t container, const char *program)
 {
-    json_t *line = first_line(container, program, "--version", NULL);
-    const char *last = strrchr(json_string_value(line), ' ');
+    const char *const argv[] = {program, "--version", NULL};
+    const char *last = NULL;
+    char *text = NULL;
+
+    if (ovnha_cli_capture(container, argv, &text, NULL) == OVNHA_OK) {
+        text[strcspn(text, "\n")] = '\0';
+        last = strrchr(text, ' ');
+    }
     json_t *version = json_string(last ? last + 1 : "");
 
-    json_decref(line);
+    free(text);
     return version;
 }
 
-/* sha256sum puts a backslash before the sum if it escapes the path.  Version 0.5.0 and
- * older copied that to the manifest. */
-static const char *bare_sum(const char *text)
+static enum ovnha_result sha256_of(const char *path, char hex[SHA256_HEX_SIZE],
+                                   struct ovnha_err *err)
 {
-    return text + (text[0] == '\\');
-}
+    uint8_t piece[65536], digest[SHA256_DIGEST_SIZE];
+    struct sha256_ctx context;
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    ssize_t n = -1;
 
-static json_t *sha256_of(const char *path)
-{
-    json_t *line = first_line(0, "sha256sum", "--", path);
-    const char *text = bare_sum(json_string_value(line));
-    json_t *sum = json_stringn(text, strcspn(text, " "));
+    sha256_init(&context);
+    while (fd >= 0 && (n = read(fd, piece, sizeof piece)) > 0) {
+        sha256_update(&context, (size_t)n, piece);
+    }
+    const int errnum = errno;
 
-    json_decref(line);
-    return sum;
+    if (fd >= 0) {
+        close(fd);
+    }
+    OVNHA_DIGEST(sha256_digest, &context, sizeof digest, digest);
+    base16_encode_update(hex, sizeof digest, digest);
+    hex[SHA256_HEX_SIZE - 1] = '\0';
+    return n == 0 ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot read %s", path);
 }
 
 enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server,
@@ -167,12 +168,12 @@ enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server
                                            struct ovnha_err *err)
 {
     struct contents contents = {.counts = json_object()};
-    json_t *sha256 = sha256_of(path);
+    char sha256[SHA256_HEX_SIZE];
     struct stat st;
     enum ovnha_result result = verify(path, &contents, err);
 
-    if (result == OVNHA_OK && json_string_length(sha256) == 0) {
-        result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
+    if (result == OVNHA_OK) {
+        result = sha256_of(path, sha256, err);
     }
     if (result == OVNHA_OK && stat(path, &st) != 0) {
         result = ovnha_fail_errno(err, errno, "cannot access %s", path);
@@ -180,13 +181,12 @@ enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server
     if (result == OVNHA_OK) {
         json_array_append_new(
             entries,
-            json_pack("{s:s,s:s,s:s,s:s,s:s,s:I,s:O,s:O}", "name", server->database->name,
+            json_pack("{s:s,s:s,s:s,s:s,s:s,s:I,s:s,s:O}", "name", server->database->name,
                       "schema", server->database->schema, "file", strrchr(path, '/') + 1,
                       "version", ovnha_json_string_or_empty(contents.schema, "version"),
                       "cksum", ovnha_json_string_or_empty(contents.schema, "cksum"), "size",
                       (json_int_t)st.st_size, "sha256", sha256, "rows", contents.counts));
     }
-    json_decref(sha256);
     json_decref(contents.counts);
     json_decref(contents.schema);
     return result;
@@ -393,19 +393,19 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
                           "copy it again, or use another backup",
                           path, (long long)st.st_size, (long long)size);
     }
-    json_t *sum = sha256_of(path);
+    char sum[SHA256_HEX_SIZE];
 
-    if (json_string_length(sum) == 0) {
-        json_decref(sum);
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
+    if (sha256_of(path, sum, err) != OVNHA_OK) {
+        return OVNHA_ERR_SYSTEM;
     }
+    /* Up to 0.5.0, a backslash that sha256sum had printed was part of the sum. */
     const enum ovnha_result result =
-        strcmp(json_string_value(sum), bare_sum(sha256)) == 0
+        strcmp(sum, sha256 + (sha256[0] == '\\')) == 0
             ? OVNHA_OK
             : ovnha_fail(err, OVNHA_ERR_REFUSED,
                          "%s does not match the manifest: its sha256 is '%s', expected "
                          "'%s'; use another backup",
-                         path, json_string_value(sum), sha256);
+                         path, sum, sha256);
     struct ovnha_db_log_report report;
 
     if (result != OVNHA_OK &&
@@ -413,7 +413,6 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
         report.status != OVNHA_DB_LOG_END) {
         ovnha_err_wrap(err, "damage at offset %lld", (long long)report.end);
     }
-    json_decref(sum);
     return result;
 }
 

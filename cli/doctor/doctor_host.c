@@ -90,12 +90,12 @@ static void look_at_files(const struct ovnha_params *params,
     if (ovnha_params_check_host(params, &err) != OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->host_trouble, sizeof host->host_trouble, err.text);
     } else {
-        const struct ovnha_tls_end end = ovnha_tls_first_end(params, within(2 * PROGRAM_MS));
+        const struct ovnha_tls_end end = ovnha_tls_first_end(params);
 
-        if (ovnha_tls_check(params, within(PROGRAM_MS), &err) != OVNHA_OCF_SUCCESS) {
+        if (ovnha_tls_check(params, &err) != OVNHA_OCF_SUCCESS) {
             ovnha_text_copy(host->host_trouble, sizeof host->host_trouble, err.text);
         } else {
-            ovnha_tls_check_peers(params, within(2 * PROGRAM_MS), &err);
+            ovnha_tls_check_peers(params, &err);
             ovnha_text_copy(host->tls_trouble, sizeof host->tls_trouble, err.text);
         }
         ovnha_text_copy(host->certificate, sizeof host->certificate,

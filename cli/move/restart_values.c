@@ -149,7 +149,7 @@ static enum ovnha_result check_host(struct values *values, ovnha_msec deadline,
     ovnha_text_copy(context.database_dir, sizeof context.database_dir, params->ovn_dbdir);
     return ovnha_params_check_host(params, err) == OVNHA_OCF_SUCCESS &&
                    ovnha_option_check_databases(&context, err) == OVNHA_OCF_SUCCESS &&
-                   ovnha_tls_check(params, deadline, err) == OVNHA_OCF_SUCCESS
+                   ovnha_tls_check(params, err) == OVNHA_OCF_SUCCESS
                ? OVNHA_OK
                : OVNHA_ERR_INVALID;
 }

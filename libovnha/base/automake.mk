@@ -14,6 +14,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/err.c \
 	libovnha/base/glob_prefix.c \
 	libovnha/base/glob_prefix.h \
+	libovnha/base/digest.h \
 	libovnha/base/hash.h \
 	libovnha/base/json_member.h \
 	libovnha/base/log_line.c \

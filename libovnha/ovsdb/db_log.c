@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include <nettle/base16.h>
-#include <nettle/sha1.h>
 
 #include "json_nesting.h"
+#include "libovnha/base/digest.h"
 
 #define MAGIC        "OVSDB JSON "
 #define MAGIC_LENGTH (sizeof MAGIC - 1)
@@ -193,7 +193,7 @@ static enum ovnha_db_log_status verify_body(struct ovnha_db_log *log,
         sha1_update(&sha1, n, (const uint8_t *)bytes);
         track_outline(bytes, n, outline);
     }
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     base16_encode_update(hex, sizeof digest, digest);
     if (memcmp(hex, record->sha1, sizeof hex) != 0) {
         return OVNHA_DB_LOG_BAD_CHECKSUM;
@@ -315,7 +315,7 @@ bool ovnha_db_log_write(int fd, const json_t *json)
     sha1_init(&sha1);
     sha1_update(&sha1, strlen(text), (const uint8_t *)text);
     sha1_update(&sha1, 1, (const uint8_t *)"\n");
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     base16_encode_update(hex, sizeof digest, digest);
     const bool written =
         dprintf(fd, MAGIC "%zu %s\n%s\n", strlen(text) + 1, hex, text) > 0;

@@ -8,8 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <nettle/sha1.h>
-
 #include <ovnha/text.h>
 
 #include "../base/atomic_file.h"
@@ -17,6 +15,7 @@
 #include "../base/spool.h"
 #include "../base/wall_clock.h"
 #include "datum.h"
+#include "libovnha/base/digest.h"
 
 enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot, json_t *schema,
                                       struct ovnha_err *err)
@@ -103,7 +102,7 @@ static bool write_record(FILE *body, FILE *out)
         sha1_update(&sha1, n, piece);
         length += n;
     }
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     fprintf(out, "OVSDB JSON %zu ", length);
     for (size_t i = 0; i < sizeof digest; i++) {
         fprintf(out, "%02x", digest[i]);

@@ -5,13 +5,13 @@
 #include "damaged_rows.h"
 
 #include <nettle/base16.h>
-#include <nettle/sha1.h>
 
 #include <ovnha/text.h>
 
 #include "feeder/adapter.h"
 #include "feeder/answer.h"
 #include "feeder/session.h"
+#include "libovnha/base/digest.h"
 
 #define U3 "b0000000-0000-0000-0000-000000000003"
 
@@ -29,7 +29,7 @@ static void append_record(const struct database *database, const char *text,
 
     sha1_init(&sha1);
     sha1_update(&sha1, length, (const uint8_t *)text);
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     base16_encode_update(hex, sizeof digest, digest);
     assert_true(dprintf(database->fd, "OVSDB JSON %zu %s\n", length, hex) > 0);
     assert_int_equal(write(database->fd, text, length), length);

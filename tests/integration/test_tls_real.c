@@ -72,6 +72,11 @@ static int remove_certificates(void **state)
     return 0;
 }
 
+static struct ovnha_tls_verdict verify(const char *cert, const char *cacert)
+{
+    return ovnha_tls_verify(&(struct ovnha_tls_files){NULL, cert, cacert});
+}
+
 static void the_chain_ends_with_its_first_link(void **state)
 {
     static const struct {
@@ -90,8 +95,7 @@ static void the_chain_ends_with_its_first_link(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        const struct ovnha_tls_end end =
-            ovnha_tls_chain_end(cases[i].cert, cases[i].cacert, later());
+        const struct ovnha_tls_end end = verify(cases[i].cert, cases[i].cacert).chain;
 
         assert_string_equal(end.file, cases[i].file);
         assert_int_equal((end.until - end.from + DAY / 2) / DAY, 9 + cases[i].days);
@@ -119,8 +123,7 @@ static void defects_are_those_that_a_peer_finds(void **state)
     shell("mkdir system; cp root.pem system; openssl rehash system");
     setenv("SSL_CERT_DIR", "system", 1);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        const struct ovnha_tls_verdict verdict =
-            ovnha_tls_verify(cases[i].cert, cases[i].cacert, later());
+        const struct ovnha_tls_verdict verdict = verify(cases[i].cert, cases[i].cacert);
 
         assert_true(verdict.is_known);
         assert_int_equal(verdict.defects, cases[i].defects);
@@ -147,11 +150,11 @@ static void expiry_is_that_of_the_certificate_in_use(void **state)
     assert_false(ovnha_tls_note_read("ovnnb_db.pid", &note));
     ovnha_tls_read_pem("chain.pem", note.held);
     assert_true(ovnha_tls_note_write("ovnnb_db.pid", &note));
-    assert_string_equal(ovnha_tls_first_end(&params, later()).file, "all.pem");
+    assert_string_equal(ovnha_tls_first_end(&params).file, "all.pem");
 
     /* A new server loads the file. */
     shell("touch ovnnb_db.pid");
-    assert_string_equal(ovnha_tls_first_end(&params, later()).file, "a.pem");
+    assert_string_equal(ovnha_tls_first_end(&params).file, "a.pem");
 }
 
 /* The server has a loopback port that it has chosen itself, in $PORT. */
@@ -307,13 +310,15 @@ MOCK(enum ovnha_result, ovnha_daemon_look, const struct ovnha_daemon_paths *path
     return OVNHA_OK;
 }
 
-MOCK(bool, ovnha_tls_key_matches, const struct ovnha_tls_files *tls, ovnha_msec deadline)
+MOCK(struct ovnha_tls_verdict, ovnha_tls_verify, const struct ovnha_tls_files *tls)
 {
+    const struct ovnha_tls_verdict verdict = real_ovnha_tls_verify(tls);
+
     if (during_check) {
         shell(during_check);
         during_check = NULL;
     }
-    return real_ovnha_tls_key_matches(tls, deadline);
+    return verdict;
 }
 
 static bool renewal_touches(const char *path)
@@ -323,7 +328,7 @@ static bool renewal_touches(const char *path)
         .pidfile = "./used.pid", .tls = &tls, .concerns = OVNHA_TLS_ANY_DEFECT};
     const int64_t before = ovnha_tls_modified_at(path);
 
-    ovnha_tls_renew(&process, later());
+    ovnha_tls_renew(&process);
     return ovnha_tls_modified_at(path) != before;
 }
 

@@ -48,11 +48,9 @@ void store_attribute(const struct host *host, const char *name, const char *valu
 
 static int64_t certificate_from, certificate_until;
 
-MOCK(struct ovnha_tls_end, ovnha_tls_first_end, const struct ovnha_params *params,
-     ovnha_msec deadline)
+MOCK(struct ovnha_tls_end, ovnha_tls_first_end, const struct ovnha_params *params)
 {
     (void)params;
-    (void)deadline;
     return (struct ovnha_tls_end){"a", certificate_from, certificate_until};
 }
 

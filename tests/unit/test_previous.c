@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include <cmocka.h>
-#include <nettle/sha1.h>
 
 #include "libovnha/copies/previous.h"
 #include "libovnha/copies/resync.h"
+#include "libovnha/base/digest.h"
 
 /*
  * Resyncs.
@@ -41,7 +41,7 @@ static off_t append(const char *json)
     sha1_init(&sha1);
     sha1_update(&sha1, strlen(json), (const uint8_t *)json);
     sha1_update(&sha1, 1, (const uint8_t *)"\n");
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     fprintf(stream, "OVSDB JSON %zu ", strlen(json) + 1);
     for (size_t i = 0; i < sizeof digest; i++) {
         fprintf(stream, "%02x", digest[i]);

@@ -28,3 +28,9 @@ agent_libagent_a_SOURCES += \
 	agent/host/checks/tls_verify.h \
 	agent/host/checks/units.c \
 	agent/host/checks/units.h
+
+module_LTLIBRARIES += agent/ovnha_tls.la
+agent_ovnha_tls_la_SOURCES = agent/host/checks/tls_module.c
+agent_ovnha_tls_la_LIBADD = $(OPENSSL_LIBS)
+agent_ovnha_tls_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -shared \
+	-export-symbols-regex '^ovnha_tls_module$$'

@@ -8,21 +8,16 @@
 #include "agent/base/params.h"
 #include "tls_verify.h"
 
-/* What openssl(1) says of the keys and certificates of databases that use TLS.  Where
- * there is no such program, nothing is wrong with them. */
+/* The keys and certificates of databases that use TLS.  If they cannot be examined,
+ * nothing is wrong with them. */
 
 /* A key that cannot be used: OVS says so in its log only, and serves nobody. */
-enum ovnha_ocf ovnha_tls_check(const struct ovnha_params *params, ovnha_msec deadline,
-                               struct ovnha_err *err);
+enum ovnha_ocf ovnha_tls_check(const struct ovnha_params *params, struct ovnha_err *err);
 enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
-                                     ovnha_msec deadline, struct ovnha_err *err);
-
-/* Whether openssl can read both as PEM files, and they belong together. */
-bool ovnha_tls_key_matches(const struct ovnha_tls_files *tls, ovnha_msec deadline);
+                                     struct ovnha_err *err);
 
 /* Describes the first set of files that a replica could not use, or stores "". */
-void ovnha_tls_check_peers(const struct ovnha_params *params, ovnha_msec deadline,
-                           struct ovnha_err *err);
+void ovnha_tls_check_peers(const struct ovnha_params *params, struct ovnha_err *err);
 
 /* Within 30 days; of one made for less than 90, within the last third of its life. */
 static inline int64_t ovnha_tls_warning_starts(int64_t from, int64_t until)
@@ -38,7 +33,6 @@ static inline bool ovnha_tls_ends_soon(int64_t from, int64_t until, int64_t now)
 }
 
 /* Of the chains that the servers have loaded, or that they would load at a start. */
-struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,
-                                         ovnha_msec deadline);
+struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params);
 
 #endif

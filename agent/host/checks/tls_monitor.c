@@ -5,9 +5,6 @@
 #include "agent/base/log.h"
 #include "condition.h"
 
-/* The share of the remaining time for the checks. */
-#define CHECK_PERCENT 50
-
 static void log_trouble(const struct ovnha_tls_report *report)
 {
     if (report->trouble.text[0]) {
@@ -30,22 +27,19 @@ void ovnha_tls_monitor(const struct ovnha_invocation *invocation, const char *pi
     struct ovnha_tls_report report = {.due = 0};
 
     if (tls) {
-        report = ovnha_tls_renew(
-            &process, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
+        report = ovnha_tls_renew(&process);
     }
     log_trouble(&report);
     ovnha_condition_report(invocation, pidfile, "tls-trouble", report.trouble.text,
                            deadline);
 }
 
-void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation,
-                                 ovnha_msec deadline)
+void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
 
     ovnha_context_init_leniently(&context, invocation);
-    const struct ovnha_tls_report report = ovnha_tls_renew_databases(
-        &context, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
+    const struct ovnha_tls_report report = ovnha_tls_renew_databases(&context);
 
     log_trouble(&report);
 }

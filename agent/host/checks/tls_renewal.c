@@ -27,12 +27,8 @@
 #define TROUBLE_S 30   /* the cause may lie outside the three files */
 #define RETRY_S   5
 
-/* OpenSSL keeps one certificate for each algorithm, and prefers this one. */
-#define PREFERRED_ALGORITHM "id-ecPublicKey"
-
 struct renewal {
     const struct ovnha_tls_process *process;
-    ovnha_msec deadline;
     struct ovnha_tls_note note;
     char path[OVNHA_TLS_NOTE_PATH_SIZE]; /* of the stored note */
 
@@ -40,7 +36,6 @@ struct renewal {
     int64_t stamp, key_modified, cert_modified, ca_hash;
     bool is_key_last; /* it has changed no earlier than the certificate */
     char pem[OVNHA_TLS_PEM_SIZE];
-    struct ovnha_tls_leaf leaf;
     struct ovnha_tls_verdict verdict;
 
     /* The certificate that the process had at the last check. */
@@ -75,11 +70,15 @@ static int64_t stamp_files(const struct ovnha_tls_files *tls)
                      5 * (uint64_t)changed_at(tls->cacert));
 }
 
-/* False if the facts may be incomplete, or the files have changed meanwhile. */
-static bool are_facts_sound(const struct renewal *self)
+static bool are_files_unchanged(const struct renewal *self)
 {
-    return !ovnha_deadline_passed(self->deadline, ovnha_now()) &&
-           self->stamp == stamp_files(self->process->tls);
+    return self->stamp == stamp_files(self->process->tls);
+}
+
+/* Examines a certificate without its key. */
+static struct ovnha_tls_verdict verify(const char *cert, const char *cacert)
+{
+    return ovnha_tls_verify(&(struct ovnha_tls_files){NULL, cert, cacert});
 }
 
 static int64_t hash_file(const char *path)
@@ -118,9 +117,8 @@ static void judge_files(struct renewal *self, pid_t pid)
     self->is_key_last = changed_at(tls->privkey) >= changed_at(tls->cert);
     self->ca_hash = hash_file(tls->cacert);
     ovnha_tls_read_pem(tls->cert, self->pem);
-    self->leaf = ovnha_tls_read_leaf(tls->cert, self->deadline);
-    self->verdict = ovnha_tls_verify(tls->cert, tls->cacert, self->deadline);
-    if (!self->pem[0] || !ovnha_tls_key_matches(tls, self->deadline) ||
+    self->verdict = ovnha_tls_verify(tls);
+    if (!self->pem[0] || self->verdict.key_matches != OVNHA_YES ||
         (ovnha_server_user_of_process(pid, &user, NULL) == OVNHA_OK &&
          ovnha_server_user_run(&user, try_files, tls, NULL) == OVNHA_ERR_REFUSED)) {
         self->verdict.defects |= OVNHA_TLS_UNLOADABLE;
@@ -136,20 +134,20 @@ static void judge_held(struct renewal *self)
     if (!self->note.held[0]) {
         return;
     }
-    const struct ovnha_tls_leaf held = ovnha_tls_read_leaf(self->path, self->deadline);
+    const struct ovnha_tls_verdict held = verify(self->path, self->process->tls->cacert);
 
-    self->held_defects =
-        ovnha_tls_verify(self->path, self->process->tls->cacert, self->deadline).defects;
-    self->is_shadowing = held.end.file && self->leaf.end.file &&
-                         strcmp(held.algorithm, self->leaf.algorithm) != 0 &&
-                         strcmp(self->leaf.algorithm, PREFERRED_ALGORITHM) != 0;
+    self->held_defects = held.defects;
+    /* OpenSSL keeps one certificate for each algorithm, and prefers an elliptic curve. */
+    self->is_shadowing = held.leaf.file && self->verdict.leaf.file &&
+                         held.algorithm != self->verdict.algorithm &&
+                         !self->verdict.is_elliptic;
 }
 
 static bool gather(struct renewal *self, pid_t pid)
 {
     judge_files(self, pid);
     judge_held(self);
-    return self->verdict.is_known && are_facts_sound(self);
+    return self->verdict.is_known && are_files_unchanged(self);
 }
 
 /*
@@ -251,11 +249,9 @@ static void ask_neighbors(struct renewal *self)
             ovnha_tls_note_read(found.gl_pathv[i], &other) &&
             (strcmp(other.cert, tls->cert) == 0 ||
              strcmp(other.privkey, tls->privkey) == 0)) {
-            const struct ovnha_tls_verdict verdict =
-                ovnha_tls_verify(other.cert, other.cacert, self->deadline);
+            const struct ovnha_tls_verdict verdict = verify(other.cert, other.cacert);
 
-            compare(self, &verdict,
-                    ovnha_tls_verify(path, other.cacert, self->deadline).defects, &other);
+            compare(self, &verdict, verify(path, other.cacert).defects, &other);
         }
     }
     globfree(&found);
@@ -269,7 +265,7 @@ static bool may_reload(struct renewal *self)
         ask_neighbors(self);
     }
     return !self->objection.text[0] && !self->is_shadowing &&
-           !(self->verdict.defects & OVNHA_TLS_UNLOADABLE) && are_facts_sound(self);
+           !(self->verdict.defects & OVNHA_TLS_UNLOADABLE) && are_files_unchanged(self);
 }
 
 static int touch(const char *path)
@@ -364,8 +360,8 @@ static void report(struct renewal *self, int errnum)
     struct ovnha_tls_note *note = &self->note;
     struct ovnha_err *trouble = &note->report.trouble;
     const bool is_old = is_outdated(self) && note->held[0];
-    const struct ovnha_tls_end end = ovnha_tls_chain_end(
-        is_old ? self->path : process->tls->cert, process->tls->cacert, self->deadline);
+    const struct ovnha_tls_end end =
+        is_old ? verify(self->path, process->tls->cacert).chain : self->verdict.chain;
     char time[32];
 
     note->report.defects = self->verdict.defects & process->concerns;
@@ -394,18 +390,16 @@ static void report(struct renewal *self, int errnum)
         note->checked_at +
         (is_outdated(self) || self->verdict.defects & OVNHA_TLS_UNLOADABLE ? TROUBLE_S
                                                                            : RECHECK_S);
-    recheck_at(note, self->leaf.end.from + 1);
-    recheck_at(note, self->leaf.end.until + 1);
+    recheck_at(note, self->verdict.leaf.from + 1);
+    recheck_at(note, self->verdict.leaf.until + 1);
     recheck_at(note, ovnha_tls_warning_starts(end.from, end.until));
     recheck_at(note, end.until + 1);
 }
 
-struct ovnha_tls_report ovnha_tls_renew(const struct ovnha_tls_process *process,
-                                        ovnha_msec deadline)
+struct ovnha_tls_report ovnha_tls_renew(const struct ovnha_tls_process *process)
 {
     const struct ovnha_daemon_paths paths = {.pidfile = process->pidfile};
-    struct renewal self = {
-        .process = process, .deadline = deadline, .stamp = stamp_files(process->tls)};
+    struct renewal self = {.process = process, .stamp = stamp_files(process->tls)};
     struct ovnha_tls_note *note = &self.note;
     const bool has_note = ovnha_tls_note_read(process->pidfile, note);
     const int64_t now = time(NULL);
@@ -440,8 +434,7 @@ static int64_t rank(const struct ovnha_tls_report *report)
                                      : INT64_MAX;
 }
 
-struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context,
-                                                  ovnha_msec deadline)
+struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context)
 {
     const struct ovnha_params *params = &context->params;
     struct ovnha_tls_report worst = {.due = 0};
@@ -453,7 +446,7 @@ struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *co
                                                  .concerns = OVNHA_TLS_ANY_DEFECT};
 
         if (params->settings.db[i].protocol == OVNHA_SSL) {
-            const struct ovnha_tls_report one = ovnha_tls_renew(&server, deadline);
+            const struct ovnha_tls_report one = ovnha_tls_renew(&server);
 
             due = one.due && (!due || one.due < due) ? one.due : due;
             worst = rank(&one) < rank(&worst) ? one : worst;

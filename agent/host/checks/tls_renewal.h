@@ -15,12 +15,10 @@ struct ovnha_tls_process {
 };
 
 /* Makes the process load changed files, unless they are worse than those that it has.
- * This runs no program while the files are unchanged and the report is not due. */
-struct ovnha_tls_report ovnha_tls_renew(const struct ovnha_tls_process *process,
-                                        ovnha_msec deadline);
+ * This loads no library while the files are unchanged and the report is not due. */
+struct ovnha_tls_report ovnha_tls_renew(const struct ovnha_tls_process *process);
 
 /* The same for each database server.  The report is that of the worst defect. */
-struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context,
-                                                  ovnha_msec deadline);
+struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context);
 
 #endif

@@ -20,37 +20,41 @@ enum ovnha_tls_defect {
     OVNHA_TLS_ANY_DEFECT = (1 << 6) - 1,
 };
 
-struct ovnha_tls_verdict {
-    bool is_known; /* false if openssl is missing, or has not answered in time */
-    unsigned defects;
-    char date_error[48], trust_error[80]; /* in the words of OpenSSL */
-};
-
-/* Ignores the key. */
-struct ovnha_tls_verdict ovnha_tls_verify(const char *cert, const char *cacert,
-                                          ovnha_msec deadline);
-
-/* Describes the worst of the verdict's defects that is in `wanted`, with its remedy. */
-void ovnha_tls_explain(const struct ovnha_tls_verdict *verdict, unsigned wanted,
-                       const struct ovnha_tls_files *tls, struct ovnha_err *err);
-
 struct ovnha_tls_end {
     const char *file; /* has the certificate that ends first; NULL: there is none */
     int64_t from;     /* in s since 1970 */
     int64_t until;
 };
 
-/* The first certificate of a file. */
-struct ovnha_tls_leaf {
-    struct ovnha_tls_end end;
-    char algorithm[32]; /* of its key, such as "id-ecPublicKey" */
+struct ovnha_tls_verdict {
+    bool is_known;    /* false if the module is missing or has another version */
+    unsigned defects; /* apart from the key */
+    char date_error[48], trust_error[80]; /* in the words of OpenSSL */
+
+    /* Other certificates in the CA file do not count for the end of the chain, nor does a
+     * CA certificate whose renewal is there too. */
+    struct ovnha_tls_end leaf, chain;
+    int algorithm; /* of the certificate's key, as OpenSSL numbers them */
+    bool is_elliptic;
+
+    enum ovnha_tristate key_matches; /* unknown unless both are readable PEM files */
+    bool has_passphrase;
 };
 
-struct ovnha_tls_leaf ovnha_tls_read_leaf(const char *cert, ovnha_msec deadline);
+/* tls->privkey may be NULL. */
+struct ovnha_tls_verdict ovnha_tls_verify(const struct ovnha_tls_files *tls);
 
-/* The end of the chain.  Other certificates in `cacert` do not count, nor does a CA
- * certificate whose renewal is there too. */
-struct ovnha_tls_end ovnha_tls_chain_end(const char *cert, const char *cacert,
-                                         ovnha_msec deadline);
+/* Describes the worst of the verdict's defects that is in `wanted`, with its remedy. */
+void ovnha_tls_explain(const struct ovnha_tls_verdict *verdict, unsigned wanted,
+                       const struct ovnha_tls_files *tls, struct ovnha_err *err);
+
+/* The only symbol of ovnha_tls.so.  Linking with libcrypto would slow down every monitor.
+ */
+struct ovnha_tls_module {
+    const char *version; /* the package's */
+    void (*examine)(const struct ovnha_tls_files *tls, struct ovnha_tls_verdict *verdict);
+};
+
+extern const struct ovnha_tls_module ovnha_tls_module;
 
 #endif

@@ -17,8 +17,6 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/rules/connections.h"
 
-#define VERIFY_MS 6000
-
 /* A busy local server must not make the attempt overdue. */
 #define ROWS_MS 500
 
@@ -62,11 +60,10 @@ static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
     return result == OVNHA_OK ? ovnha_spawn_run(&spawn, ran, deadline, err) : result;
 }
 
-/* A missing openssl counts as a rejection, because doubt must not attract the role. */
+/* A missing module counts as a rejection, because doubt must not attract the role. */
 static unsigned find_defects(const struct ovnha_tls_files *tls)
 {
-    const struct ovnha_tls_verdict verdict = ovnha_tls_verify(
-        tls->cert, tls->cacert, ovnha_deadline_after(ovnha_now(), VERIFY_MS));
+    const struct ovnha_tls_verdict verdict = ovnha_tls_verify(tls);
 
     return verdict.is_known ? verdict.defects : OVNHA_TLS_ANY_DEFECT;
 }

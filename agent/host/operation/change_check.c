@@ -66,7 +66,5 @@ enum ovnha_ocf ovnha_change_check(const struct ovnha_invocation *invocation, boo
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(&context, err);
     }
-    return code == OVNHA_OCF_SUCCESS
-               ? ovnha_tls_check(&context.params, context.deadline, err)
-               : code;
+    return code == OVNHA_OCF_SUCCESS ? ovnha_tls_check(&context.params, err) : code;
 }

@@ -98,9 +98,7 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(context, err);
     }
-    return code == OVNHA_OCF_SUCCESS
-               ? ovnha_tls_check(&context->params, context->deadline, err)
-               : code;
+    return code == OVNHA_OCF_SUCCESS ? ovnha_tls_check(&context->params, err) : code;
 }
 
 /* What brings something up is strict about parameters; what looks or takes down does its

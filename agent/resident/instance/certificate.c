@@ -11,9 +11,8 @@
 #include "agent/host/checks/tls_renewal.h"
 #include "libovnha/base/earlier.h"
 
-#define EVERY_S  3600 /* the clock may have been set */
-#define RETRY_S  30
-#define CHECK_MS 30000
+#define EVERY_S 3600 /* the clock may have been set */
+#define RETRY_S 30
 
 struct checked {
     struct ovnha_tls_report report;
@@ -23,11 +22,10 @@ struct checked {
 static enum ovnha_result check(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), CHECK_MS);
     struct checked *checked = call->data;
 
-    checked->report = ovnha_tls_renew_databases(r->context, deadline);
-    checked->end = ovnha_tls_first_end(&r->context->params, deadline);
+    checked->report = ovnha_tls_renew_databases(r->context);
+    checked->end = ovnha_tls_first_end(&r->context->params);
     return OVNHA_OK;
 }
 

@@ -60,7 +60,7 @@ static bool by_absent_node(const struct ovnha_overview *o, struct ovnha_findings
         }
         if (o->node[i].in_cluster && !seen->online && may_run &&
             (seen->maintenance || o->cluster.maintenance_mode ||
-             !o->cluster.db->managed)) {
+             o->cluster.db->left_alone)) {
             ovnha_by_managing(f, &o->cluster, seen);
             ovnha_advise(f,
                          "if %s is running, restore its network and start its cluster; "
@@ -97,9 +97,10 @@ static bool by_barred_node(const struct ovnha_overview *o,
 static bool by_cluster(const struct ovnha_overview *o, const struct ovnha_finding *outage,
                        struct ovnha_findings *f)
 {
-    if (!ovnha_find_unmanaged(f, OVNHA_CRITICAL, &o->cluster, NULL)) {
+    if (!o->cluster.maintenance_mode && !o->cluster.db->left_alone) {
         return false;
     }
+    ovnha_by_managing(f, &o->cluster, NULL);
     ovnha_advise(f, "%slet Pacemaker restore the service",
                  outage->kind == OVNHA_FINDING_NOBODY_PROMOTED
                      ? "to promote by hand, " OVNHA_SEE_MANUAL_PROMOTION "; otherwise "

@@ -142,6 +142,20 @@ void ovnha_find_promoted_max(struct ovnha_findings *f,
  * Nodes.
  */
 
+/* Pacemaker fences no node otherwise. */
+static bool manages_any(const struct ovnha_cli_cluster *cluster)
+{
+    bool is_managed = cluster->db->managed;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        is_managed = is_managed || (cluster->node[i].online && cluster->node[i].managed);
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        is_managed = is_managed || cluster->resource[i].managed;
+    }
+    return is_managed && !cluster->maintenance_mode;
+}
+
 /* To confirm before fencing has failed would promote another while this one may still
  * write. */
 static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -158,8 +172,7 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_advise(f, "wait a few seconds, then check again: ovnha status");
         return;
     }
-    if (cluster->quorate && fenced && !cluster->maintenance_mode &&
-        node->failed_fencings > 0) {
+    if (cluster->quorate && fenced && manages_any(cluster) && node->failed_fencings > 0) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name,
                            "%s is %s, and fencing has failed %u time%s", name,
                            node->online ? "unclean" : "unreachable",
@@ -174,12 +187,13 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name, "%s is %s and %s", name,
                        node->online ? "unclean" : "unreachable",
                        !cluster->quorate ? "cannot be fenced without quorum"
-                       : fenced && cluster->maintenance_mode
+                       : fenced && !manages_any(cluster)
                            ? "is not fenced in maintenance mode"
                        : fenced ? "is being fenced"
                                 : "cannot be fenced: no fencing device is configured");
-    if (cluster->quorate && fenced && cluster->maintenance_mode) {
-        ovnha_by_remedy(f, "let Pacemaker fence it", OVNHA_END_MAINTENANCE_MODE, "");
+    if (cluster->quorate && fenced && !manages_any(cluster)) {
+        ovnha_by_managing(f, cluster, node);
+        ovnha_advise(f, "let Pacemaker fence it");
     } else if (cluster->quorate && fenced) {
         ovnha_advise(f,
                      "wait for fencing (pcs stonith history); only if fencing has failed "
@@ -411,7 +425,7 @@ void ovnha_by_managing(struct ovnha_findings *f, const struct ovnha_cli_cluster 
 {
     if (cluster->maintenance_mode) {
         ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
-    } else if (node->maintenance) {
+    } else if (node && node->maintenance) {
         ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE, node->name);
     } else {
         by_management(f, cluster);

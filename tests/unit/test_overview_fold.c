@@ -243,8 +243,12 @@ static const struct {
     {ONLY_NODE2 "node1 offline; node2 maintenance", "pcs node unmaintenance node2"},
     {ONLY_NODE2 "node1 offline; node2 standby", "ovnha unstandby node2"},
     {ONLY_NODE2 "node1 offline; node2 banned", "pcs constraint delete ban-1"},
+    {"awaits node1; node1 stopped; node1 maintenance; node2 no-score; node3 no-score",
+     "pcs node unmaintenance node1"},
     {"node1 offline; node2 maintenance", "a failover or a start takes some seconds"},
     {ONLY_NODE2 "node1 offline; node2 no-score; " WITHDRAWN, "pcs cluster start node1"},
+    {"in-sync node1; node1 offline; node2 standby; node3 standby; no-reason",
+     "pcs cluster start node1"},
     {"synchronous; node1 holds-writes; node2 lost; node2 fencing-failed",
      "pcs stonith confirm node2"},
     {"synchronous; node1 holds-writes; node2 maintenance",
@@ -271,6 +275,17 @@ static void test_first_step_ends_the_outage(void **state)
         }
     }
     assert_int_equal(n_wrong, 0);
+}
+
+static void test_pacemaker_fences_only_with_a_managed_resource(void **state)
+{
+    (void)state;
+    all_is_well(&overview);
+    apply(UNMANAGED "node1 maintenance; node1 lost");
+    overview.cluster.db->managed = false;
+    overview.cluster.n_resources = 0;
+    shown();
+    assert_string_equal(findings.finding[0].pcs, "pcs node unmaintenance node1");
 }
 
 static void test_failed_actions(void **state)
@@ -325,6 +340,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_cases),
         cmocka_unit_test(test_first_step_ends_the_outage),
+        cmocka_unit_test(test_pacemaker_fences_only_with_a_managed_resource),
         cmocka_unit_test(test_failed_actions),
         cmocka_unit_test(test_no_finding_or_severity_is_lost),
     };

@@ -162,6 +162,7 @@ is_healthy_after_review() {
 end_fault() {
 	local host
 	for host in $(printf '%s\n' "${node[@]}" | sort -u); do step_boot "$host" || return; done
+	((needed == 1)) || step_set synchronous_strict=yes || return # a next step may have ended strict mode
 	admin cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id, 'ovnha-move')]" || true
 	step_settle || return
 	if has_killed_process; then

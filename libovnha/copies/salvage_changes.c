@@ -228,7 +228,7 @@ static bool classify(struct salvage *s, const struct sides *sides, const char *k
         c->conflict = SALVAGE_NO_CONFLICT; /* follows the fate of that row */
     } else if (is_uncertain(s, time)) {
         c->conflict = SALVAGE_UNCERTAIN;
-    } else if (to && to->twin && to->twin->born && to->twin->born <= s->bounds.base) {
+    } else if (to && to->twin && to->twin->born && is_uncertain(s, to->twin->born)) {
         c->conflict = SALVAGE_RECREATED;
     } else {
         c->conflict = is_old_value ? SALVAGE_NO_CONFLICT : SALVAGE_CHANGED;

@@ -70,9 +70,9 @@ bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *
 /* Nothing that the promoted node inherited was lost, whatever the server has now.
  *
  * After that, a row that the log deletes and the server still has proves that the record
- * was lost.  A UUID or marker from the record proves the opposite.  If the two contradict
- * each other (a restore keeps UUIDs, and a client may choose them), neither is believed,
- * and the records between them are uncertain. */
+ * was lost.  A marker from the record proves the opposite, and a UUID suggests it.  If
+ * the two contradict each other, as after a restore, neither is believed, and the records
+ * between them are uncertain. */
 static void find_proven_bounds(struct salvage *s, uint32_t inherited)
 {
     struct salvage_bounds *bounds = &s->bounds;
@@ -91,7 +91,9 @@ static void find_proven_bounds(struct salvage *s, uint32_t inherited)
         if (s->records[time].proven && time < bounds->lost) {
             bounds->base = s->records[time].kind == SALVAGE_ATOMIC ? time : time - 1;
         }
-        bounds->visible = s->records[time].proven ? time : bounds->visible;
+        if (s->records[time].proven || s->records[time].has_trace) {
+            bounds->visible = time;
+        }
     }
     if (bounds->visible >= bounds->lost) {
         bounds->lost = SALVAGE_NEVER;

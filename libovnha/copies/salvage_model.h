@@ -128,7 +128,8 @@ enum salvage_record_kind {
 
 struct salvage_record {
     enum salvage_record_kind kind;
-    bool proven;    /* the server has a UUID or a marker that this record introduced */
+    bool proven;    /* the server has a marker that this record introduced */
+    bool has_trace; /* or a UUID, which a client or a reverted host can repeat */
     uint64_t state; /* a hash of the content after it; see salvage_hash_states() */
     int64_t date;   /* in milliseconds */
 };

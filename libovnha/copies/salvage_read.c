@@ -230,7 +230,7 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
                     is_on_server(r->s, row, values);
     if (!row->born) {
         row->born = r->time;
-        r->s->records[r->time].proven |= row->on_server;
+        r->s->records[r->time].has_trace |= row->on_server;
     }
     row->in_file = values != NULL;
     row->died = values ? 0 : r->time;

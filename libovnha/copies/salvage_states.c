@@ -233,9 +233,10 @@ uint32_t salvage_find_inherited(struct salvage *s)
             break;
         }
     }
-    if (kind != OVNHA_ASIDE_DOUBTED &&
-        (inherited.end == OVNHA_END_ALL ||
-         (s->position > 0 && s->position < inherited.position))) {
+    /* An active node has a lower position if it was reverted, and then it wrote on. */
+    if ((kind != OVNHA_ASIDE_DOUBTED && inherited.end == OVNHA_END_ALL) ||
+        (kind == OVNHA_ASIDE_REPLICA && s->position > 0 &&
+         s->position < inherited.position)) {
         return s->n_records;
     }
     s->summary.is_provisional = inherited.end == OVNHA_END_PENDING;

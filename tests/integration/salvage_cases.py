@@ -50,6 +50,10 @@ def restores_everything(lab):
     assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
 
 
+def confirm_replica(lab):
+    lab.former.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-token-node2=t")
+
+
 def append_record(lab, record):
     text = json.dumps(record).encode() + b"\n"
     with open("%s/%s.db" % (lab.aside, lab.name), "ab") as file:
@@ -342,6 +346,42 @@ def a_former_active_node_can_be_behind_after_a_power_loss(lab):
     same(verdict(lab, "active"), "nothing")
 
 
+def repeat_a_uuid(lab, name):
+    for number in range(3):
+        uuid = lab.former.nbctl("create", "Address_Set", "name=lost%d" % number)
+    lab.active.transact({"op": "insert", "table": "Address_Set", "uuid": uuid, "row": {"name": name}})
+
+
+@case
+def a_uuid_that_was_issued_again_proves_nothing(lab):
+    lab.serve(lab.former, FIRST)
+    lab.fork()
+    lab.promote()
+    repeat_a_uuid(lab, "other")
+    lab.preserve(kind="active")
+    same(changes(lab), ["changed Address_Set.name uncertain"] + ["rows Address_Set uncertain"] * 2)
+    lab.apply("--force")
+    same(names(lab.active, "Address_Set"), ["lost0", "lost1", "lost2"])
+
+
+@case
+def an_insert_that_a_client_repeats_proves_nothing(lab):
+    lab.fork()
+    repeat_a_uuid(lab, "lost2")
+    lab.preserve()
+    same(changes(lab), ["rows Address_Set uncertain"] * 2)
+
+
+@case
+def the_position_of_a_reverted_active_node_proves_nothing(lab):
+    fall_behind(lab)
+    lab.serve(lab.active, FIRST)
+    lab.promote()
+    lab.former.nbctl("create", "Address_Set", "name=lost")
+    lab.preserve(kind="active")
+    assert "rows Address_Set" in changes(lab)
+
+
 @case
 def a_later_daemon_finishes_the_hashing(lab):
     fall_behind(lab, rows=2)
@@ -438,7 +478,7 @@ def a_row_with_only_defaults_is_restored(lab):
 @case
 def later_changes_are_neither_reported_nor_reverted(lab):
     lab.former.nbctl("lsp-set-enabled", "p2", "disabled")
-    lab.former.nbctl("ls-add", "replicated")
+    confirm_replica(lab)
     lab.fork()
     lab.former.nbctl("lsp-set-enabled", "p1", "disabled", "--", "set", "Logical_Switch", "sw", "other_config:a=2")
     lab.active.nbctl("ls-add", "later", "--", "lsp-add", "sw", "p3", "--", "acl-del", "sw", "--",
@@ -456,7 +496,7 @@ def later_changes_are_neither_reported_nor_reverted(lab):
 @case
 def a_marker_proves_that_earlier_updates_were_replicated(lab):
     lab.former.nbctl("lsp-set-enabled", "p1", "disabled")
-    lab.former.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-token-node2=t")
+    confirm_replica(lab)
     lab.fork()
     lab.active.nbctl("clear", "Logical_Switch_Port", "p1", "enabled")
     lab.preserve()
@@ -588,6 +628,7 @@ def a_damaged_file_is_an_error(lab):
 
 @case
 def another_schema_version_loses_nothing_silently(lab):
+    confirm_replica(lab)
     schema = load_schema("nb")
     del schema["cksum"], schema["tables"]["BFD"]["columns"]["options"]
     schema["tables"]["Logical_Switch_Port"]["columns"]["added"] = {"type": "boolean"}

@@ -3,10 +3,12 @@
 #include "doctor.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>
 
+#include "cli/status/relays.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
@@ -198,6 +200,48 @@ void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
                       order->id, address->id, cluster->db->id);
             ovnha_by_remedy(findings, "give it kind=Optional, or delete it",
                             OVNHA_DELETE_CONSTRAINT, order->id);
+        }
+    }
+}
+
+static bool is_in_force(const struct ovnha_cli_resource *address, const char *name,
+                        bool by_default)
+{
+    const char *value = ovnha_cli_pairs_get(&address->params, name);
+
+    return value ? ovnha_cli_is_true(value) : by_default;
+}
+
+void ovnha_check_address_agent(const struct ovnha_doctor_facts *facts,
+                               struct ovnha_findings *findings)
+{
+    for (size_t i = 0; i < facts->cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &facts->cluster->resource[i];
+        const bool floats = ovnha_is_relay_address(facts->cluster, one);
+        const char *expiry = ovnha_cli_meta(one, "failure-timeout");
+
+        if ((floats ||
+             (ovnha_is(one->type, "IPaddr2") && ovnha_cli_is_vip(facts->cluster, one))) &&
+            is_in_force(one, "check_link_status", facts->host.address_needs_carrier) &&
+            !(expiry && ovnha_cli_msec(expiry) > 0)) {
+            ovnha_say(
+                findings, OVNHA_WARNING,
+                "the failures of %s never expire: if all nodes lose their carrier, as "
+                "when a switch restarts, it stays stopped until a cleanup",
+                one->id);
+            ovnha_by_pcs(findings, "pcs resource meta %s failure-timeout=20s", one->id);
+            ovnha_by_crm(findings, "crm resource meta %s set failure-timeout 20s",
+                         one->id);
+        }
+        if (floats && strchr(ovnha_doctor_parameter(one, "ip"), ':') &&
+            !is_in_force(one, "lvs_ipv6_addrlabel", facts->host.address_is_no_source) &&
+            !ovnha_is(ovnha_cli_pairs_get(&one->params, "preferred_lft"), "0")) {
+            ovnha_say(findings, OVNHA_WARNING,
+                      "%s can become the source address of replication, which then ends "
+                      "when that address moves",
+                      one->id);
+            ovnha_by_pcs(findings, "pcs resource update %s preferred_lft=0", one->id);
+            ovnha_by_crm(findings, "crm resource param %s set preferred_lft 0", one->id);
         }
     }
 }

@@ -84,6 +84,18 @@ static const char *address_of(const struct ovnha_cli_cluster *cluster,
     return NULL;
 }
 
+bool ovnha_is_relay_address(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_resource *resource)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        if (ovnha_cli_is_relay(&cluster->resource[i]) &&
+            address_of(cluster, resource, &cluster->resource[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void print_addresses(FILE *out, const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_cli_resource *relay)
 {
@@ -182,12 +194,20 @@ static void find_stopped_addresses(struct ovnha_findings *f,
                                    const struct ovnha_cli_cluster *cluster,
                                    const struct ovnha_cli_resource *relay)
 {
+    enum ovnha_severity severity = OVNHA_CRITICAL;
+
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        if (cluster->resource[i].n_on > 0 &&
+            address_of(cluster, &cluster->resource[i], relay)) {
+            severity = OVNHA_WARNING; /* chassis have a list of the addresses */
+        }
+    }
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *one = &cluster->resource[i];
         const char *address = address_of(cluster, one, relay);
 
         if (address && one->n_on == 0) {
-            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RELAY_ADDRESS_DOWN, "",
+            ovnha_findings_add(f, severity, OVNHA_FINDING_RELAY_ADDRESS_DOWN, "",
                                "no node has the relay address %s", address);
             ovnha_advise(f, "to find out why %s is stopped: crm_mon -1 -rfL", one->id);
         }

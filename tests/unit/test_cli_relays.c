@@ -222,7 +222,7 @@ static void expect_address(struct address one, const char *lines, bool warns)
     ovnha_find_lost_relays(&findings, overview);
     assert_int_equal(findings.n, warns);
     if (warns) {
-        assert_int_equal(findings.worst, OVNHA_WARNING);
+        assert_int_equal(findings.worst, OVNHA_CRITICAL); /* it is the only one */
         assert_int_equal(findings.finding[0].kind, OVNHA_FINDING_RELAY_ADDRESS_DOWN);
         assert_non_null(strstr(findings.finding[0].advice, "why float is stopped"));
     }

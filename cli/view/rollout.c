@@ -619,12 +619,13 @@ static void find_replaced(struct ovnha_findings *findings,
                      node);
         }
     }
-    const bool is_ovn =
-        strstr(programs, "ovsdb-server") || strstr(programs, "ovn-northd");
+    /* An older ovnha is supported, but a library may have a security fix. */
+    const bool matters = strstr(programs, "ovsdb-server") ||
+                         strstr(programs, "ovn-northd") || strstr(programs, " (lib");
 
     ovnha_findings_add(
-        findings, is_ovn ? OVNHA_WARNING : OVNHA_FINE, OVNHA_FINDING_PROGRAM_REPLACED, "",
-        "%s on %s still runs replaced programs: %s", resource->id, nodes, programs);
+        findings, matters ? OVNHA_WARNING : OVNHA_FINE, OVNHA_FINDING_PROGRAM_REPLACED,
+        "", "%s on %s still runs replaced programs: %s", resource->id, nodes, programs);
     ovnha_advise(findings, "when all nodes have the new packages: ovnha restart");
 }
 

@@ -13,13 +13,42 @@
 #include "agent/state/record_file.h"
 #include "condition.h"
 
+#define LIBRARY_SIZE 40
+
+/* Stores " (NAME)" for a mapped library that was deleted, or "". */
+static void find_library(pid_t pid, char library[LIBRARY_SIZE])
+{
+    char path[32], line[512];
+
+    library[0] = '\0';
+    snprintf(path, sizeof path, "/proc/%d/maps", (int)pid);
+    FILE *maps = fopen(path, "re");
+
+    while (maps && !library[0] && fgets(line, sizeof line, maps)) {
+        const char *name = strstr(line, " (deleted)\n") ? strrchr(line, '/') : NULL;
+
+        if (name && strstr(line, " r-xp ") && strstr(name, ".so")) {
+            snprintf(library, LIBRARY_SIZE, " (%.*s)", (int)strcspn(name + 1, " "),
+                     name + 1);
+        }
+    }
+    if (maps) {
+        fclose(maps);
+    }
+}
+
 static void check_pid(struct ovnha_replaced *replaced, const char *name, pid_t pid)
 {
     const size_t length = strlen(replaced->names);
+    char library[LIBRARY_SIZE];
 
-    if (!strstr(replaced->names, name) && ovnha_executable_is_replaced(pid)) {
-        snprintf(replaced->names + length, sizeof replaced->names - length, "%s%s",
-                 length ? ", " : "", name);
+    if (strstr(replaced->names, name)) {
+        return;
+    }
+    find_library(pid, library);
+    if (library[0] || ovnha_executable_is_replaced(pid)) {
+        snprintf(replaced->names + length, sizeof replaced->names - length, "%s%s%s",
+                 length ? ", " : "", name, library);
     }
 }
 

@@ -6,12 +6,12 @@
 
 #include "agent/base/env.h"
 
-/* The processes of a resource whose executable was replaced, as by a package upgrade. */
+/* The processes of a resource whose executable or a library was replaced. */
 struct ovnha_replaced {
     char names[256]; /* separated by commas */
 };
 
-/* These add `name` once, if the process runs a replaced executable.  They select it by
+/* These add `name` once, if the process runs replaced code.  They select it by
  * its pidfile, or by its name in the kernel. */
 void ovnha_replaced_check(struct ovnha_replaced *replaced, const char *name,
                           const char *pidfile);

@@ -431,6 +431,13 @@ static void judge_resume(const char *node, const struct ovnha_overview_db *db,
                      "no data is at risk, but role changes take longer: fix the cause, "
                      "or set resync=full");
     }
+    if (db->lacks_log) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_LOG, node,
+                           "the %s server on %s has no log file, in which a replica "
+                           "reports the changes that it has skipped",
+                           db->name, node);
+        ovnha_advise(f, "let ovn-ctl pass it a regular file, then: ovnha restart");
+    }
 }
 
 static void judge_package(const char *node, const struct ovnha_overview_db *db,

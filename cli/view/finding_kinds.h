@@ -82,6 +82,7 @@ enum ovnha_finding_trait {
     X(FILE_REPAIRED, "file-repaired", 0)                                                 \
     X(FILE_DAMAGED, "file-damaged", 0)                                                   \
     X(CANNOT_RESUME, "cannot-resume", 0)                                                 \
+    X(NO_LOG, "no-log", OVNHA_ONCE_PER_NODE)                                             \
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
     X(NORTHD, "northd", OVNHA_SHOWS_IMPACT | OVNHA_AWAITS_PACEMAKER)                     \
     X(OTHER_NORTHD, "other-northd", 0)                                                   \

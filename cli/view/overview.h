@@ -112,6 +112,7 @@ struct ovnha_overview_db {
     struct ovnha_overview_damage damage;
     struct ovnha_overview_package package;
     char resume_problem[OVNHA_ERR_SIZE]; /* why it reloads instead of resuming */
+    bool lacks_log;
     int64_t verified_at; /* last complete check of its file, in s since 1970 */
     int64_t written_at; /* its last record, in s since 1970 */
     char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */

@@ -317,6 +317,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     take_damage(&db->damage, json_object_get(file, "damage"));
     take_package(&db->package, json_object_get(from, "schema-mismatch"));
     WORD(json_object_get(from, "resync"), "problem", db->resume_problem);
+    db->lacks_log = flag(json_object_get(from, "resync"), "no-log");
     db->lag_bytes = db->lag_ms = -1;
 }
 

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <ovnha/spawn.h>
+
 #include "agent/base/log.h"
 #include "agent/state/record_file.h"
 #include "agent/host/database/ask.h"
@@ -15,7 +17,9 @@
 #include "libovnha/base/owned_file.h"
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"
+#include "agent/host/service/server_log.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/ovsdb/file_lock.h"
 #include "fatal_record.h"
 #include "promotion_ban.h"
 #include "set_correction.h"
@@ -278,24 +282,59 @@ static enum ovnha_result cut_fatal_record(struct ovnha_file_repair *r,
  * After the start, before the first write.
  */
 
+#define SKIPPED "|ovsdb_server|ERR|"
+
+/* Has a second server load the file.  A link keeps it from the lock of the first. */
+static enum ovnha_result load_again(struct ovnha_file_repair *r, struct ovnha_err *err)
+{
+    const char *path = r->found->path, *name = strrchr(path, '/') + 1;
+    char other[OVNHA_PATH_SIZE + 32], lock[sizeof other];
+    const char *const argv[] = {
+        "ovsdb-server", "-voff", "-vconsole:err", "--unixctl=none", "--run=true",
+        other,          NULL};
+    struct ovnha_spawn_result ran;
+
+    snprintf(other, sizeof other, "%s.ovnha-check", path);
+    snprintf(lock, sizeof lock, "%.*s.%s.ovnha-check.~lock~", (int)(name - path), path,
+             name);
+    (void)unlink(other);
+    const enum ovnha_result result =
+        link(path, other) == 0 ? ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv},
+                                                 &ran, r->context->deadline, err)
+                               : ovnha_fail_errno(err, errno, "cannot create %s", other);
+
+    r->found->skipped_record = result == OVNHA_OK && strstr(ran.output, SKIPPED);
+    (void)unlink(other);
+    (void)unlink(lock);
+    return result;
+}
+
 /* ovsdb-server skips a record that has a valid checksum but cannot be applied, and only
  * logs that.  It logs no other error under this name while it starts. */
 static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err *err)
 {
-    static const char error[] = "|ovsdb_server|ERR|";
-    char path[OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE], used[OVNHA_PATH_SIZE];
+    struct ovnha_err why;
 
     (void)err;
     name_log(r, path);
+    ovnha_server_log_locate(r->context, r->db,
+                            ovnha_pidfile_holder(r->context->paths.pidfile[r->db]), used);
     struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC),
                                .size = (off_t)ovnha_database_file_size(path)};
 
-    if (log.fd < 0) {
-        return OVNHA_OK;
-    }
     r->found->skipped_record =
-        ovnha_db_log_find(&log, r->log_size, log.size, error, strlen(error)) >= 0;
-    close(log.fd);
+        ovnha_db_log_find(&log, r->log_size, log.size, SKIPPED, strlen(SKIPPED)) >= 0;
+    if (log.fd >= 0) {
+        close(log.fd);
+    }
+    if ((ovnha_server_log_enable(r->context, r->db, "ovsdb_server",
+                                 r->context->deadline) == OVNHA_NO ||
+         strcmp(used, path) != 0) &&
+        load_again(r, &why) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "cannot tell whether all of %s was loaded: %s",
+                  r->found->path, why.text);
+    }
     if (r->found->skipped_record) {
         r->verdict = (struct ovnha_integrity_verdict){
             .integrity = OVNHA_INTEGRITY_DAMAGED,

@@ -127,6 +127,7 @@ static void apply(const struct ovnha_context *context, size_t i, const char *wan
         add_command_line(&words, pid)) {
         remove_options(&words, value_at_start(record));
         add_options(&words, wanted);
+        ovnha_words_add(&words, "-vovsdb_error:file:err"); /* whatever a wrapper says */
         if (send_levels(context->paths.control[i], &words, context->deadline, &err) ==
             OVNHA_OK) {
             ovnha_log(LOG_NOTICE, "%s: applied " PARAMETER "='%s'", database->name,

@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/database/ask.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "agent/state/record_file.h"
@@ -21,6 +22,50 @@
 #define CHUNKS_MAX 1024
 
 #define POSITION_SIZE 80
+
+void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_t server,
+                             char path[OVNHA_PATH_SIZE])
+{
+    static const char option[] = "--log-file=";
+    char *word = NULL;
+    size_t size = 0;
+
+    snprintf(path, OVNHA_PATH_SIZE, "/proc/%d/cmdline", (int)server);
+    FILE *file = fopen(path, "re");
+
+    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
+    while (file && getdelim(&word, &size, '\0', file) > 0) {
+        if (strncmp(word, option, strlen(option)) == 0) {
+            ovnha_text_copy(path, OVNHA_PATH_SIZE, word + strlen(option));
+        }
+    }
+    free(word);
+    if (file) {
+        fclose(file);
+    }
+}
+
+/* The list has a line "MODULE CONSOLE SYSLOG FILE" with the levels of each module. */
+enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
+                                            const char *module, ovnha_msec deadline)
+{
+    static const struct ovnha_unixctl_command commands[] = {
+        {.method = "vlog/list"},
+        {"vlog/set", {"ovsdb_error:file:err"}},
+        {"vlog/disable-rate-limit", {"ovsdb_error"}}};
+    char *list = NULL, start[32], level[8] = "";
+
+    snprintf(start, sizeof start, "\n%s ", module);
+    if (ovnha_ask_daemon(context->paths.control[i], commands, 3, &list, deadline, NULL) ==
+            OVNHA_OK &&
+        strstr(list, start)) {
+        (void)sscanf(strstr(list, start), "%*s %*s %*s %7s", level);
+    }
+    free(list);
+    return !level[0]                                                 ? OVNHA_UNKNOWN
+           : strcmp(level, "OFF") == 0 || strcmp(level, "EMER") == 0 ? OVNHA_NO
+                                                                     : OVNHA_YES;
+}
 
 /* Other messages can quote a client's text, so the match begins at the module's name. */
 static void check_line(const char *line, char table[OVNHA_LOGGED_TABLE_SIZE])
@@ -88,12 +133,13 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
     struct stat file;
 
     table[0] = '\0';
-    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
+    ovnha_server_log_locate(context, i, server, path);
     ovnha_context_db_path(context, OVNHA_STATE_LOG_POSITION, i, note);
 
     /* The server may write to a rotated file for as long as the new one is empty. */
-    const bool is_new = stat(path, &file) == 0 && S_ISREG(file.st_mode) &&
-                        file.st_ino != log->inode && (file.st_size > 0 || !log->inode);
+    const bool exists = stat(path, &file) == 0;
+    const bool is_new = exists && S_ISREG(file.st_mode) && file.st_ino != log->inode &&
+                        (file.st_size > 0 || !log->inode);
     const bool is_done = !log->inode || read_lines(log, table);
     const int fd = is_new && is_done
                        ? ovnha_owned_file_open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
@@ -109,6 +155,7 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
         (void)read_lines(log, table);
     }
     log->server = server;
+    log->is_missing = exists ? !S_ISREG(file.st_mode) : !log->inode;
     if (log->inode &&
         (fd >= 0 || log->offset != before.offset || server != before.server)) {
         snprintf(text, sizeof text, "%d %llu %lld", (int)server,

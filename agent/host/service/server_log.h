@@ -6,7 +6,7 @@
 
 /* If an update does not fit a replica's rows, ovsdb-server skips the rest of that table's
  * changes and goes on replicating.  The only sign is a "consistency violation" in its
- * log, at most once a minute. */
+ * log, by default at most once a minute. */
 
 #define OVNHA_LOGGED_TABLE_SIZE 64
 
@@ -16,7 +16,18 @@ struct ovnha_server_log {
     int fd;
     pid_t server;
     off_t offset;
+    bool is_missing; /* the server logs to no regular file */
 };
+
+/* The log file of process `server`, for which a wrapper of ovn-ctl may have chosen
+ * another name. */
+void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_t server,
+                             char path[OVNHA_PATH_SIZE]);
+
+/* Has the server log every violation from now on.  Returns whether the errors of `module`
+ * have gone to its log file until now. */
+enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
+                                            const char *module, ovnha_msec deadline);
 
 /* Reads the new lines in the log of database `i`, across rotations.  Returns true, and
  * stores the table's name, if they report a violation.  The first call continues where an

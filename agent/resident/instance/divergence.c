@@ -16,6 +16,9 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
+#define CHECK_LOG_MS 2000
+#define PAUSE_MAX_MS 60000
+
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
      * at the time.  Every new replication session reloads the whole database.
@@ -141,31 +144,69 @@ void ovnha_divergence_note(struct resident *r, const json_t *tables)
     }
 }
 
+static bool is_logged(const struct resident *r, size_t i)
+{
+    return json_is_true(json_object_get(finding_of(r, i), "logged"));
+}
+
+/* Anyone can change the levels, so they are checked again before a switchover. */
+static bool has_been_silent(struct resident *r, size_t i)
+{
+    struct resident_log_check *check = &r->instance->log_check[i];
+
+    if (!r->instance->facts.server[i].answered ||
+        (!ovnha_deadline_passed(check->due, ovnha_now()) &&
+         strcmp(r->instance->marks[i].barrier, r->instance->barrier_seen) == 0)) {
+        return false;
+    }
+    check->due = ovnha_deadline_after(ovnha_now(), CHECK_LOG_MS);
+    return ovnha_server_log_enable(r->context, i, "ovsdb_error", r->context->deadline) ==
+               OVNHA_NO &&
+           ovnha_instance_attachment(r)[0];
+}
+
+/* Each reload costs the active server, so the pause before it grows if that recurs. */
+static void delay_reload(struct resident_log_check *check)
+{
+    const ovnha_msec longer = 2 * check->pause_ms + 1000;
+
+    check->pause_ms =
+        !check->reload_at ||
+                ovnha_deadline_passed(check->reload_at + 2 * PAUSE_MAX_MS, ovnha_now())
+            ? 0
+        : longer < PAUSE_MAX_MS ? longer
+                                : PAUSE_MAX_MS;
+    check->reload_at = ovnha_deadline_after(ovnha_now(), check->pause_ms);
+}
+
 void ovnha_divergence_read_logs(struct resident *r)
 {
     const struct ovnha_facts *facts = &r->instance->facts;
     char table[OVNHA_LOGGED_TABLE_SIZE];
 
     for (size_t i = 0; i < facts->settings.n_dbs && !r->instance->waits_for_disk; i++) {
-        if (ovnha_server_log_read(r->context, i, facts->server[i].pid,
-                                  &r->instance->log[i], table) &&
-            !ovnha_resident_is_serving(r)) {
-            ovnha_resident_withdraw(r, "its server has logged a consistency violation");
-            add_finding(r, i, json_pack("[s]", table), true);
+        const bool is_replica = !ovnha_resident_is_serving(r);
+        const bool was_silent = is_replica && has_been_silent(r, i);
+        const bool has_violation = ovnha_server_log_read(
+            r->context, i, facts->server[i].pid, &r->instance->log[i], table);
+
+        if (is_replica && (has_violation || was_silent) &&
+            !(is_logged(r, i) && !r->instance->divergence->reloaded[i])) {
+            ovnha_resident_withdraw(
+                r, has_violation
+                       ? "its server has logged a consistency violation"
+                       : "its server's log was set to hide consistency violations");
+            delay_reload(&r->instance->log_check[i]);
+            add_finding(r, i, json_pack("[s]", has_violation ? table : "unknown"), true);
         }
     }
 }
 
-static bool is_logged(const struct resident *r, size_t i)
-{
-    return json_is_true(json_object_get(finding_of(r, i), "logged"));
-}
-
-/* Each logged violation causes one reload, and Open vSwitch logs one a minute. */
 bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
 {
     return is_logged(r, i) && !r->instance->divergence->reloaded[i] &&
-           !ovnha_instance_attachment(r)[0];
+           !ovnha_instance_attachment(r)[0] &&
+           ovnha_deadline_passed(r->instance->log_check[i].reload_at, ovnha_now());
 }
 
 void ovnha_divergence_session_ended(struct resident *r, size_t i)

@@ -186,8 +186,9 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i)
         !(ovnha_feeder_read_probe(r->context, i, server, problem) && problem[0])) {
         (void)ovnha_feeder_read_failure(r->context, i, problem);
     }
-    return json_pack("{s:s,s:s}", "feeder", ovnha_feeder_text(feeder, "state"), "problem",
-                     problem);
+    return json_pack("{s:s,s:s,s:b}", "feeder", ovnha_feeder_text(feeder, "state"),
+                     "problem", problem, "no-log",
+                     server > 0 && r->instance->log[i].is_missing);
 }
 
 void ovnha_instance_service_observed(struct resident *r, bool serving)

@@ -157,6 +157,11 @@ struct resident_instance {
     struct resident_attachment attachment;
     struct ovnha_divergence *divergence; /* private to divergence.c; may be NULL */
     struct ovnha_server_log log[OVNHA_DB_MAX];
+    struct resident_log_check {
+        ovnha_msec due;       /* of the next check of the levels */
+        ovnha_msec reload_at; /* after the last violation, or 0 */
+        ovnha_msec pause_ms;
+    } log_check[OVNHA_DB_MAX];
 
     /* follow.c */
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */

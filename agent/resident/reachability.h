@@ -41,6 +41,12 @@ void ovnha_reachability_release(struct resident *r);
 /* Whether the peer `node` has failed to serve its clients in the current outage. */
 bool ovnha_reachability_has_given_way(const struct resident *r, const char *node);
 
+/* Whether this replica reaches a client port, or a replica reaches one of this active
+ * node.  It is OVNHA_NO only if that has worked before. */
+enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r);
+/* Whether a client port of this active node may be failing. */
+bool ovnha_reachability_is_in_doubt(const struct resident *r);
+
 /* Why this replica's TLS files would not serve clients, or NULL. */
 const char *ovnha_resident_rejected_by_tls(const struct resident *r);
 

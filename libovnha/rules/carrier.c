@@ -45,6 +45,21 @@ void ovnha_carrier_observe(struct ovnha_carrier *carrier, bool is_down, bool is_
     }
 }
 
+/* A success may be from before the loss, so it must last. */
+void ovnha_bridge_observe(struct ovnha_bridge *bridge, unsigned n_down_ports,
+                          enum ovnha_tristate is_reached, ovnha_msec now)
+{
+    if (n_down_ports <= bridge->n_harmless ||
+        has_lasted(bridge->worked_since, STEADY_MS, now)) {
+        *bridge = (struct ovnha_bridge){.n_harmless = n_down_ports};
+    } else if (is_reached != OVNHA_YES) {
+        bridge->worked_since = 0;
+        bridge->is_down |= is_reached == OVNHA_NO;
+    } else if (!bridge->worked_since) {
+        bridge->worked_since = now;
+    }
+}
+
 bool ovnha_carrier_is_doubtful(const struct ovnha_carrier *carrier, ovnha_msec now)
 {
     return has_lasted(carrier->down_since, DOUBT_MS, now) ||

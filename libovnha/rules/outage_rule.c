@@ -35,7 +35,8 @@ static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *fac
     case OVNHA_FAULT_DIAGNOSED:
         break;
     }
-    return port->fault == OVNHA_FAULT_PATH && facts->is_new && !facts->was_reached
+    return port->fault == OVNHA_FAULT_PATH &&
+                   (port->is_unproven || (facts->is_new && !facts->was_reached))
                ? OVNHA_STAY_NEW
                : OVNHA_MAY_MOVE;
 }

@@ -23,7 +23,8 @@ struct ovnha_port_use {
     bool is_confirmed; /* the fault has lasted */
     bool was_used;     /* by a client, on any node and at any time */
     bool has_clients;  /* since the outage began */
-    bool has_live;     /* one is connected, and acknowledges what it is sent */
+    bool has_live;     /* one is connected, and has answered since the failure began */
+    bool is_unproven;  /* it has never worked, perhaps only for the nodes */
 };
 
 struct ovnha_outage_facts {

@@ -4,11 +4,14 @@
 
 /* A former active node may have been served only locally.  If the present one has reached
  * it over the network, the ports are probably open between them.  That is enough during
- * an outage, or if there are clients, which would refute it by returning. */
+ * an outage, or if there are clients, which would refute it by returning.  Until the
+ * first client, nothing shows that a firewall rejects only the nodes. */
 static bool can_tell(const struct ovnha_service_facts *facts,
                      const struct ovnha_witness *replica)
 {
-    return replica->reach == OVNHA_REACH_REMOTE ||
+    return (facts->is_unused && !facts->was_served &&
+            replica->reach != OVNHA_REACH_LOST) ||
+           replica->reach == OVNHA_REACH_REMOTE ||
            (replica->reach == OVNHA_REACH_LOCAL &&
             (replica->attempt == OVNHA_ATTEMPT_TLS_FAILED ||
              (facts->own.reach == OVNHA_REACH_REMOTE &&

@@ -44,6 +44,7 @@ struct ovnha_service_facts {
     bool has_new_client; /* a client has connected and been served since the failure */
     bool had_clients;    /* the former active node had some on this port */
     bool was_served;     /* a replica was, in this generation */
+    bool is_unused;      /* no client has ever been served, on any port */
 };
 
 /* A database has the last of the states of its ports. */

@@ -35,6 +35,29 @@ static int pass(int seconds, enum link link, enum role role)
     return n;
 }
 
+static bool bridge_is_down_after(struct ovnha_bridge *bridge, int seconds,
+                                 unsigned n_down_ports, enum ovnha_tristate is_reached)
+{
+    for (; seconds > 0; seconds--) {
+        now += 1000;
+        ovnha_bridge_observe(bridge, n_down_ports, is_reached, now);
+    }
+    return bridge->is_down;
+}
+
+static void a_bridge_is_down_if_the_nodes_fail_after_a_port(void **state)
+{
+    struct ovnha_bridge bridge = {0};
+
+    (void)state;
+    assert_false(bridge_is_down_after(&bridge, 20, 1, OVNHA_YES)); /* an unused port */
+    assert_false(bridge_is_down_after(&bridge, 20, 1, OVNHA_NO));  /* a firewall */
+    assert_false(bridge_is_down_after(&bridge, 3, 2, OVNHA_YES));  /* an old success */
+    assert_true(bridge_is_down_after(&bridge, 1, 2, OVNHA_NO));
+    assert_true(bridge_is_down_after(&bridge, 60, 2, OVNHA_UNKNOWN));
+    assert_false(bridge_is_down_after(&bridge, 1, 1, OVNHA_UNKNOWN));
+}
+
 static void short_losses_move_nothing(void **state)
 {
     (void)state;
@@ -82,6 +105,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(short_losses_move_nothing, reset),
+        cmocka_unit_test_setup(a_bridge_is_down_if_the_nodes_fail_after_a_port, reset),
         cmocka_unit_test_setup(doubt_comes_before_giving_way, reset),
         cmocka_unit_test_setup(a_flapping_replica_is_never_trusted, reset),
         cmocka_unit_test_setup(repeated_losses_delay_the_return, reset),

@@ -83,6 +83,8 @@ static void a_promoted_node_waits_for_the_network(void **state)
     assert_verdict(STAY_NEW);
     facts.is_new = false;
     assert_verdict(MAY_MOVE);
+    port[0].is_unproven = true;
+    assert_verdict(STAY_NEW);
 }
 
 /* The replicas could not connect to the next active node. */

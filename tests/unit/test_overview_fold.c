@@ -282,7 +282,10 @@ static void test_pacemaker_fences_only_with_a_managed_resource(void **state)
     (void)state;
     all_is_well(&overview);
     apply(UNMANAGED "node1 maintenance; node1 lost");
-    overview.cluster.db->managed = false;
+    struct ovnha_cli_resource db = *overview.cluster.db;
+
+    db.managed = false;
+    overview.cluster.db = &db;
     overview.cluster.n_resources = 0;
     shown();
     assert_string_equal(findings.finding[0].pcs, "pcs node unmaintenance node1");

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <ovnha/deadline.h>
+
 #include "client_sessions.h"
 #include "client_wake.h"
 #include "libovnha/base/socket_diag.h"
@@ -28,6 +30,8 @@ struct ovnha_arrivals {
     int closed;    /* the subscription, or -1 */
     uint64_t *old; /* the cookies of the ignored sockets, sorted */
     size_t n_old;
+    ovnha_msec opened_at;
+    size_t n_silent, turn;
     struct ovnha_clients_seen seen;
 };
 
@@ -76,13 +80,11 @@ static bool is_old(const struct ovnha_arrivals *arrivals,
 static bool examine(const struct ovnha_socket *socket, void *aux)
 {
     struct ovnha_arrivals *arrivals = aux;
-    const size_t offset = offsetof(struct tcp_info, tcpi_bytes_acked);
-    uint64_t sent = 0;
-    const char *info = ovnha_diag_attribute(socket, INET_DIAG_INFO, offset + sizeof sent);
+    struct tcp_info info = {0};
 
-    if (info) {
-        memcpy(&sent, info + offset, sizeof sent); /* it is not aligned */
-    }
+    ovnha_diag_copy_attribute(socket, INET_DIAG_INFO, &info, sizeof info);
+    const uint64_t sent = info.tcpi_bytes_acked;
+
     if (socket->local_port != arrivals->port || sent < PLAIN_REPLY_BYTES) {
         return true;
     }
@@ -92,10 +94,16 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     const bool is_new = !seen->has_new && has_reply && !was_there;
     const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES;
     /* A session whose TLS handshake has failed does not last. */
-    const bool is_live = !seen->has_live && (has_reply || was_there) &&
-                         !socket->message->idiag_retrans &&
+    const bool is_open = !seen->has_live && (has_reply || was_there) &&
                          socket->message->idiag_state == OVNHA_TCP_ESTABLISHED;
+    const ovnha_msec watched_ms = ovnha_now() - arrivals->opened_at;
+    const bool is_live =
+        is_open && !socket->message->idiag_retrans &&
+        (info.tcpi_last_ack_recv <= watched_ms || info.tcpi_last_data_recv <= watched_ms);
 
+    if (is_open && !is_live && arrivals->n_silent++ == arrivals->turn) {
+        seen->silent = socket->message->idiag_inode;
+    }
     if ((is_new || is_real || is_live) && !ovnha_client_address_is_here(socket->remote)) {
         seen->has_new = seen->has_new || is_new;
         seen->has_any = seen->has_any || is_real;
@@ -132,6 +140,7 @@ struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
     }
     arrivals->family = strchr(address, ':') ? AF_INET6 : AF_INET;
     arrivals->port = port;
+    arrivals->opened_at = ovnha_now();
     arrivals->reply_bytes = is_tls ? TLS_REPLY_BYTES : PLAIN_REPLY_BYTES;
     list_sessions(arrivals, ignore);
     if (arrivals->old) {
@@ -155,6 +164,8 @@ void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
 
 struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
 {
+    arrivals->turn = arrivals->turn + 1 < arrivals->n_silent ? arrivals->turn + 1 : 0;
+    arrivals->n_silent = arrivals->seen.silent = 0;
     arrivals->seen.has_live = false;
     list_sessions(arrivals, examine);
     if (arrivals->closed >= 0) {

@@ -13,9 +13,10 @@
 struct ovnha_arrivals;
 
 struct ovnha_clients_seen {
-    bool has_new;  /* one was accepted since the watch began */
-    bool has_live; /* one is connected now, and acknowledges what it is sent */
-    bool has_any;  /* an old or a new one has received more than a probe does */
+    bool has_new;    /* one was accepted since the watch began */
+    bool has_live;   /* one is connected now, and has answered since then */
+    bool has_any;    /* an old or a new one has received more than a probe does */
+    uint32_t silent; /* the inode of a session that has not answered, in turns; or 0 */
 };
 
 /* `address` selects the address family.  Returns NULL if out of memory. */

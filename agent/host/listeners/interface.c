@@ -3,6 +3,7 @@
 #include "interface.h"
 
 #include <arpa/inet.h>
+#include <glob.h>
 #include <ifaddrs.h>
 #include <limits.h>
 #include <stddef.h>
@@ -90,4 +91,24 @@ bool ovnha_interface_is_down(const struct ovnha_interface *interface)
 
     close(fd);
     return is_down;
+}
+
+unsigned ovnha_interface_count_down_ports(const struct ovnha_interface *interface)
+{
+    char pattern[64 + IF_NAMESIZE];
+    glob_t found = {0};
+    unsigned n = 0;
+
+    snprintf(pattern, sizeof pattern, "/sys/class/net/%s/{,lower_*/}lower_*",
+             interface->name);
+    (void)glob(pattern, GLOB_BRACE | GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        struct ovnha_interface port;
+
+        snprintf(port.name, sizeof port.name, "%s",
+                 strrchr(found.gl_pathv[i], '/') + strlen("/lower_"));
+        n += ovnha_interface_is_down(&port);
+    }
+    globfree(&found);
+    return n;
 }

@@ -18,4 +18,7 @@ void ovnha_interface_find(const char *address, struct ovnha_interface *interface
 /* Whether it is down or has no carrier.  False if that cannot be determined. */
 bool ovnha_interface_is_down(const struct ovnha_interface *interface);
 
+/* How many of the interfaces below it have none, such as the ports of a bridge. */
+unsigned ovnha_interface_count_down_ports(const struct ovnha_interface *interface);
+
 #endif

@@ -43,7 +43,7 @@ struct resident_verdict {
     ovnha_msec failed_since; /* 0 unless it is */
     bool is_confirmed;       /* that state has lasted */
     bool is_spare;           /* ovnha_port_is_spare() */
-    bool was_served, had_clients;
+    bool was_served, had_clients, is_unproven;
     bool follows_trial; /* a replica has given way, even if its daemon has forgotten that
                          */
     bool is_in_doubt;   /* the attempts alone do not show that it is served */

@@ -301,6 +301,32 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
     return entry != NULL;
 }
 
+enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r)
+{
+    const bool is_active = ovnha_resident_may_acknowledge(r);
+    enum ovnha_tristate crosses = OVNHA_UNKNOWN;
+    const char *error;
+
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        struct ovnha_witness one =
+            ovnha_reports_own_witness(r, &r->reachability->port[i]);
+
+        for (size_t p = 0; p < (is_active ? ovnha_peers_count(r) : 1); p++) {
+            if (is_active) {
+                (void)ovnha_reports_witness(r, p, &r->reachability->port[i], &one,
+                                            &error);
+            }
+            if (one.attempt == OVNHA_ATTEMPT_SERVED) {
+                return OVNHA_YES;
+            }
+            if (one.attempt == OVNHA_ATTEMPT_FAILED && one.reach == OVNHA_REACH_REMOTE) {
+                crosses = OVNHA_NO;
+            }
+        }
+    }
+    return crosses;
+}
+
 enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                                           const struct resident_port *port)
 {

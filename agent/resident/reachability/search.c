@@ -219,8 +219,7 @@ const char *ovnha_reachability_reason_to_stay(const struct resident *r)
     case OVNHA_STAY_ROWS:
         return "every node has the same Connection and SSL rows: check them with get-connection and get-ssl";
     case OVNHA_STAY_NEW:
-        return "it has just been promoted, and the network may still be following the "
-               "virtual IP";
+        return "no other host has reached the port yet, so a move would not help";
     case OVNHA_STAY_CLIENTS:
         return "connected clients are served, and might not be able to return after a move";
     case OVNHA_STAY_ADDRESS:

@@ -9,11 +9,13 @@
 
 #include "agent/base/file_limit.h"
 #include "agent/host/listeners/client_wake.h"
+#include "agent/host/listeners/relay_mute.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/synchronous.h"
+#include "libovnha/base/socket_diag.h"
 
 /* Longer than a virtual IP needs to follow a promotion. */
 #define CONFIRM_MS 5000
@@ -81,16 +83,40 @@ static bool lacks_address(const struct resident *r)
            !ovnha_client_address_is_here(settings->master_ip);
 }
 
+/* The process that accepts the port's clients, or -1 if that is unknown. */
+static pid_t find_owner(const struct resident *r, const struct resident_port *port)
+{
+    struct ovnha_daemon owner = {.pid = ovnha_instance_facts(r)->server[port->db].pid};
+
+    return !ovnha_params_is_synchronous(&r->context->params, port->db) ||
+                   ovnha_gate_look(r->context, port->db, &owner, NULL) == OVNHA_OK
+               ? owner.pid
+               : -1;
+}
+
 static bool lacks_listener(const struct resident *r, const struct resident_port *port)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
-    struct ovnha_daemon owner = {.pid = ovnha_instance_facts(r)->server[port->db].pid};
+    const pid_t owner = port->is_relay ? -1 : find_owner(r, port);
 
-    return !port->is_relay &&
-           (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
-            ovnha_gate_look(r->context, port->db, &owner, NULL) == OVNHA_OK) &&
+    return owner >= 0 &&
            ovnha_port_lacks_listener(settings->master_ip, port->number,
-                                     settings->listen_on_master_ip_only, owner.pid);
+                                     settings->listen_on_master_ip_only, owner);
+}
+
+/* A client without inactivity probes shows that it is served only if it is asked. */
+static void ask_silent_client(const struct resident *r, const struct resident_port *port)
+{
+    const struct ovnha_clients_seen *seen = &port->verdict.watch.seen;
+
+    if (seen->has_live || !seen->silent) {
+        return;
+    }
+    if (port->is_relay) {
+        ovnha_relay_keep_alive(&r->context->params, seen->silent);
+    } else {
+        ovnha_socket_keep_alive(find_owner(r, port), seen->silent);
+    }
 }
 
 static void add_cause(struct ovnha_err *cause, const char *error)
@@ -119,7 +145,8 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
         replica->gave_way = port->verdict.follows_trial;
         facts->was_served = facts->was_served || replica->attempt == OVNHA_ATTEMPT_SERVED;
         if (ovnha_attempt_has_failed(replica->attempt) &&
-            replica->reach != OVNHA_REACH_NEVER && replica->reach != OVNHA_REACH_LOST) {
+            replica->reach != OVNHA_REACH_LOST &&
+            (facts->is_unused || replica->reach != OVNHA_REACH_NEVER)) {
             add_cause(&port->verdict.cause, error);
             port->verdict.has_tls_failure |= replica->attempt == OVNHA_ATTEMPT_TLS_FAILED;
         }
@@ -172,6 +199,16 @@ static void add_clients(const struct resident *r, struct resident_port *port,
         ovnha_deadline_passed(verdict->watch.arrived_at + STARVED_MS, ovnha_now());
 }
 
+static bool is_unused(const struct resident *r)
+{
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        if (r->reachability->port[k].was_used) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void gather(const struct resident *r, struct resident_port *port,
                    struct ovnha_service_facts *facts)
 {
@@ -180,7 +217,8 @@ static void gather(const struct resident *r, struct resident_port *port,
     *facts = (struct ovnha_service_facts){.own = ovnha_reports_own_witness(r, port),
                                           .is_busy = is_busy(r, port) || is_held(r, port),
                                           .is_stale = is_stale(r, port),
-                                          .was_served = verdict->was_served};
+                                          .was_served = verdict->was_served,
+                                          .is_unused = is_unused(r)};
     const bool has_failed = ovnha_attempt_has_failed(facts->own.attempt);
 
     if (port->rows.lacks_files && facts->own.reach == OVNHA_REACH_NEVER) {
@@ -268,6 +306,11 @@ static void judge_port(const struct resident *r, struct resident_port *port)
     verdict->state = ovnha_port_judge(&facts);
     const bool fails = verdict->state == OVNHA_PORT_NOT_SERVED;
 
+    facts.is_unused = false;
+    verdict->is_unproven = fails && ovnha_port_judge(&facts) != OVNHA_PORT_NOT_SERVED;
+    if (fails) {
+        ask_silent_client(r, port);
+    }
     verdict->fault = fails ? find_fault(r, port, &facts) : OVNHA_FAULT_NONE;
     /* Attempts that failed without the virtual IP, or with other rows, say nothing now.
      */
@@ -302,7 +345,8 @@ static void judge_outage(struct resident_reachability *self)
                                          .was_used = self->port[k].was_used ||
                                                      verdict->had_clients,
                                          .has_clients = seen->has_any || seen->has_live,
-                                         .has_live = seen->has_live};
+                                         .has_live = seen->has_live,
+                                         .is_unproven = verdict->is_unproven};
         facts.was_reached =
             facts.was_reached || verdict->was_served || verdict->watch.arrived_at;
     }
@@ -323,6 +367,12 @@ void ovnha_verdicts_update(struct resident *r)
         }
         judge_outage(self);
     }
+}
+
+bool ovnha_reachability_is_in_doubt(const struct resident *r)
+{
+    return has_failing_port(r, false) ||
+           ovnha_reachability_crosses_network(r) == OVNHA_NO;
 }
 
 void ovnha_verdict_reset(struct resident_port *port)

@@ -14,9 +14,13 @@
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "libovnha/base/json_member.h"
 
 #define WOKEN_AT_ONCE 1000
+
+/* Longer than the replicas need to notice that a port fails. */
+#define DROPPED_MS 10000
 
 /* A server retries its listener within this time.  The periodic checks find any listener
  * that opens later. */
@@ -61,6 +65,44 @@ static json_t *list_clients(const struct resident *r)
     return list;
 }
 
+static bool has_key(json_t *set, const json_t *client)
+{
+    char *key = json_dumps(client, JSON_COMPACT);
+    const bool is_known = !key || json_object_get(set, key);
+
+    json_object_set_new(set, key, json_true());
+    free(key);
+    return is_known;
+}
+
+/* A server drops a client that it cannot reach, and that client may never notice.  So a
+ * client stays on the list until the ports have worked for some time without it. */
+static void add_dropped(struct resident *r, json_t *list)
+{
+    struct resident_clients *clients = &r->reporting->clients;
+    const size_t n_told = json_array_size(clients->told), n = json_array_size(list);
+    const bool has_worked = ovnha_resident_lasts(
+        &clients->worked_since, !ovnha_reachability_is_in_doubt(r), DROPPED_MS);
+    const size_t n_expired =
+        has_worked && clients->n_dropped <= n_told ? clients->n_dropped : 0;
+    json_t *set = json_object();
+
+    for (size_t i = 0; i < n; i++) {
+        (void)has_key(set, json_array_get(list, i));
+    }
+    for (size_t i = 0;
+         i < n_told - n_expired && json_array_size(list) < OVNHA_CLIENTS_MAX; i++) {
+        if (!has_key(set, json_array_get(clients->told, i))) {
+            json_array_append(list, json_array_get(clients->told, i));
+        }
+    }
+    if (has_worked || n_told == 0) {
+        clients->n_dropped = json_array_size(list) - n;
+        clients->worked_since = 0;
+    }
+    json_decref(set);
+}
+
 static void tell_clients(struct resident *r)
 {
     const uint64_t accepted = ovnha_client_accepted();
@@ -69,6 +111,10 @@ static void tell_clients(struct resident *r)
                              accepted == r->reporting->clients.accepted;
     json_t *list =
         nobody_came ? json_incref(r->reporting->clients.told) : list_clients(r);
+
+    if (!nobody_came) {
+        add_dropped(r, list);
+    }
     const bool is_same =
         r->reporting->clients.told && json_equal(list, r->reporting->clients.told);
     struct ovnha_err err;

@@ -50,6 +50,8 @@ struct resident_clients {
     struct ovnha_loop_timer *timer; /* for the next step of notifications */
     json_t *told; /* the list that this node sent; NULL: the peers lack it */
     ovnha_msec listed_at;
+    size_t n_dropped; /* the last ones of that list, which were gone at `worked_since` */
+    ovnha_msec worked_since;
     uint64_t accepted;         /* the kernel's count for that list (client_sessions.h) */
     bool is_stranded;          /* neither the role nor the virtual IP is here */
     enum ovnha_tristate muted; /* the relays' sessions at the virtual IP */

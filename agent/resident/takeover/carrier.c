@@ -4,6 +4,8 @@
 
 #include <qb/qblog.h>
 
+#include "agent/resident/reachability.h"
+
 /* Listing the addresses is expensive on a host with many interfaces. */
 #define FIND_EVERY_MS 5000
 
@@ -20,9 +22,14 @@ void ovnha_takeover_watch_carrier(struct resident *r)
 
     if (ovnha_deadline_passed(carrier->find_at, now)) {
         ovnha_interface_find(ovnha_instance_settings(r)->master_ip, &carrier->interface);
+        carrier->n_down_ports = ovnha_interface_count_down_ports(&carrier->interface);
         carrier->find_at = ovnha_deadline_after(now, FIND_EVERY_MS);
     }
-    ovnha_carrier_observe(&carrier->history, ovnha_interface_is_down(&carrier->interface),
+    ovnha_bridge_observe(&carrier->bridge, carrier->n_down_ports,
+                         ovnha_reachability_crosses_network(r), now);
+    ovnha_carrier_observe(&carrier->history,
+                          carrier->bridge.is_down ||
+                              ovnha_interface_is_down(&carrier->interface),
                           is_active(r), now);
     carrier->is_doubtful = ovnha_carrier_is_doubtful(&carrier->history, now);
     if (carrier->is_doubtful != was_doubtful) {

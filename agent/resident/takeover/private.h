@@ -25,6 +25,8 @@ struct resident_carrier {
     struct ovnha_interface interface;
     ovnha_msec find_at;
     struct ovnha_carrier history;
+    struct ovnha_bridge bridge;
+    unsigned n_down_ports;
     bool is_doubtful; /* as the other nodes were told */
 };
 

@@ -7,6 +7,7 @@
 
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>
+#include <ovnha/spawn.h>
 
 #include "cli/status/relays.h"
 #include "cli/view/judge_address.h"
@@ -202,6 +203,30 @@ void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
                             OVNHA_DELETE_CONSTRAINT, order->id);
         }
     }
+}
+
+static bool is_true_by_default(const char *metadata, const char *parameter)
+{
+    static const char attribute[] = " default=\"";
+    const char *element = strstr(metadata, parameter);
+    const char *value = element ? strstr(element, attribute) : NULL;
+
+    return value && value[strlen(attribute)] == 't';
+}
+
+/* The defaults depend on the version of resource-agents, and on the distribution. */
+void ovnha_doctor_look_at_address_agent(struct ovnha_doctor_host *host)
+{
+    static const char *const argv[] = {"crm_resource", "--show-metadata",
+                                       "ocf:heartbeat:IPaddr2", NULL};
+    char *text = NULL;
+
+    if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, 256 * 1024,
+                            ovnha_deadline_after(ovnha_now(), 5000), NULL) == OVNHA_OK) {
+        host->address_needs_carrier = is_true_by_default(text, "\"check_link_status\"");
+        host->address_is_no_source = is_true_by_default(text, "\"lvs_ipv6_addrlabel\"");
+    }
+    free(text);
 }
 
 static bool is_in_force(const struct ovnha_cli_resource *address, const char *name,

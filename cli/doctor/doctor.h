@@ -78,9 +78,11 @@ struct ovnha_doctor_host {
     size_t n_ports;
     struct ovnha_doctor_port port[OVNHA_DOCTOR_PORTS];
     struct ovnha_doctor_security security;
-    /* The installed IPaddr2: from resource-agents 4.17 on, and from 4.15 on. */
+    /* The defaults of check_link_status and lvs_ipv6_addrlabel in IPaddr2. */
     bool address_needs_carrier, address_is_no_source;
 };
+
+void ovnha_doctor_look_at_address_agent(struct ovnha_doctor_host *host);
 
 struct ovnha_doctor_facts {
     const struct ovnha_overview *all;
@@ -150,8 +152,8 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_instances, ovnha_check_monitors, ovnha_check_monitor_intervals,
     ovnha_check_on_fail, ovnha_check_timeouts, ovnha_check_vip,
     ovnha_check_vip_colocation, ovnha_check_vip_colocation_score, ovnha_check_vip_order,
-    ovnha_check_order_action, ovnha_check_vip_restart, ovnha_check_address_agent, ovnha_check_vip_held,
-    ovnha_check_parameters, ovnha_check_probes,
+    ovnha_check_order_action, ovnha_check_vip_restart, ovnha_check_address_agent,
+    ovnha_check_vip_held, ovnha_check_parameters, ovnha_check_probes,
     ovnha_check_clashes, ovnha_check_members, ovnha_check_constraints,
     ovnha_check_preferences,
     ovnha_check_cut_off_move, ovnha_check_migration_threshold, ovnha_check_stickiness,

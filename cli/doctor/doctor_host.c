@@ -82,21 +82,6 @@ static void look_at_old_settings(struct ovnha_doctor_host *host)
     }
 }
 
-static void look_at_address_agent(struct ovnha_doctor_host *host)
-{
-    const char *root = getenv("OCF_ROOT");
-    char path[PATH_MAX];
-
-    snprintf(path, sizeof path, "%s/resource.d/heartbeat/IPaddr2", root ? root : "/usr/lib/ocf");
-    char *text = ovnha_cli_read_text(path);
-
-    host->address_needs_carrier = text && strstr(text, "check_link_status_default=") &&
-                                  !strstr(text, "check_link_status_default=false") &&
-                                  !strstr(text, "check_link_status_default=\"false");
-    host->address_is_no_source = text && strstr(text, "lvs_ipv6_addrlabel_default=true");
-    free(text);
-}
-
 static void look_at_files(const struct ovnha_params *params,
                           struct ovnha_doctor_host *host)
 {
@@ -485,6 +470,6 @@ void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_n
     }
     look_at_corosync(host);
     look_at_clock(host);
-    look_at_address_agent(host);
+    ovnha_doctor_look_at_address_agent(host);
     look_at_ports(&all->cluster, self->name, &params, host);
 }

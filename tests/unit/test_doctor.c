@@ -581,6 +581,53 @@ static void test_this_node(void **state)
     self.northd_costly = false;
 }
 
+#define RELAY_ADDRESS(PARAMS)                                                            \
+    "<clone id='relays'><primitive id='relay' class='ocf' provider='ovnha' "             \
+    "type='ovn-relay'/></clone><primitive id='floating' class='ocf' "                    \
+    "provider='heartbeat' type='IPaddr2'><instance_attributes id='f'>" PARAMS            \
+    "</instance_attributes></primitive>" RESOURCES_END
+#define PAIR(NAME, VALUE) "<nvpair id='p' name='" NAME "' value='" VALUE "'/>"
+
+static void test_address_agent(void **state)
+{
+    static const struct {
+        bool needs_carrier, is_no_source;
+        const char *from, *to, *command;
+    } cases[] = {
+        {false, false, "", "", NULL},
+        {true, true, "", "", "pcs resource meta vip failure-timeout=20s"},
+        {true, true, "</constraints>",
+         DEFAULTS("rsc_defaults", "", "failure-timeout", "20s"), NULL},
+        {false, false, RESOURCES_END, RELAY_ADDRESS(PAIR("ip", "192.0.2.21")), NULL},
+        {false, false, RESOURCES_END, RELAY_ADDRESS(PAIR("ip", "2001:db8::21")),
+         "pcs resource update floating preferred_lft=0"},
+        {false, true, RESOURCES_END, RELAY_ADDRESS(PAIR("ip", "2001:db8::21")), NULL},
+        {false, false, RESOURCES_END,
+         RELAY_ADDRESS(PAIR("ip", "2001:db8::21") PAIR("preferred_lft", "0")), NULL},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct ovnha_doctor_facts facts = {
+            .cluster = &cluster,
+            .host = {.address_needs_carrier = cases[i].needs_carrier,
+                     .address_is_no_source = cases[i].is_no_source}};
+
+        make_good();
+        replace(changed, good, COLOCATION,
+                COLOCATION "<rsc_colocation id='c' rsc='floating' with-rsc='relays' "
+                           "score='INFINITY'/>");
+        replace(good, changed, cases[i].from, cases[i].to);
+        examine(good, NULL);
+        memset(&findings, 0, sizeof findings);
+        ovnha_check_address_agent(&facts, &findings);
+        assert_int_equal(findings.n, cases[i].command != NULL);
+        assert_string_equal(findings.finding[0].pcs,
+                            cases[i].command ? cases[i].command : "");
+        ovnha_cli_cluster_free(&cluster);
+    }
+}
+
 static void test_certificates(void **state)
 {
     static const struct {
@@ -767,6 +814,7 @@ int main(void)
         cmocka_unit_test(test_a_failed_stop),
         cmocka_unit_test(test_a_watchdog_is_fencing),
         cmocka_unit_test(test_this_node),
+        cmocka_unit_test(test_address_agent),
         cmocka_unit_test(test_certificates),
         cmocka_unit_test(test_two_nodes),
         cmocka_unit_test(test_sizes),

@@ -48,13 +48,18 @@ is_refused truncate "$first" "incomplete record"
 cp "$work/good" "$nb"
 insert_bad_record "$nb" "$middle"
 cp "$nb" "$work/damaged"
-expecting="a record that ovsdb-server cannot apply"
-expect 1 start 0
-expect 1 stop 0
 quarantine=$(state_dir 1)/ovndb/quarantine
-ok "$expecting: the file is preserved" cmp "$quarantine"/*.db "$work/damaged"
-ok "$expecting: it is reported" grep -q "cannot apply an earlier record" "$quarantine"/*.json
-rm -r "$quarantine"
+for option in "" --ovn-nb-log=-vfile:off --ovn-nb-logfile=/dev/null; do
+	printf '#!/bin/sh\nexec %s %s "$@"\n' "$ovn_ctl" "$option" >"$work/wrapper"
+	chmod +x "$work/wrapper"
+	cp "$work/damaged" "$nb"
+	expecting="a record that ovsdb-server cannot apply $option"
+	expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/wrapper"
+	expect 1 stop 0
+	ok "$expecting: the file is preserved" cmp "$quarantine"/*.db "$work/damaged"
+	ok "$expecting: it is reported" grep -q "cannot apply an earlier record" "$quarantine"/*.json
+	rm -r "$quarantine"
+done
 
 for kind in truncate zeros; do
 	cp "$work/good" "$nb"

@@ -2,7 +2,6 @@
 /* Parses the command line. */
 #include "options.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,36 +29,6 @@ static const char usage[] =
     "SOURCE is tcp:ADDR:PORT, ssl:ADDR:PORT or unix:PATH.  ovnha starts this\n"
     "program according to the parameter 'resync'.\n";
 
-static const struct option long_options[] = {
-    {"database", required_argument, NULL, 'd'},
-    {"listen", required_argument, NULL, 'l'},
-    {"active", required_argument, NULL, 'a'},
-    {"control", required_argument, NULL, 'c'},
-    {"pidfile", required_argument, NULL, 'p'},
-    {"user", required_argument, NULL, 'u'},
-    {"replica", required_argument, NULL, 'r'},
-    {"relay", required_argument, NULL, 'R'},
-    {"client-resume", no_argument, NULL, 'i'},
-    {"detach", no_argument, NULL, 'D'},
-    {"hold", no_argument, NULL, 'H'},
-    {"full", no_argument, NULL, 'F'},
-    {"answer-timeout", required_argument, NULL, 'T'},
-    {"timeout", required_argument, NULL, 't'},
-    {"private-key", required_argument, NULL, 'K'},
-    {"certificate", required_argument, NULL, 'C'},
-    {"ca-cert", required_argument, NULL, 'A'},
-    {"ssl-protocols", required_argument, NULL, 'P'},
-    {"ssl-ciphers", required_argument, NULL, 'I'},
-    {"ssl-ciphersuites", required_argument, NULL, 'S'},
-    {"answer", required_argument, NULL, 'q'},
-    {"server", required_argument, NULL, 's'},
-    {"keep", required_argument, NULL, 'k'},
-    {"probe", required_argument, NULL, 'b'},
-    {"help", no_argument, NULL, 'h'},
-    {"version", no_argument, NULL, 'V'},
-    {NULL, 0, NULL, 0},
-};
-
 static ovnha_msec parse_timeout(const char *text)
 {
     int64_t ms;
@@ -71,62 +40,14 @@ static ovnha_msec parse_timeout(const char *text)
     return ms;
 }
 
-static void store_text(struct feeder_options *options, int option, const char *value)
+static void set_answer_timeout(void *options, const char *text)
 {
-    const char **const fields[] = {
-        ['d'] = &options->database,
-        ['l'] = &options->listen,
-        ['a'] = &options->active,
-        ['c'] = &options->control,
-        ['p'] = &options->pidfile,
-        ['u'] = &options->user,
-        ['r'] = &options->replica,
-        ['R'] = &options->relay,
-        ['K'] = &options->tls_files.key,
-        ['C'] = &options->tls_files.certificate,
-        ['A'] = &options->tls_files.ca,
-        ['P'] = &options->tls_policy.protocols,
-        ['I'] = &options->tls_policy.ciphers,
-        ['S'] = &options->tls_policy.ciphersuites,
-        ['q'] = &options->question,
-        ['s'] = &options->server,
-        ['k'] = &options->keep,
-        ['b'] = &options->probe,
-    };
-
-    *fields[option] = value;
+    ((struct feeder_options *)options)->answer_timeout = parse_timeout(text);
 }
 
-static void apply(struct feeder_options *options, int option, const char *value)
+static void set_timeout(void *options, const char *text)
 {
-    switch (option) {
-    case 'D':
-        options->detach = true;
-        break;
-    case 'H':
-        options->hold = true;
-        break;
-    case 'F':
-        options->full = true;
-        break;
-    case 'i':
-        options->client_resume = true;
-        break;
-    case 'T':
-        options->answer_timeout = parse_timeout(value);
-        break;
-    case 't':
-        options->timeout = parse_timeout(value);
-        break;
-    case 'h':
-        fputs(usage, stdout);
-        exit(EXIT_SUCCESS);
-    case 'V':
-        puts("ovnha-feeder " PACKAGE_VERSION);
-        exit(EXIT_SUCCESS);
-    default:
-        store_text(options, option, value);
-    }
+    ((struct feeder_options *)options)->timeout = parse_timeout(text);
 }
 
 /* Returns what follows `prefix`, or NULL. */
@@ -199,13 +120,37 @@ static const char *read_secret(const char *argument)
 
 void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
 {
+    const struct gate_option table[] = {
+        {"database", .text = &options->database},
+        {"listen", .text = &options->listen},
+        {"active", .text = &options->active},
+        {"control", .text = &options->control},
+        {"pidfile", .text = &options->pidfile},
+        {"user", .text = &options->user},
+        {"replica", .text = &options->replica},
+        {"relay", .text = &options->relay},
+        {"client-resume", .flag = &options->client_resume},
+        {"detach", .flag = &options->detach},
+        {"hold", .flag = &options->hold},
+        {"full", .flag = &options->full},
+        {"answer-timeout", .parse = set_answer_timeout},
+        {"timeout", .parse = set_timeout},
+        {"private-key", .text = &options->tls_files.key},
+        {"certificate", .text = &options->tls_files.certificate},
+        {"ca-cert", .text = &options->tls_files.ca},
+        {"ssl-protocols", .text = &options->tls_policy.protocols},
+        {"ssl-ciphers", .text = &options->tls_policy.ciphers},
+        {"ssl-ciphersuites", .text = &options->tls_policy.ciphersuites},
+        {"answer", .text = &options->question},
+        {"server", .text = &options->server},
+        {"keep", .text = &options->keep},
+        {"probe", .text = &options->probe},
+    };
+
     *options = (struct feeder_options){.answer_timeout = DEFAULT_ANSWER_TIMEOUT_MS,
                                        .timeout = DEFAULT_TIMEOUT_MS};
-    while (optind < argc) {
-        const int option = gate_next_option(argc, argv, long_options);
-
-        apply(options, option, optarg);
-    }
+    gate_parse_command_line(argc, argv, table, sizeof table / sizeof table[0], options,
+                            usage);
     options->question = read_secret(options->question);
     options->keep = read_secret(options->keep);
     options->hashes = getenv("OVNHA_FEEDER_HASHES");

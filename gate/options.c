@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "options.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "client.h"
 #include "command_line.h"
+#include "control.h"
 #include "log.h"
 #include "replica.h"
 #include "tcp.h"
@@ -26,30 +25,6 @@ static const char usage[] =
     "Holds the output of ovsdb-server until its replicas have confirmed it.\n"
     "BACKEND is unix:PATH or a loopback ADDR:PORT.  ovnha starts this program for\n"
     "each database in the parameter 'synchronous'.\n";
-
-static const struct option long_options[] = {
-    {"database", required_argument, NULL, 'd'},
-    {"control", required_argument, NULL, 'c'},
-    {"pidfile", required_argument, NULL, 'p'},
-    {"user", required_argument, NULL, 'u'},
-    {"detach", no_argument, NULL, 'D'},
-    {"no-watch", no_argument, NULL, 'W'},
-    {"check-tls", no_argument, NULL, 'T'},
-    {"dscp", required_argument, NULL, 'q'},
-    {"access-like", required_argument, NULL, 'm'},
-    {"client", required_argument, NULL, 'l'},
-    {"replica", required_argument, NULL, 'r'},
-    {"replica-backend", required_argument, NULL, 'b'},
-    {"private-key", required_argument, NULL, 'K'},
-    {"certificate", required_argument, NULL, 'C'},
-    {"ca-cert", required_argument, NULL, 'A'},
-    {"ssl-protocols", required_argument, NULL, 'P'},
-    {"ssl-ciphers", required_argument, NULL, 'I'},
-    {"ssl-ciphersuites", required_argument, NULL, 'S'},
-    {"help", no_argument, NULL, 'h'},
-    {"version", no_argument, NULL, 'V'},
-    {NULL, 0, NULL, 0},
-};
 
 static void parse_backend(const char *text, struct gate_backend *backend)
 {
@@ -89,8 +64,9 @@ static struct gate_listener_config *add_listener(struct gate_options *options,
     return listener;
 }
 
-static void add_client_listener(struct gate_options *options, const char *text)
+static void add_client_listener(void *aux, const char *text)
 {
+    struct gate_options *options = aux;
     const char *separator = strstr(text, is_unix(text) ? "=" UNIX_PREFIX : "=");
 
     if (!separator) {
@@ -106,70 +82,27 @@ static void add_client_listener(struct gate_options *options, const char *text)
     parse_backend(text + length + 1, listener->backend);
 }
 
-static int parse_dscp(const char *text)
+static void add_replica_listener(void *aux, const char *text)
 {
-    char *end;
-    const long value = strtol(text, &end, 10);
+    struct gate_options *options = aux;
 
-    if (end == text || *end || value < 0 || value > 63) {
+    add_listener(options, text, &gate_replica_service)->backend =
+        &options->replica_backend;
+}
+
+static void set_replica_backend(void *options, const char *text)
+{
+    parse_backend(text, &((struct gate_options *)options)->replica_backend);
+}
+
+static void set_dscp(void *options, const char *text)
+{
+    int64_t value;
+
+    if (!gate_parse_number(text, 63, &value)) {
         gate_fatal("invalid --dscp '%s': expected a number from 0 to 63", text);
     }
-    return (int)value;
-}
-
-static void store_text(struct gate_options *options, int option, const char *value)
-{
-    const char **const fields[] = {
-        ['d'] = &options->database,
-        ['c'] = &options->control,
-        ['p'] = &options->pidfile,
-        ['u'] = &options->user,
-        ['m'] = &options->model,
-        ['K'] = &options->tls_files.key,
-        ['C'] = &options->tls_files.certificate,
-        ['A'] = &options->tls_files.ca,
-        ['P'] = &options->tls_policy.protocols,
-        ['I'] = &options->tls_policy.ciphers,
-        ['S'] = &options->tls_policy.ciphersuites,
-    };
-
-    *fields[option] = value;
-}
-
-static void apply(struct gate_options *options, int option, const char *value)
-{
-    switch (option) {
-    case 'W':
-        options->no_watch = true;
-        break;
-    case 'T':
-        options->check_tls = true;
-        break;
-    case 'D':
-        options->detach = true;
-        break;
-    case 'q':
-        options->dscp = parse_dscp(value);
-        break;
-    case 'l':
-        add_client_listener(options, value);
-        break;
-    case 'r':
-        add_listener(options, value, &gate_replica_service)->backend =
-            &options->replica_backend;
-        break;
-    case 'b':
-        parse_backend(value, &options->replica_backend);
-        break;
-    case 'h':
-        fputs(usage, stdout);
-        exit(EXIT_SUCCESS);
-    case 'V':
-        puts("ovnha-gate " PACKAGE_VERSION);
-        exit(EXIT_SUCCESS);
-    default:
-        store_text(options, option, value);
-    }
+    ((struct gate_options *)options)->dscp = (int)value;
 }
 
 static void check_paths(const struct gate_options *options)
@@ -210,12 +143,30 @@ static void check(const struct gate_options *options)
 
 void gate_options_parse(int argc, char **argv, struct gate_options *options)
 {
-    *options = (struct gate_options){.dscp = GATE_DEFAULT_DSCP};
-    while (optind < argc) {
-        const int option = gate_next_option(argc, argv, long_options);
+    const struct gate_option table[] = {
+        {"database", .text = &options->database},
+        {"control", .text = &options->control},
+        {"pidfile", .text = &options->pidfile},
+        {"user", .text = &options->user},
+        {"detach", .flag = &options->detach},
+        {"no-watch", .flag = &options->no_watch},
+        {"check-tls", .flag = &options->check_tls},
+        {"dscp", .parse = set_dscp},
+        {"access-like", .text = &options->model},
+        {"client", .parse = add_client_listener},
+        {"replica", .parse = add_replica_listener},
+        {"replica-backend", .parse = set_replica_backend},
+        {"private-key", .text = &options->tls_files.key},
+        {"certificate", .text = &options->tls_files.certificate},
+        {"ca-cert", .text = &options->tls_files.ca},
+        {"ssl-protocols", .text = &options->tls_policy.protocols},
+        {"ssl-ciphers", .text = &options->tls_policy.ciphers},
+        {"ssl-ciphersuites", .text = &options->tls_policy.ciphersuites},
+    };
 
-        apply(options, option, optarg);
-    }
+    *options = (struct gate_options){.dscp = GATE_DEFAULT_DSCP};
+    gate_parse_command_line(argc, argv, table, sizeof table / sizeof table[0], options,
+                            usage);
     check(options);
     if (options->detach) {
         check_paths(options);

@@ -13,7 +13,8 @@
 struct call {
     const struct ovnha_provider *cluster;
     json_t *request;
-    json_t *values; /* for the reply */
+    const char *node; /* validated, if the method takes one */
+    json_t *values;   /* for the reply */
     struct ovnha_err err;
 };
 
@@ -28,12 +29,12 @@ static const char *get_text(const struct call *call, const char *argument)
     return json_string_value(json_object_get(call->request, argument));
 }
 
-/* A node name becomes a quoted string in an XPath.  NULL if it is invalid. */
-static const char *get_node(const struct call *call)
+/* A node name becomes a quoted string in an XPath. */
+static bool read_node(struct call *call)
 {
-    const char *node = get_text(call, "node");
-
-    return node && strlen(node) < OVNHA_NODE_SIZE && !strchr(node, '\'') ? node : NULL;
+    call->node = get_text(call, "node");
+    return call->node && strlen(call->node) < OVNHA_NODE_SIZE &&
+           !strchr(call->node, '\'');
 }
 
 /* The empty string stands for no record. */
@@ -118,14 +119,9 @@ static enum ovnha_result get_property(struct call *call)
 
 static enum ovnha_result is_managed(struct call *call)
 {
-    const char *node = get_node(call);
     bool managed = true;
-
-    if (!node) {
-        return invalid(call, "node");
-    }
     const enum ovnha_result result =
-        call->cluster->ops->is_managed(call->cluster, node, &managed, &call->err);
+        call->cluster->ops->is_managed(call->cluster, call->node, &managed, &call->err);
 
     call->values = json_pack("{s:b}", "managed", managed);
     return result;
@@ -142,14 +138,9 @@ static enum ovnha_result get_bans(struct call *call)
 
 static enum ovnha_result node_is_off(struct call *call)
 {
-    const char *node = get_node(call);
     struct ovnha_node_state state = {0};
-
-    if (!node) {
-        return invalid(call, "node");
-    }
     const enum ovnha_result result =
-        call->cluster->ops->get_node(call->cluster, node, &state, &call->err);
+        call->cluster->ops->get_node(call->cluster, call->node, &state, &call->err);
 
     call->values = json_pack("{s:b,s:b,s:b}", "off", state.is_off, "went", state.went,
                              "unfenced", state.is_unfenced);
@@ -158,14 +149,9 @@ static enum ovnha_result node_is_off(struct call *call)
 
 static enum ovnha_result get_ended(struct call *call)
 {
-    const char *node = get_node(call);
     char generation[OVNHA_UUID_SIZE] = "";
-
-    if (!node) {
-        return invalid(call, "node");
-    }
     const enum ovnha_result result =
-        call->cluster->ops->get_ended(call->cluster, node, generation, &call->err);
+        call->cluster->ops->get_ended(call->cluster, call->node, generation, &call->err);
 
     call->values = json_pack("{s:s}", "generation", generation);
     return result;
@@ -184,13 +170,9 @@ static enum ovnha_result saved_version(struct call *call)
 
 static enum ovnha_result saved_is_unmanaged(struct call *call)
 {
-    const char *node = get_node(call);
-
-    if (!node) {
-        return invalid(call, "node");
-    }
-    call->values = json_pack("{s:b}", "unmanaged",
-                             call->cluster->ops->saved_is_unmanaged(call->cluster, node));
+    call->values =
+        json_pack("{s:b}", "unmanaged",
+                  call->cluster->ops->saved_is_unmanaged(call->cluster, call->node));
     return OVNHA_OK;
 }
 
@@ -211,14 +193,9 @@ static enum ovnha_result get_placement(struct call *call)
 
 static enum ovnha_result forecast_move(struct call *call)
 {
-    const char *node = get_node(call);
     struct ovnha_forecast forecast = {"", ""};
-
-    if (!node) {
-        return invalid(call, "node");
-    }
-    const enum ovnha_result result =
-        call->cluster->ops->forecast_move(call->cluster, node, &forecast, &call->err);
+    const enum ovnha_result result = call->cluster->ops->forecast_move(
+        call->cluster, call->node, &forecast, &call->err);
 
     call->values = json_pack("{s:s,s:s}", "promoted", forecast.promoted, "stranded",
                              forecast.stranded);
@@ -228,21 +205,22 @@ static enum ovnha_result forecast_move(struct call *call)
 static const struct {
     const char *name;
     enum ovnha_result (*run)(struct call *call);
+    bool takes_node;
 } methods[] = {
-    {"ping", ping},
-    {"look-up-nodes", look_up_nodes},
-    {"read-record", read_record},
-    {"swap-record", swap_record},
-    {"take-snapshot", take_snapshot},
-    {"get-property", get_property},
-    {"is-managed", is_managed},
-    {"get-bans", get_bans},
-    {"node-is-off", node_is_off},
-    {"get-ended", get_ended},
-    {"saved-version", saved_version},
-    {"saved-is-unmanaged", saved_is_unmanaged},
-    {"get-placement", get_placement},
-    {"forecast-move", forecast_move},
+    {"ping", ping, false},
+    {"look-up-nodes", look_up_nodes, false},
+    {"read-record", read_record, false},
+    {"swap-record", swap_record, false},
+    {"take-snapshot", take_snapshot, false},
+    {"get-property", get_property, false},
+    {"is-managed", is_managed, true},
+    {"get-bans", get_bans, false},
+    {"node-is-off", node_is_off, true},
+    {"get-ended", get_ended, true},
+    {"saved-version", saved_version, false},
+    {"saved-is-unmanaged", saved_is_unmanaged, true},
+    {"get-placement", get_placement, false},
+    {"forecast-move", forecast_move, true},
 };
 
 const char *ovnha_proxy_method(json_t *request, struct ovnha_err *err)
@@ -276,7 +254,8 @@ static enum ovnha_result run(struct call *call)
     }
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         if (strcmp(method, methods[i].name) == 0) {
-            return methods[i].run(call);
+            return methods[i].takes_node && !read_node(call) ? invalid(call, "node")
+                                                             : methods[i].run(call);
         }
     }
     return ovnha_fail(

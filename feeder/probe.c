@@ -248,7 +248,7 @@ static void resume(struct probe *probe)
 {
     struct feeder_session *session = &probe->session;
 
-    session->config = (struct feeder_session_config){
+    session->config = (struct feeder_config){
         .path = probe->replica.server.file,
         .database = "Probe",
         .to_active = &probe->active.output,

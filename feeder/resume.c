@@ -287,8 +287,7 @@ void feeder_resume_apply(struct feeder_resume *resume)
         fail_with_change(resume);
         return;
     }
-    char *id =
-        feeder_json_to_line(json_incref(json_object_get(resume->config.request, "id")));
+    char *id = feeder_json_to_line(json_incref(json_object_get(resume->request, "id")));
 
     resume->reply = (struct feeder_reply){
         .rows = &resume->rows,
@@ -420,7 +419,7 @@ static void begin_with_ledger(struct feeder_resume *resume)
     start_attempt(resume);
 }
 
-static void begin_with_file(struct feeder_resume *resume)
+static void begin_with_file(struct feeder_resume *resume, json_t *active_schema)
 {
     struct feeder_file *file = &resume->file;
 
@@ -428,7 +427,7 @@ static void begin_with_file(struct feeder_resume *resume)
     if (resume->config.key) {
         memcpy(resume->compare.question.key, resume->config.key, FEEDER_KEY_SIZE);
     }
-    if (!feeder_file_open(file, resume->config.path, resume->config.active_schema,
+    if (!feeder_file_open(file, resume->config.path, active_schema,
                           resume->compare.question.key)) {
         fail_with_file(resume);
         return;
@@ -448,24 +447,27 @@ static void begin_with_file(struct feeder_resume *resume)
     }
 }
 
-struct feeder_resume *feeder_resume_new(const struct feeder_resume_config *config)
+struct feeder_resume *feeder_resume_new(const struct feeder_config *config,
+                                        json_t *request, json_t *active_schema,
+                                        const char *server_id)
 {
     struct feeder_resume *resume = gate_alloc(sizeof *resume);
-    const json_t *params = json_object_get(config->request, "params");
+    const json_t *params = json_object_get(request, "params");
 
     resume->config = *config;
+    resume->request = json_incref(request);
     resume->file.log.fd = -1;
     resume->fetch.rows = &resume->rows;
     resume->fetch.to_active = config->to_active;
     resume->fetch.database = json_array_get(params, 0);
     resume->fetch.monitor = json_array_get(params, 1);
-    init_question(&resume->compare.question, config->server_id);
+    init_question(&resume->compare.question, server_id);
     if (ovnha_spool_open(&resume->spool, &resume->err) != OVNHA_OK) {
         fail(resume, FEEDER_UNUSABLE);
     } else if (config->ledger) {
         begin_with_ledger(resume);
     } else {
-        begin_with_file(resume);
+        begin_with_file(resume, active_schema);
     }
     return resume;
 }
@@ -484,5 +486,6 @@ void feeder_resume_free(struct feeder_resume *resume)
     feeder_scan_free(&resume->scan);
     feeder_rows_free(&resume->rows);
     feeder_file_close(&resume->file);
+    json_decref(resume->request);
     free(resume);
 }

@@ -48,20 +48,18 @@ struct feeder_summary {
     struct feeder_changes changes;
 };
 
-/* All of this must remain valid. */
-struct feeder_resume_config {
-    const char *path;
+/* The same for a session and its resume.  All of this must remain valid. */
+struct feeder_config {
+    const char *path, *database;
     const struct feeder_ledger *ledger; /* or NULL; with one, `path` is only a name */
     const uint8_t *key;                 /* for a file, or NULL for a new key */
-    bool full;
-    const json_t *request; /* the replica's */
-    json_t *active_schema;
-    const char *server_id;
+    bool hold, full;
     struct gate_buffer *to_active, *to_replica;
 };
 
 struct feeder_resume {
-    struct feeder_resume_config config;
+    struct feeder_config config;
+    json_t *request; /* the replica's */
     enum feeder_step step;
     struct feeder_summary summary;
     enum feeder_failure failure; /* with FEEDER_FAILED, like `err` */
@@ -81,7 +79,9 @@ struct feeder_resume {
     struct feeder_extent message; /* the last one in `spool` */
 };
 
-struct feeder_resume *feeder_resume_new(const struct feeder_resume_config *config);
+struct feeder_resume *feeder_resume_new(const struct feeder_config *config,
+                                        json_t *request, json_t *active_schema,
+                                        const char *server_id);
 void feeder_resume_free(struct feeder_resume *resume);
 
 /* Does a small amount of work.  Returns false if there was none to do. */

@@ -67,21 +67,9 @@ static bool has_all_tables(const json_t *requested, const json_t *schema)
 
 static void start_resume(struct feeder_session *session, json_t *request)
 {
-    const struct feeder_resume_config config = {
-        .path = session->config.path,
-        .ledger = session->config.ledger,
-        .key = session->config.key,
-        .full = session->config.full,
-        .request = request,
-        .active_schema = session->schema,
-        .server_id = json_string_value(session->server_id),
-        .to_active = session->config.to_active,
-        .to_replica = session->config.to_replica,
-    };
-
     clear(&session->replica.message);
-    replace(&session->monitor_request, request);
-    session->resume = feeder_resume_new(&config);
+    session->resume = feeder_resume_new(&session->config, request, session->schema,
+                                        json_string_value(session->server_id));
     session->state = FEEDER_STATE_COMPARING;
 }
 
@@ -374,7 +362,6 @@ void feeder_session_free(struct feeder_session *session)
     clear(&session->deferred);
     json_decref(session->server_id_request);
     json_decref(session->schema_request);
-    json_decref(session->monitor_request);
     json_decref(session->server_id);
     json_decref(session->schema);
 }

@@ -17,17 +17,9 @@ enum feeder_state {
     FEEDER_STATE_FAILED, /* the connections must be closed */
 };
 
-struct feeder_session_config {
-    const char *path, *database;
-    const struct feeder_ledger *ledger; /* or NULL; as for a resume */
-    const uint8_t *key;                 /* as for a resume */
-    bool hold, full;
-    struct gate_buffer *to_active, *to_replica;
-};
-
 /* Initialize `config`, and leave the rest zero.  Must not be copied. */
 struct feeder_session {
-    struct feeder_session_config config;
+    struct feeder_config config;
     enum feeder_state state;
     uint64_t progress;           /* increases unless the session is waiting */
     enum feeder_failure failure; /* with FEEDER_STATE_FAILED, like `err` */
@@ -38,7 +30,7 @@ struct feeder_session {
 
     struct feeder_input active, replica;
     struct gate_buffer deferred; /* messages that must follow the reply */
-    json_t *server_id_request, *schema_request, *monitor_request;
+    json_t *server_id_request, *schema_request;
     json_t *server_id, *schema;   /* of the active server */
     struct feeder_resume *resume; /* or NULL */
 };

@@ -381,7 +381,7 @@ static void open_session(int replica, int active, const struct feeder_ledger *le
     link->replica.socket = (struct gate_socket){.fd = replica, .ready = on_replica_ready};
     link->active.socket = (struct gate_socket){.fd = active, .ready = on_active_ready};
     link->active.blocked = true;
-    link->session.config = (struct feeder_session_config){
+    link->session.config = (struct feeder_config){
         .path = ledger ? "the relay" : options->database,
         .ledger = ledger,
         .key = has_kept_key ? kept_key : NULL,

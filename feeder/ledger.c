@@ -37,11 +37,10 @@ static const struct feeder_patch *patch_at(const struct feeder_ledger *ledger,
     return offset < 0 ? &ledger->patches[-offset - 1] : NULL;
 }
 
-static void put_stored(struct feeder_ledger *ledger, struct feeder_extent extent,
-                       struct gate_buffer *output)
+/* Appends a text that has just been loaded. */
+static void put(struct feeder_ledger *ledger, struct feeder_text text,
+                struct gate_buffer *output)
 {
-    const struct feeder_text text = feeder_store_load(&ledger->store, extent);
-
     gate_buffer_append(output, text.bytes, text.length);
     require(ledger, true);
 }
@@ -56,7 +55,7 @@ static struct feeder_text load(struct feeder_ledger *ledger, const struct feeder
 
     for (const struct feeder_patch *patch; (patch = patch_at(ledger, version.offset));
          n++) {
-        put_stored(ledger, patch->difference, &texts);
+        put(ledger, feeder_store_load(&ledger->store, patch->difference), &texts);
         version.offset = patch->older;
     }
     const struct feeder_text whole = feeder_store_load(&ledger->store, version);
@@ -339,22 +338,13 @@ void feeder_ledger_finish_hashes(struct feeder_ledger *ledger)
  * Sending changes.
  */
 
-static void put_version(struct feeder_ledger *ledger, const struct feeder_row *row,
-                        struct feeder_extent version, struct gate_buffer *output)
-{
-    const struct feeder_text text = load(ledger, row, version);
-
-    gate_buffer_append(output, text.bytes, text.length);
-    require(ledger, true);
-}
-
 static void put_difference(struct feeder_ledger *ledger,
                            const struct feeder_change *change, struct gate_buffer *output)
 {
     const struct feeder_row *row = &ledger->rows.row[change->row];
     struct gate_buffer copy = {0};
 
-    put_version(ledger, row, change->old, &copy);
+    put(ledger, load(ledger, row, change->old), &copy);
     struct feeder_values new = load_values(ledger, row);
     struct feeder_values old = feeder_values_of(new.table, feeder_text_of(&copy));
 
@@ -373,10 +363,10 @@ void feeder_ledger_format(struct feeder_ledger *ledger,
         gate_buffer_append_text(output, "{\"delete\":null");
     } else if (change->old.length == 0) {
         gate_buffer_append_text(output, "{\"insert\":");
-        put_version(ledger, row, row->text, output);
+        put(ledger, load(ledger, row, row->text), output);
     } else if (change->difference.length > 0) {
         gate_buffer_append_text(output, "{\"modify\":");
-        put_stored(ledger, change->difference, output);
+        put(ledger, feeder_store_load(&ledger->store, change->difference), output);
     } else {
         gate_buffer_append_text(output, "{\"modify\":");
         put_difference(ledger, change, output);

@@ -26,11 +26,8 @@ static void toggle_term(struct feeder_digest *digest, struct feeder_mac term)
 
 void feeder_digest_init(struct feeder_digest *digest, const json_t *schema)
 {
-    char *text = json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS);
+    char *text = gate_check_memory(json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS));
 
-    if (!text) {
-        gate_fatal("out of memory");
-    }
     aes128_set_encrypt_key(&digest->key, format);
     digest->sum =
         add(digest, (struct feeder_mac){0}, (struct feeder_text){text, strlen(text)});

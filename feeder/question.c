@@ -62,11 +62,9 @@ static json_int_t get_integer(const json_t *object, const char *name)
 
 char *feeder_json_to_line(json_t *json)
 {
-    char *text = json_dumps(json, JSON_COMPACT | JSON_ENSURE_ASCII | JSON_ENCODE_ANY);
+    char *text = gate_check_memory(
+        json_dumps(json, JSON_COMPACT | JSON_ENSURE_ASCII | JSON_ENCODE_ANY));
 
-    if (!text) {
-        gate_fatal("out of memory");
-    }
     json_decref(json);
     return text;
 }

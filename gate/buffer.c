@@ -17,10 +17,7 @@ static void make_room(struct gate_buffer *buffer, size_t needed)
     if (needed > buffer->capacity) {
         const size_t capacity = needed + buffer->length / 2;
 
-        buffer->memory = realloc(buffer->memory, capacity);
-        if (!buffer->memory) {
-            gate_fatal("out of memory");
-        }
+        buffer->memory = gate_check_memory(realloc(buffer->memory, capacity));
         total += capacity - buffer->capacity;
         buffer->capacity = capacity;
     }

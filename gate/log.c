@@ -78,14 +78,17 @@ void gate_fatal(const char *format, ...)
     exit(EXIT_FAILURE);
 }
 
-void *gate_alloc(size_t size)
+void *gate_check_memory(void *memory)
 {
-    void *memory = calloc(1, size);
-
     if (!memory) {
         gate_fatal("out of memory");
     }
     return memory;
+}
+
+void *gate_alloc(size_t size)
+{
+    return gate_check_memory(calloc(1, size));
 }
 
 void *gate_reserve(void *array, size_t *capacity, size_t n, size_t size)
@@ -94,10 +97,5 @@ void *gate_reserve(void *array, size_t *capacity, size_t n, size_t size)
         return array;
     }
     *capacity = n + *capacity / 2;
-    void *larger = reallocarray(array, *capacity, size);
-
-    if (!larger) {
-        gate_fatal("out of memory");
-    }
-    return larger;
+    return gate_check_memory(reallocarray(array, *capacity, size));
 }

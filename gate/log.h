@@ -20,6 +20,9 @@ const char *gate_last_warning(void);
  * the memory of this process. */
 _Noreturn void gate_fatal(const char *format, ...) OVNHA_PRINTF(1, 2);
 
+/* Returns the result of an allocation, or exits if that is NULL. */
+void *gate_check_memory(void *memory);
+
 /* Returns zeroed memory, or exits. */
 void *gate_alloc(size_t size);
 

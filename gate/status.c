@@ -43,11 +43,8 @@ char *gate_status_text(const char *database)
         "last_error", gate_last_warning(),
         "replicas", gate_replicas_to_json(clients.released));
     /* clang-format on */
-    char *text = json_dumps(status, JSON_COMPACT);
+    char *text = gate_check_memory(json_dumps(status, JSON_COMPACT));
 
     json_decref(status);
-    if (!text) {
-        gate_fatal("out of memory");
-    }
     return text;
 }

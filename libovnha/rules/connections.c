@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/rows.h>
+#include "libovnha/base/json_member.h"
+#include "row_owner.h"
 
 #define APPLIED_KEY  "ovnha-applied"
 #define DEFAULT_PORT 6640
@@ -22,16 +23,7 @@ static const char *or_empty(const char *text)
 
 const char *ovnha_connection_key(json_t *row, const char *column, const char *key)
 {
-    json_t *pairs = json_array_get(json_object_get(row, column), 1);
-
-    for (size_t i = 0; i < json_array_size(pairs); i++) {
-        json_t *pair = json_array_get(pairs, i);
-
-        if (strcmp(or_empty(json_string_value(json_array_get(pair, 0))), key) == 0) {
-            return or_empty(json_string_value(json_array_get(pair, 1)));
-        }
-    }
-    return "";
+    return or_empty(ovnha_rows_map_value(json_object_get(row, column), key));
 }
 
 static const char *external_id(json_t *row, const char *key)
@@ -68,7 +60,7 @@ void ovnha_connection_parse(json_t *row, struct ovnha_connection *connection)
 {
     ovnha_connection_parse_target(or_empty(ovnha_rows_target(row)), connection);
     connection->owner = external_id(row, OVNHA_ROWS_OWNER_KEY);
-    connection->role = or_empty(json_string_value(json_object_get(row, "role")));
+    connection->role = ovnha_json_string_or_empty(row, "role");
     connection->read_only = json_is_true(json_object_get(row, "read_only"));
 }
 
@@ -312,16 +304,6 @@ static void plan_listener(struct plan *plan, const struct ovnha_listener_spec *s
     }
 }
 
-static bool is_kept(const struct plan *plan, const json_t *row)
-{
-    for (size_t i = 0; i < json_array_size(plan->kept); i++) {
-        if (json_array_get(plan->kept, i) == row) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* This includes the replication listeners of earlier versions, and the rows of a resource
  * that served this database under another name.  OVSDB deletes an unreferenced row. */
 static void remove_obsolete_rows(struct plan *plan)
@@ -331,7 +313,8 @@ static void remove_obsolete_rows(struct plan *plan)
     for (size_t i = 0; i < json_array_size(plan->rows); i++) {
         json_t *row = json_array_get(plan->rows, i);
 
-        if (external_id(row, OVNHA_ROWS_OWNER_KEY)[0] && !is_kept(plan, row)) {
+        if (external_id(row, OVNHA_ROWS_OWNER_KEY)[0] &&
+            !ovnha_json_contains(plan->kept, row)) {
             json_array_append(uuids, json_object_get(row, "_uuid"));
         }
     }

@@ -94,10 +94,13 @@ static bool is_container(const xmlNode *resource, const char *unused)
            has_agent(resource, ":heartbeat:rkt");
 }
 
-static bool is_instance(const xmlNode *element, const char *resource)
+bool ovnha_status_is_instance(const xmlNode *element, const char *resource)
 {
-    const char *id = ovnha_xml_get(element, "id");
+    if (!ovnha_xml_is(element, "resource")) {
+        return false;
+    }
     const size_t length = strlen(resource);
+    const char *id = ovnha_xml_get(element, "id");
 
     return strncmp(id, resource, length) == 0 &&
            (id[length] == '\0' || id[length] == ':');
@@ -105,7 +108,7 @@ static bool is_instance(const xmlNode *element, const char *resource)
 
 static bool has_instance(const xmlNode *bundle, const char *resource)
 {
-    return search(bundle, "resource", is_instance, resource) != NULL;
+    return search(bundle, "resource", ovnha_status_is_instance, resource) != NULL;
 }
 
 const xmlNode *ovnha_bundle_find(const xmlNode *status, const char *resource)

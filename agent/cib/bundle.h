@@ -21,6 +21,9 @@ bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *p
  * In the status XML of crm_mon and crm_simulate.
  */
 
+/* Whether `element` is an instance of `resource`, such as "ovndb" or "ovndb:2". */
+bool ovnha_status_is_instance(const xmlNode *element, const char *resource);
+
 /* The <bundle> below `status` that contains `resource`, or NULL. */
 const xmlNode *ovnha_bundle_find(const xmlNode *status, const char *resource);
 /* The node that runs a <replica>'s container, or "". */

@@ -68,18 +68,6 @@ bool ovnha_status_element_is_managed(const xmlNode *element)
     return true;
 }
 
-bool ovnha_status_is_instance(const xmlNode *element, const char *resource)
-{
-    if (!ovnha_xml_is(element, "resource")) {
-        return false;
-    }
-    const size_t length = strlen(resource);
-    const char *id = ovnha_xml_get(element, "id");
-
-    return strncmp(id, resource, length) == 0 &&
-           (id[length] == '\0' || id[length] == ':');
-}
-
 /* Returns the <node> child of 'parent' that has the given name, or NULL. */
 static const xmlNode *find_node(const xmlNode *parent, const char *name)
 {

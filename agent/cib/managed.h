@@ -34,9 +34,6 @@ bool ovnha_status_in_maintenance_mode(const xmlNode *status);
  * it.  Does not consider the maintenance mode of the cluster. */
 bool ovnha_status_element_is_managed(const xmlNode *element);
 
-/* Whether 'element' is an instance of 'resource', such as "ovndb" or "ovndb:2". */
-bool ovnha_status_is_instance(const xmlNode *element, const char *resource);
-
 /* Considers the cluster, 'node', the containers of 'resource', and its instances on
  * 'node'.  A setting on the primitive thus has no effect where no instance runs. */
 bool ovnha_managed_in_status(const xmlNode *status, const char *resource,

@@ -134,13 +134,6 @@ static bool local_ring_lacks_quorum(const struct ovnha_provider *p)
     return local_of(p)->ring && ovnha_ring_lacks_quorum(local_of(p)->ring);
 }
 
-static enum ovnha_result local_read_nodes(const struct ovnha_provider *p,
-                                          struct ovnha_cluster_nodes *nodes,
-                                          struct ovnha_err *err)
-{
-    return ovnha_nodes_read(p->context, nodes, err);
-}
-
 static enum ovnha_result local_look_up_nodes(const struct ovnha_provider *p, int ms,
                                              struct ovnha_err *err)
 {
@@ -277,7 +270,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .ring_untrack = local_ring_untrack,
     .ring_dispatch = local_ring_dispatch,
     .ring_lacks_quorum = local_ring_lacks_quorum,
-    .read_nodes = local_read_nodes,
+    .read_nodes = ovnha_nodes_read,
     .look_up_nodes = local_look_up_nodes,
     .refresh_nodes = local_refresh_nodes,
 

@@ -132,7 +132,7 @@ struct ovnha_provider_class {
     bool (*ring_lacks_quorum)(const struct ovnha_provider *p);
 
     /* The result of the last lookup of the configured nodes, or OVNHA_ERR_MISSING. */
-    enum ovnha_result (*read_nodes)(const struct ovnha_provider *p,
+    enum ovnha_result (*read_nodes)(const struct ovnha_context *context,
                                     struct ovnha_cluster_nodes *nodes,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
     /* Blocks for up to `ms`.  OVNHA_ERR_UNAVAILABLE if there is no cluster here. */

@@ -123,13 +123,6 @@ static bool remote_ring_lacks_quorum(const struct ovnha_provider *p)
     return remote_of(p)->events.ring_lacks_quorum;
 }
 
-static enum ovnha_result remote_read_nodes(const struct ovnha_provider *p,
-                                           struct ovnha_cluster_nodes *nodes,
-                                           struct ovnha_err *err)
-{
-    return ovnha_nodes_read(p->context, nodes, err);
-}
-
 enum ovnha_result ovnha_proxy_look_up_nodes(const struct ovnha_context *context,
                                             bool again, int ms, struct ovnha_err *err)
 {
@@ -438,7 +431,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .ring_untrack = remote_ring_untrack,
     .ring_dispatch = remote_ring_dispatch,
     .ring_lacks_quorum = remote_ring_lacks_quorum,
-    .read_nodes = remote_read_nodes,
+    .read_nodes = ovnha_nodes_read,
     .look_up_nodes = remote_look_up_nodes,
     .refresh_nodes = remote_refresh_nodes,
 

@@ -563,13 +563,6 @@ MOCK(enum ovnha_result, ovnha_nodes_run_lookup, const struct ovnha_context *cont
     return OVNHA_OK;
 }
 
-static enum ovnha_result read_nodes(const struct ovnha_provider *p,
-                                    struct ovnha_cluster_nodes *nodes,
-                                    struct ovnha_err *err)
-{
-    return ovnha_nodes_read(p->context, nodes, err);
-}
-
 static enum ovnha_result look_up_nodes(const struct ovnha_provider *p, int ms,
                                        struct ovnha_err *err)
 {
@@ -715,7 +708,7 @@ const struct ovnha_provider_class simulated_provider = {
     .ring_untrack = ring_untrack,
     .ring_dispatch = ring_dispatch,
     .ring_lacks_quorum = ring_lacks_quorum,
-    .read_nodes = read_nodes,
+    .read_nodes = ovnha_nodes_read,
     .look_up_nodes = look_up_nodes,
     .refresh_nodes = refresh_nodes,
 

@@ -58,7 +58,8 @@ static void read_again(struct resident *r)
 {
     struct ovnha_cluster_nodes nodes;
     struct ovnha_err err;
-    const bool known = r->cluster->ops->read_nodes(r->cluster, &nodes, &err) == OVNHA_OK;
+    const bool known =
+        r->cluster->ops->read_nodes(r->cluster->context, &nodes, &err) == OVNHA_OK;
 
     if (known) {
         take_nodes(r, &nodes);
@@ -110,12 +111,14 @@ static void look_up(void *aux)
 enum ovnha_result ovnha_resident_know_nodes(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_cluster_nodes nodes;
-    enum ovnha_result result = r->cluster->ops->read_nodes(r->cluster, &nodes, err);
+    enum ovnha_result result =
+        r->cluster->ops->read_nodes(r->cluster->context, &nodes, err);
 
     if (result != OVNHA_OK) {
         result = r->cluster->ops->look_up_nodes(r->cluster, FIRST_LOOK_UP_MS, err);
-        result = result == OVNHA_OK ? r->cluster->ops->read_nodes(r->cluster, &nodes, err)
-                                    : result;
+        result = result == OVNHA_OK
+                     ? r->cluster->ops->read_nodes(r->cluster->context, &nodes, err)
+                     : result;
     }
     if (result != OVNHA_OK) {
         return result;

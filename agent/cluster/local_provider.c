@@ -110,12 +110,7 @@ static enum ovnha_result local_quorum_dispatch(const struct ovnha_provider *p,
 static enum ovnha_result local_ring_track(const struct ovnha_provider *p, int *fd,
                                           struct ovnha_err *err)
 {
-    const enum ovnha_result result = ovnha_ring_open(&local_of(p)->ring, err);
-
-    if (result == OVNHA_OK) {
-        *fd = ovnha_ring_fd(local_of(p)->ring);
-    }
-    return result;
+    return ovnha_ring_open(&local_of(p)->ring, fd, err);
 }
 
 static void local_ring_untrack(const struct ovnha_provider *p)

@@ -134,7 +134,8 @@ static cs_error_t connect_ring(struct ovnha_ring *ring)
     return error;
 }
 
-enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *err)
+enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, int *fd,
+                                  struct ovnha_err *err)
 {
     *ring = calloc(1, sizeof **ring);
     if (!*ring) {
@@ -147,6 +148,9 @@ enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *er
         ovnha_ring_close(*ring);
         *ring = NULL;
         return ovnha_corosync_fail(err, error, "track the members of Corosync's ring");
+    }
+    if (cmap_fd_get((*ring)->cmap, fd) != CS_OK) {
+        *fd = -1;
     }
     return OVNHA_OK;
 }
@@ -161,13 +165,6 @@ void ovnha_ring_close(struct ovnha_ring *ring)
     }
     discard_count(ring);
     free(ring);
-}
-
-int ovnha_ring_fd(const struct ovnha_ring *ring)
-{
-    int fd = -1;
-
-    return cmap_fd_get(ring->cmap, &fd) == CS_OK ? fd : -1;
 }
 
 bool ovnha_ring_dispatch(struct ovnha_ring *ring)

@@ -17,12 +17,10 @@
 
 struct ovnha_ring;
 
-enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring,
+/* *fd becomes readable when the members change. */
+enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, int *fd,
                                   struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_ring_close(struct ovnha_ring *ring);
-
-/* Becomes readable when the members change. */
-int ovnha_ring_fd(const struct ovnha_ring *ring);
 
 /* Reads the changes.  Returns false if the connection to Corosync is lost. */
 bool ovnha_ring_dispatch(struct ovnha_ring *ring);

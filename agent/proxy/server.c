@@ -72,7 +72,7 @@ static enum ovnha_result open_socket(const struct ovnha_context *context, int *f
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     char path[OVNHA_WIRE_PATH_SIZE];
 
-    ovnha_wire_path(context, path);
+    ovnha_context_path(context, OVNHA_STATE_PROXY_SOCKET, path);
     if (!ovnha_text_copy(address.sun_path, sizeof address.sun_path, path)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "the socket path %s is too long: use a shorter resource ID",

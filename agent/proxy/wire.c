@@ -28,11 +28,6 @@ static const char *const result_names[] = {
     [OVNHA_ERR_CONFLICT] = "conflict",
 };
 
-void ovnha_wire_path(const struct ovnha_context *context, char path[OVNHA_WIRE_PATH_SIZE])
-{
-    ovnha_context_path(context, OVNHA_STATE_PROXY_SOCKET, path);
-}
-
 bool ovnha_wire_init(struct ovnha_wire *wire, int fd)
 {
     *wire = (struct ovnha_wire){.fd = fd, .input = ovnha_json_stream_new()};
@@ -49,7 +44,7 @@ enum ovnha_result ovnha_wire_connect(struct ovnha_wire *wire,
     const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     char path[OVNHA_WIRE_PATH_SIZE];
 
-    ovnha_wire_path(context, path);
+    ovnha_context_path(context, OVNHA_STATE_PROXY_SOCKET, path);
     if (ovnha_wire_init(wire, fd) && fd >= 0 && ovnha_unix_connect(fd, path) == 0) {
         return OVNHA_OK;
     }

@@ -39,8 +39,6 @@ struct ovnha_wire {
 #define OVNHA_WIRE_CLOSED ((struct ovnha_wire){.fd = -1})
 
 #define OVNHA_WIRE_PATH_SIZE (OVNHA_PATH_SIZE + 16)
-void ovnha_wire_path(const struct ovnha_context *context,
-                     char path[OVNHA_WIRE_PATH_SIZE]);
 
 /* Takes ownership of `fd`.  Returns false, with the wire closed, if out of memory. */
 bool ovnha_wire_init(struct ovnha_wire *wire, int fd);

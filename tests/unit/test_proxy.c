@@ -431,7 +431,7 @@ static void test_wire_format(void **state)
     struct stat status;
 
     (void)state;
-    ovnha_wire_path(&context, path);
+    ovnha_context_path(&context, OVNHA_STATE_PROXY_SOCKET, path);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_mode & 0777, 0600);
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);

@@ -15,10 +15,10 @@ static const struct ovnha_overview_db *
 find_active_southbound(const struct ovnha_overview *all)
 {
     for (size_t i = 0; i < all->n_nodes; i++) {
-        for (size_t k = 0; all->node[i].serving && k < all->node[i].n_dbs; k++) {
-            if (ovnha_is(all->node[i].db[k].name, "sb")) {
-                return &all->node[i].db[k];
-            }
+        const struct ovnha_overview_db *sb = ovnha_overview_db(&all->node[i], "sb");
+
+        if (sb && all->node[i].serving) {
+            return sb;
         }
     }
     return NULL;

@@ -31,16 +31,10 @@ bool ovnha_serves_other_clients(const char *resource, const char *database)
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&overview->cluster);
     const struct ovnha_overview_node *node =
         active ? ovnha_overview_node(overview, active->name) : NULL;
-    bool serves = false;
+    const struct ovnha_overview_db *db = ovnha_overview_db(node, database);
+    const bool serves = db && strcmp(db->state, "active") == 0 && !db->unwritable &&
+                        strcmp(db->service.state, "served") == 0;
 
-    for (size_t i = 0; node && i < node->n_dbs; i++) {
-        const struct ovnha_overview_db *db = &node->db[i];
-
-        if (strcmp(db->name, database) == 0) {
-            serves = strcmp(db->state, "active") == 0 && !db->unwritable &&
-                     strcmp(db->service.state, "served") == 0;
-        }
-    }
     ovnha_overview_free(overview);
     return serves;
 }

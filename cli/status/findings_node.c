@@ -514,14 +514,9 @@ static void judge_sync(const struct ovnha_overview *o,
 /* ovn-northd also reports "standby" while it cannot ask for its lock. */
 static bool can_grant_lock(const struct ovnha_overview_node *node)
 {
-    for (size_t i = 0; i < node->n_dbs; i++) {
-        const struct ovnha_overview_db *db = &node->db[i];
+    const struct ovnha_overview_db *sb = ovnha_overview_db(node, "sb");
 
-        if (strcmp(db->name, "sb") == 0) {
-            return db->answered && strcmp(db->state, "active") == 0 && !node->restarting;
-        }
-    }
-    return false;
+    return sb && sb->answered && strcmp(sb->state, "active") == 0 && !node->restarting;
 }
 
 /* On the active node.  An ovn-northd that computes reports no status, which is normal. */

@@ -52,14 +52,11 @@ static bool same_server(const struct pair *p)
     return same_node(p) && same_db(p);
 }
 
-static const char *presence_of(const struct ovnha_overview_node *node, const char *db)
+static const char *presence_of(const struct ovnha_overview_node *node, const char *name)
 {
-    for (size_t i = 0; i < node->n_dbs; i++) {
-        if (db && is(node->db[i].name, db)) {
-            return node->db[i].presence;
-        }
-    }
-    return "";
+    const struct ovnha_overview_db *db = ovnha_overview_db(node, name);
+
+    return db ? db->presence : "";
 }
 
 /* A server that is not running and a foreign one need different repairs. */
@@ -72,12 +69,9 @@ static bool same_presence(const struct pair *p)
 /* A hung disk blocks the server of that file, and ovnha then kills all servers. */
 static bool file_blocks_server(const struct pair *p)
 {
-    for (size_t i = 0; same_node(p) && i < p->cause_node->n_dbs; i++) {
-        if (is(p->cause_node->db[i].name, p->cause->db)) {
-            return !p->cause_node->db[i].answered;
-        }
-    }
-    return false;
+    const struct ovnha_overview_db *db = ovnha_overview_db(p->cause_node, p->cause->db);
+
+    return same_node(p) && db && !db->answered;
 }
 
 static bool cause_is_promoted(const struct pair *p)
@@ -104,12 +98,10 @@ static bool source_is_down(const struct pair *p)
 {
     for (size_t i = 0; i < p->o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &p->o->node[i];
+        const struct ovnha_overview_db *db = ovnha_overview_db(node, p->effect->db);
 
-        for (size_t d = 0; d < node->n_dbs && node != p->cause_node; d++) {
-            if (p->effect->db && is(node->db[d].name, p->effect->db) &&
-                is(node->db[d].link, "replicating")) {
-                return false;
-            }
+        if (node != p->cause_node && db && is(db->link, "replicating")) {
+            return false;
         }
     }
     return cause_is_promoted(p) && same_db(p);
@@ -306,15 +298,9 @@ static bool stop_failed_there(const struct pair *p)
 
 static bool failed_before_damage_was_found(const struct pair *p)
 {
-    for (size_t d = 0; d < p->cause_node->n_dbs; d++) {
-        const struct ovnha_overview_db *db = &p->cause_node->db[d];
+    const struct ovnha_overview_db *db = ovnha_overview_db(p->cause_node, p->cause->db);
 
-        if (is(db->name, p->cause->db) &&
-            ovnha_damage_explains(p->o, p->cause_node, db, p->effect->failure)) {
-            return true;
-        }
-    }
-    return false;
+    return db && ovnha_damage_explains(p->o, p->cause_node, db, p->effect->failure);
 }
 
 static bool same_failure(const struct pair *p)

@@ -285,6 +285,10 @@ void ovnha_overview_free(struct ovnha_overview *overview);
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
                                                 const char *name);
 
+/* NULL if `node` has not reported that database, or if an argument is NULL. */
+struct ovnha_overview_db *ovnha_overview_db(const struct ovnha_overview_node *node,
+                                            const char *name);
+
 /* By Pacemaker, or by its helper where that does not answer. */
 bool ovnha_overview_is_active(const struct ovnha_overview *overview,
                               const struct ovnha_overview_node *node);

@@ -116,16 +116,6 @@ static void ask_name(struct ovnha_overview *overview)
     }
 }
 
-static bool has_reported_gate(const struct ovnha_overview_node *node, const char *db)
-{
-    for (size_t i = 0; node && i < node->n_dbs; i++) {
-        if (strcmp(node->db[i].name, db) == 0 && node->db[i].gate.configured) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A gate outlives its daemon, and the parameters that it was started for. */
 static void ask_gate(struct ovnha_overview *overview, const char *db)
 {
@@ -225,7 +215,10 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     }
     ignore_future_backups(overview);
     for (size_t i = 0; i < ovnha_n_databases && overview->resource[0]; i++) {
-        if (!has_reported_gate(self, ovnha_databases[i].name)) {
+        const struct ovnha_overview_db *db =
+            ovnha_overview_db(self, ovnha_databases[i].name);
+
+        if (!db || !db->gate.configured) {
             ask_gate(overview, ovnha_databases[i].name);
         }
     }

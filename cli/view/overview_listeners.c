@@ -6,23 +6,12 @@
 
 #include <ovnha/text.h>
 
-static struct ovnha_overview_db *find_db(struct ovnha_overview_node *node,
-                                         const struct ovnha_database *database)
-{
-    for (size_t i = 0; i < node->n_dbs; i++) {
-        if (strcmp(node->db[i].name, database->name) == 0) {
-            return &node->db[i];
-        }
-    }
-    return NULL;
-}
-
 /* A busy server is not worth waiting for, and a disconnected replica has stale rows. */
 static bool is_worth_asking(const struct ovnha_overview *overview,
                             const struct ovnha_database *database)
 {
     struct ovnha_overview_node *self = ovnha_overview_node(overview, overview->self);
-    const struct ovnha_overview_db *db = self ? find_db(self, database) : NULL;
+    const struct ovnha_overview_db *db = ovnha_overview_db(self, database->name);
 
     if (!db) {
         return self && ovnha_overview_runs(overview, self);
@@ -40,7 +29,7 @@ static void show_actual_listener(struct ovnha_overview *overview,
 
     for (size_t k = 0; listener && !listener->is_ours && k < overview->n_nodes; k++) {
         struct ovnha_overview_db *db =
-            find_db(&overview->node[k], params->settings.db[i].database);
+            ovnha_overview_db(&overview->node[k], params->settings.db[i].database->name);
 
         if (db && db->clients[0]) {
             ovnha_text_copy(db->clients, sizeof db->clients,

@@ -11,6 +11,7 @@
 
 #include "bundle.h"
 #include "cli/base/text_codes.h"
+#include "libovnha/base/json_member.h"
 #include "vip.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
@@ -19,6 +20,17 @@ struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *ove
     for (size_t i = 0; i < overview->n_nodes; i++) {
         if (strcmp(overview->node[i].name, name) == 0) {
             return (struct ovnha_overview_node *)&overview->node[i];
+        }
+    }
+    return NULL;
+}
+
+struct ovnha_overview_db *ovnha_overview_db(const struct ovnha_overview_node *node,
+                                            const char *name)
+{
+    for (size_t i = 0; node && name && i < node->n_dbs; i++) {
+        if (strcmp(node->db[i].name, name) == 0) {
+            return (struct ovnha_overview_db *)&node->db[i];
         }
     }
     return NULL;
@@ -345,23 +357,20 @@ static void take_slow(struct ovnha_overview_gate *gate, json_t *from)
 
 static void take_gate(struct ovnha_overview_node *node, json_t *from)
 {
-    char name[OVNHA_OVERVIEW_WORD];
+    struct ovnha_overview_db *db =
+        ovnha_overview_db(node, ovnha_json_string(from, "name"));
 
-    WORD(from, "name", name);
-    for (size_t i = 0; i < node->n_dbs; i++) {
-        struct ovnha_overview_gate *gate = &node->db[i].gate;
-
-        if (strcmp(node->db[i].name, name) == 0) {
-            *gate = (struct ovnha_overview_gate){.configured = true,
-                                                 .running = flag(from, "running"),
-                                                 .restarts = number(from, "restarts"),
-                                                 .clients = number(from, "clients"),
-                                                 .held_ms = number(from, "held-ms")};
-            gate->tls_rejected = flag(from, "tls-rejected");
-            take_list(&gate->bypassing, json_object_get(from, "bypass"));
-            take_list(&gate->unserved, json_object_get(from, "not-served"));
-            take_slow(gate, json_object_get(from, "slow"));
-        }
+    if (db) {
+        db->gate =
+            (struct ovnha_overview_gate){.configured = true,
+                                         .running = flag(from, "running"),
+                                         .tls_rejected = flag(from, "tls-rejected"),
+                                         .restarts = number(from, "restarts"),
+                                         .clients = number(from, "clients"),
+                                         .held_ms = number(from, "held-ms")};
+        take_list(&db->gate.bypassing, json_object_get(from, "bypass"));
+        take_list(&db->gate.unserved, json_object_get(from, "not-served"));
+        take_slow(&db->gate, json_object_get(from, "slow"));
     }
 }
 
@@ -481,16 +490,12 @@ static void take_lag(struct ovnha_overview *overview, json_t *replica)
                     &database, "stream", &stream, "sent", &sent, "late-ms", &late) != 0) {
         return;
     }
-    struct ovnha_overview_node *node = ovnha_overview_node(overview, name);
+    struct ovnha_overview_db *db =
+        ovnha_overview_db(ovnha_overview_node(overview, name), database);
 
-    for (size_t i = 0; node && i < node->n_dbs; i++) {
-        struct ovnha_overview_db *db = &node->db[i];
-
-        if (strcmp(db->name, database) == 0 && strcmp(db->stream, stream) == 0 &&
-            db->read >= 0) {
-            db->lag_bytes = sent > db->read ? sent - db->read : 0;
-            db->lag_ms = late;
-        }
+    if (db && strcmp(db->stream, stream) == 0 && db->read >= 0) {
+        db->lag_bytes = sent > db->read ? sent - db->read : 0;
+        db->lag_ms = late;
     }
 }
 

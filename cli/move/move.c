@@ -20,14 +20,13 @@ static bool followers_are_there(const struct ovnha_cli_cluster *before,
 {
     for (size_t i = 0; i < now->n_resources; i++) {
         const struct ovnha_cli_resource *one = &now->resource[i];
+        const struct ovnha_cli_resource *was =
+            ovnha_cli_cluster_resource(before, one->id);
 
-        for (size_t b = 0; b < before->n_resources && one->with_promoted; b++) {
-            if (strcmp(before->resource[b].id, one->id) == 0 &&
-                before->resource[b].n_on > 0 &&
-                (one->n_on != 1 || strcmp(one->on[0], to) != 0)) {
-                snprintf(why, 300, "%s is not running on %s yet", one->id, to);
-                return false;
-            }
+        if (one->with_promoted && was && was->n_on > 0 &&
+            (one->n_on != 1 || strcmp(one->on[0], to) != 0)) {
+            snprintf(why, 300, "%s is not running on %s yet", one->id, to);
+            return false;
         }
     }
     return true;
@@ -93,12 +92,12 @@ static const struct ovnha_cli_failure *new_failure(const struct ovnha_cli_cluste
 {
     for (size_t i = 0; i < now->n_failures; i++) {
         const struct ovnha_cli_failure *f = &now->failure[i];
-        bool matters = strcmp(f->resource, now->db->id) == 0;
+        const struct ovnha_cli_resource *failed =
+            ovnha_cli_cluster_resource(now, f->resource);
+        const bool matters =
+            strcmp(f->resource, now->db->id) == 0 ||
+            (failed && failed->with_promoted && strcmp(f->task, "start") == 0);
 
-        for (size_t k = 0; k < now->n_resources && strcmp(f->task, "start") == 0; k++) {
-            matters |= now->resource[k].with_promoted &&
-                       strcmp(f->resource, now->resource[k].id) == 0;
-        }
         if (matters && !is_known(before, f) && strcmp(f->node, node) == 0) {
             return f;
         }
@@ -247,15 +246,12 @@ void ovnha_cli_move_events(const struct ovnha_cli_cluster *earlier,
     }
     for (size_t i = 0; i < now->n_resources; i++) {
         const struct ovnha_cli_resource *one = &now->resource[i];
+        const struct ovnha_cli_resource *was =
+            ovnha_cli_cluster_resource(earlier, one->id);
         const char *is = one->n_on ? one->on[0] : "";
 
-        for (size_t e = 0; e < earlier->n_resources && one->with_promoted; e++) {
-            const struct ovnha_cli_resource *was = &earlier->resource[e];
-
-            if (strcmp(one->id, was->id) == 0 &&
-                strcmp(was->n_on ? was->on[0] : "", is) != 0) {
-                say(to, is[0] ? "%s is running on %s" : "%s is stopped", one->id, is);
-            }
+        if (one->with_promoted && was && strcmp(was->n_on ? was->on[0] : "", is) != 0) {
+            say(to, is[0] ? "%s is running on %s" : "%s is stopped", one->id, is);
         }
     }
 }

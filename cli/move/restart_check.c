@@ -96,18 +96,15 @@ bool ovnha_restart_needs_switchover(const struct ovnha_cli_cluster *databases,
                                     const char *id, const char *node)
 {
     struct ovnha_cli_cluster view;
-    bool needs = false;
 
     if (!is_active(databases, node)) {
         return false;
     }
     ovnha_cli_cluster_view_on(databases, node, &view);
-    for (size_t i = 0; i < view.n_resources; i++) {
-        const struct ovnha_cli_resource *one = &view.resource[i];
+    const struct ovnha_cli_resource *one = ovnha_cli_cluster_resource(&view, id);
+    const bool needs = one && (one == view.db || one->with_promoted ||
+                               ovnha_cli_is_relay_at_virtual_ip(one));
 
-        needs |= strcmp(one->id, id) == 0 && (one == view.db || one->with_promoted ||
-                                              ovnha_cli_is_relay_at_virtual_ip(one));
-    }
     ovnha_cli_cluster_free_view(&view);
     return needs;
 }

@@ -17,17 +17,10 @@ static bool is_same(const char *a, const char *b)
 static bool is_current(const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_cli_rejection *rejection)
 {
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const struct ovnha_cli_resource *resource = &cluster->resource[i];
+    const struct ovnha_cli_resource *resource =
+        ovnha_cli_cluster_resource(cluster, rejection->resource);
 
-        for (size_t k = 0; k < resource->n_on; k++) {
-            if (is_same(resource->id, rejection->resource) &&
-                is_same(resource->on[k], rejection->node)) {
-                return true;
-            }
-        }
-    }
-    return false;
+    return resource && ovnha_cli_runs_on(resource, rejection->node);
 }
 
 /* Lists the nodes with the same rejection as entry `i`.  Returns false unless that entry
@@ -74,27 +67,24 @@ static void advise(struct ovnha_findings *findings,
                    const struct ovnha_cli_rejection *rejection)
 {
     const char *resource = rejection->resource, *name = find_changed_in_turn(rejection);
+    const struct ovnha_cli_resource *found =
+        ovnha_cli_cluster_resource(cluster, resource);
 
     if (name && cluster->db && is_same(resource, cluster->db->id)) {
         ovnha_advise(
             findings,
             "the node's log has the reason; correct the value: ovnha restart --set %s=VALUE",
             name);
-        return;
+    } else if (found && ovnha_cli_is_relay(found)) {
+        ovnha_advise(findings,
+                     "the node's log has the reason; correct the value: "
+                     "ovnha restart --resource %s --set NAME=VALUE",
+                     resource);
+    } else {
+        ovnha_advise(findings, "the node's log has the reason; correct the value");
+        ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", resource);
+        ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", resource);
     }
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        if (is_same(resource, cluster->resource[i].id) &&
-            ovnha_cli_is_relay(&cluster->resource[i])) {
-            ovnha_advise(
-                findings,
-                "the node's log has the reason; correct the value: ovnha restart --resource %s --set NAME=VALUE",
-                resource);
-            return;
-        }
-    }
-    ovnha_advise(findings, "the node's log has the reason; correct the value");
-    ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", resource);
-    ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", resource);
 }
 
 void ovnha_find_rejected_parameters(struct ovnha_findings *findings,

@@ -64,6 +64,17 @@ ovnha_cli_cluster_node(const struct ovnha_cli_cluster *cluster, const char *name
     return NULL;
 }
 
+const struct ovnha_cli_resource *
+ovnha_cli_cluster_resource(const struct ovnha_cli_cluster *cluster, const char *id)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        if (strcmp(cluster->resource[i].id, id) == 0) {
+            return &cluster->resource[i];
+        }
+    }
+    return NULL;
+}
+
 const char *ovnha_cli_name_in_rules(const struct ovnha_cli_cluster *cluster,
                                     const char *node)
 {

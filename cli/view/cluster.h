@@ -285,6 +285,8 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
 /* NULL when there is none of that name. */
 const struct ovnha_cli_node *
 ovnha_cli_cluster_node(const struct ovnha_cli_cluster *cluster, const char *name);
+const struct ovnha_cli_resource *
+ovnha_cli_cluster_resource(const struct ovnha_cli_cluster *cluster, const char *id);
 const char *ovnha_cli_pairs_get(const struct ovnha_cli_pairs *pairs, const char *name);
 
 /* A meta attribute of the instances: their own, an inherited one or a default; NULL. */

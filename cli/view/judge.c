@@ -272,12 +272,9 @@ static const char *find_expiry(const struct ovnha_cli_cluster *cluster,
                                const char *resource)
 {
     const struct ovnha_cli_resource *found =
-        strcmp(resource, cluster->db->id) == 0 ? cluster->db : NULL;
-
-    for (size_t i = 0; i < cluster->n_resources && !found; i++) {
-        found =
-            strcmp(cluster->resource[i].id, resource) == 0 ? &cluster->resource[i] : NULL;
-    }
+        strcmp(resource, cluster->db->id) == 0
+            ? cluster->db
+            : ovnha_cli_cluster_resource(cluster, resource);
     const char *timeout = found ? ovnha_cli_meta(found, "failure-timeout") : NULL;
 
     return timeout && ovnha_cli_msec(timeout) > 0 ? timeout : NULL;

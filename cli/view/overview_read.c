@@ -12,6 +12,7 @@
 #include "bundle.h"
 #include "cli/base/text_codes.h"
 #include "libovnha/base/json_member.h"
+#include "relay.h"
 #include "vip.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
@@ -148,20 +149,12 @@ static void take_nodes(struct ovnha_overview *o, const struct ovnha_cli_cluster 
 
 static bool is_service(const struct ovnha_cli_cluster *cluster, const char *id)
 {
+    const struct ovnha_cli_resource *one = ovnha_cli_cluster_resource(cluster, id);
+
     if (ovnha_cli_in_bundle(cluster) && strcmp(id, cluster->bundle.id) == 0) {
         return true;
     }
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const struct ovnha_cli_resource *one = &cluster->resource[i];
-
-        if (strcmp(one->id, id) == 0) {
-            return strcmp(one->provider, "ovnha") == 0 &&
-                   (one == ovnha_cli_proxy(cluster) ||
-                    strcmp(one->type, "ovn-northd") == 0 ||
-                    strcmp(one->type, "ovn-relay") == 0);
-        }
-    }
-    return false;
+    return one && (one == ovnha_cli_proxy(cluster) || ovnha_cli_is_service(one));
 }
 
 static void take_service_failures(struct ovnha_overview *o)

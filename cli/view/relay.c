@@ -131,15 +131,11 @@ const char *ovnha_cli_condition(const struct ovnha_cli_cluster *cluster,
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
                           const char *node)
 {
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const struct ovnha_cli_resource *one = &cluster->resource[i];
+    const struct ovnha_cli_resource *one = ovnha_cli_cluster_resource(cluster, id);
 
-        if (strcmp(one->id, id) == 0 && ovnha_cli_is_relay(one)) {
-            return ovnha_cli_condition(cluster, one, node, "degraded") ||
-                   ends_degraded(history_of(cluster, id, node));
-        }
-    }
-    return false;
+    return one && ovnha_cli_is_relay(one) &&
+           (ovnha_cli_condition(cluster, one, node, "degraded") ||
+            ends_degraded(history_of(cluster, id, node)));
 }
 
 static void drop_superseded(struct ovnha_cli_cluster *cluster)

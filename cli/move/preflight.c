@@ -66,16 +66,6 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
  * Which node.
  */
 
-static bool is_address_to_blame(const struct ovnha_findings *refused)
-{
-    for (size_t i = 0; i < refused->n; i++) {
-        if (refused->finding[i].kind == OVNHA_FINDING_VIP_HELD) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* The best of all but `not_this`, and what is to be said of it; "" when there is none,
  * and what is refused of each. */
 static const char *choose(const struct ovnha_cli_cluster *cluster, const char *not_this,
@@ -102,7 +92,7 @@ static const char *choose(const struct ovnha_cli_cluster *cluster, const char *n
             of_best = found;
         }
     }
-    if (!best && !is_address_to_blame(&refused)) {
+    if (!best && !ovnha_findings_include(&refused, OVNHA_FINDING_VIP_HELD)) {
         ovnha_say(f, OVNHA_CRITICAL, "%s", complaint);
     }
     ovnha_findings_take(f, best ? &of_best : &refused, OVNHA_FINE);

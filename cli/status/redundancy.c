@@ -39,15 +39,9 @@ static bool is_healthy(const struct ovnha_overview *o,
 
 static bool prevents_failover(const struct ovnha_findings *findings)
 {
-    for (size_t i = 0; i < findings->n; i++) {
-        const enum ovnha_finding_kind kind = findings->finding[i].kind;
-
-        if (kind == OVNHA_FINDING_NO_SUCCESSOR || kind == OVNHA_FINDING_ALL_BANNED ||
-            kind == OVNHA_FINDING_MAINTENANCE_MODE) {
-            return true;
-        }
-    }
-    return false;
+    return ovnha_findings_include(findings, OVNHA_FINDING_NO_SUCCESSOR) ||
+           ovnha_findings_include(findings, OVNHA_FINDING_ALL_BANNED) ||
+           ovnha_findings_include(findings, OVNHA_FINDING_MAINTENANCE_MODE);
 }
 
 struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,

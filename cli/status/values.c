@@ -56,17 +56,6 @@ static struct ovnha_datum list(bool known, const char *first, size_t apart, size
                                 .sampled = known};
 }
 
-static bool has_finding(const struct ovnha_findings *findings,
-                        enum ovnha_finding_kind kind)
-{
-    for (size_t i = 0; i < findings->n; i++) {
-        if (findings->finding[i].kind == kind) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static struct ovnha_datum members(bool known, const struct ovnha_members *of)
 {
     return list(known, of->member[0].node, sizeof of->member[0], of->n);
@@ -119,7 +108,8 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const struct ovnha_overview_node *gated = ovnha_overview_synchronous_node(o);
     const char *state = gated ? gated->synchronous.state : "";
     const bool synchronous = o->n_synchronous > 0;
-    const bool is_held = has_finding(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
+    const bool is_held =
+        ovnha_findings_include(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
     const struct ovnha_overview_node *backup = find_last_backup(o);
     const struct ovnha_redundancy redundancy = ovnha_judge_redundancy(o, findings);
     const struct ovnha_relay_count relays = ovnha_count_relays(o);
@@ -183,7 +173,8 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"relays.without_database", number(asked ? (int64_t)relays.n_cut_off : -1),
          "ovnha_relays_without_database",
          "Number of running relays that have no database."},
-        {"relays.lost", truth(asked, has_finding(findings, OVNHA_FINDING_RELAYS_LOST)),
+        {"relays.lost",
+         truth(asked, ovnha_findings_include(findings, OVNHA_FINDING_RELAYS_LOST)),
          "ovnha_relays_lost", "Whether no relay of a database serves its clients."},
         {"judgement.serving", truth(o->helper_known, o->serving), NO_METRIC},
         {"judgement.candidacy", text(o->candidacy), NO_METRIC},

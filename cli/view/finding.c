@@ -28,6 +28,17 @@ bool ovnha_finding_has(const struct ovnha_finding *finding,
     return (kinds[finding->kind].traits & trait) != 0;
 }
 
+bool ovnha_findings_include(const struct ovnha_findings *findings,
+                            enum ovnha_finding_kind kind)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (findings->finding[i].kind == kind) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What has been found before gives way to it, and it has the worse severity then. */
 static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
 {

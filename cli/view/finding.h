@@ -63,6 +63,9 @@ void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity sev
 bool ovnha_finding_has(const struct ovnha_finding *finding,
                        enum ovnha_finding_trait trait);
 
+bool ovnha_findings_include(const struct ovnha_findings *findings,
+                            enum ovnha_finding_kind kind);
+
 /* Those of `from` that are as severe as that. */
 void ovnha_findings_take(struct ovnha_findings *findings,
                          const struct ovnha_findings *from, enum ovnha_severity severity);

@@ -18,7 +18,7 @@ const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
     return value && *value ? value : ovnha_params_fallback(name);
 }
 
-const char *ovnha_doctor_get_parameter(const char *name, void *aux)
+static const char *get_parameter(const char *name, void *aux)
 {
     const struct ovnha_cli_resource *resource = aux;
 
@@ -89,7 +89,7 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
     question_seconds(&db, "undo_history", 0.1, 168, "h", findings);
     question_seconds(&db, "undo_history", 169, 3599, "min", findings);
     question_seconds(&db, "max_lag", 500, 3600, "ms", findings);
-    if (ovnha_params_parse(ovnha_doctor_get_parameter, &db, &params, &err) != OVNHA_OK) {
+    if (ovnha_params_parse(get_parameter, &db, &params, &err) != OVNHA_OK) {
         ovnha_say(
             findings, OVNHA_CRITICAL,
             "%s; an instance cannot be started or promoted unless it has an earlier "

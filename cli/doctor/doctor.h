@@ -136,10 +136,6 @@ void ovnha_by_instance_meta(struct ovnha_findings *findings,
                             const struct ovnha_doctor_facts *facts, const char *name,
                             const char *value);
 
-/* A parameter as it is set, for ovnha_params_parse(); `resource`: struct
- * ovnha_cli_resource. */
-const char *ovnha_doctor_get_parameter(const char *name, void *resource);
-
 /* A parameter of the databases' resource, or its default. */
 const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
                                    const char *name);

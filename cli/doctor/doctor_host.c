@@ -452,18 +452,17 @@ static void look_at_installation(const struct ovnha_overview *all,
 void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
                        struct ovnha_doctor_host *host)
 {
-    struct ovnha_cli_resource db = *all->cluster.db;
     struct ovnha_params params;
     char noted[512], local_dbdir[PATH_MAX];
 
-    ovnha_params_parse_leniently(ovnha_doctor_get_parameter, &db, &params);
+    ovnha_cli_params(&all->cluster, &params);
     *host = (struct ovnha_doctor_host){.looked = true};
     const char *dbdir = find_dbdir(&all->cluster, &params, noted);
 
     look_at_installation(all, &params, dbdir, host);
     look_at_units(&params, host);
     ovnha_cli_local_path(&all->cluster, dbdir, local_dbdir);
-    look_at_disks(db.id, &params, local_dbdir, host);
+    look_at_disks(all->cluster.db->id, &params, local_dbdir, host);
     ovnha_doctor_look_at_security(all, dbdir, &host->security);
     if (!self->db[0].version[0]) {
         ask_server(&all->cluster, &params, &self->db[0]);

@@ -129,12 +129,9 @@ static bool may_have_vanished(const struct ovnha_overview *o,
                               const struct ovnha_overview_node *node)
 {
     const struct ovnha_cli_node *seen = node->seen;
-    bool is_voter = o->cluster.record.voters.n == 0;
+    const struct ovnha_voters *voters = &o->cluster.record.voters;
+    const bool is_voter = voters->n == 0 || ovnha_voters_find(voters, node->name);
 
-    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
-        is_voter =
-            is_voter || strcmp(o->cluster.record.voters.voter[i].node, node->name) == 0;
-    }
     return is_voter && node->in_cluster && !seen->online && !seen->unclean &&
            !seen->pending && !seen->shutdown && !seen->standby && !node->excluded;
 }
@@ -227,12 +224,9 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
 /* Whether the node's daemon has answered, or Pacemaker runs there. */
 static bool is_up(const struct ovnha_overview *o, const char *name)
 {
-    for (size_t i = 0; i < o->n_nodes; i++) {
-        if (strcmp(o->node[i].name, name) == 0) {
-            return o->node[i].heard == OVNHA_HEARD_ALL || o->node[i].seen->online;
-        }
-    }
-    return false;
+    const struct ovnha_overview_node *node = ovnha_overview_node(o, name);
+
+    return node && (node->heard == OVNHA_HEARD_ALL || node->seen->online);
 }
 
 static bool has_failed_instance(const struct ovnha_overview_node *node)

@@ -478,12 +478,12 @@ static void set_db(struct ovnha_findings *f, size_t first,
 
 static bool has_failed_active_disk(const struct ovnha_overview *o)
 {
-    for (size_t n = 0; n < o->n_nodes; n++) {
-        for (size_t i = 0; i < o->node[n].n_dbs; i++) {
-            if (o->node[n].db[i].has_failed_disk &&
-                strcmp(o->node[n].name, o->cluster.record.active) == 0) {
-                return true;
-            }
+    const struct ovnha_overview_node *active =
+        ovnha_overview_node(o, o->cluster.record.active);
+
+    for (size_t i = 0; active && i < active->n_dbs; i++) {
+        if (active->db[i].has_failed_disk) {
+            return true;
         }
     }
     return false;

@@ -231,9 +231,7 @@ void ovnha_overview_take_cluster(struct ovnha_overview *o,
 
 static void word(json_t *object, const char *key, char *text, size_t size)
 {
-    const char *value = json_string_value(json_object_get(object, key));
-
-    ovnha_text_copy(text, size, value ? value : "");
+    ovnha_text_copy(text, size, ovnha_json_string_or_empty(object, key));
 }
 
 static int64_t number(json_t *object, const char *key)

@@ -265,8 +265,7 @@ void ovnha_check_address_agent(const struct ovnha_doctor_facts *facts,
                       "%s can become the source address of replication, which then ends "
                       "when that address moves",
                       one->id);
-            ovnha_by_pcs(findings, "pcs resource update %s preferred_lft=0", one->id);
-            ovnha_by_crm(findings, "crm resource param %s set preferred_lft 0", one->id);
+            ovnha_by_parameter(findings, one->id, "preferred_lft", "0");
         }
     }
 }

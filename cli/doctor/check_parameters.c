@@ -8,6 +8,7 @@
 
 #include "agent/base/params.h"
 #include "cli/view/bundle.h"
+#include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
 
 const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
@@ -95,8 +96,7 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
             "%s; an instance cannot be started or promoted unless it has an earlier "
             "value to keep",
             err.text);
-        ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", db.id);
-        ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", db.id);
+        ovnha_by_parameter(findings, db.id, "NAME", "VALUE");
     }
 }
 
@@ -114,7 +114,6 @@ static void judge_probe(const struct ovnha_doctor_facts *facts, const char *name
                         struct ovnha_findings *findings)
 {
     const char *value = ovnha_doctor_parameter(facts->cluster->db, name);
-    const char *id = facts->cluster->db->id;
     const long ms = strtol(value, NULL, 10);
 
     if (ms == 0) {
@@ -127,8 +126,7 @@ static void judge_probe(const struct ovnha_doctor_facts *facts, const char *name
     } else {
         return;
     }
-    ovnha_by_pcs(findings, "pcs resource update %s %s=%s", id, name, proposed);
-    ovnha_by_crm(findings, "crm resource param %s set %s %s", id, name, proposed);
+    ovnha_by_parameter(findings, facts->cluster->db->id, name, proposed);
 }
 
 void ovnha_check_probes(const struct ovnha_doctor_facts *facts,

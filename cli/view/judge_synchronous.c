@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "judge.h"
+#include "judge_listeners.h"
 #include "listeners.h"
 #include "vip.h"
 
@@ -94,12 +95,6 @@ static void judge_slow_replicas(struct ovnha_findings *f,
     }
 }
 
-static void by_ending_strict_mode(struct ovnha_findings *f, const char *resource)
-{
-    ovnha_by_pcs(f, "pcs resource update %s synchronous_strict=no", resource);
-    ovnha_by_crm(f, "crm resource param %s set synchronous_strict no", resource);
-}
-
 void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severity,
                             const struct ovnha_cli_cluster *cluster, const char *node)
 {
@@ -112,7 +107,7 @@ void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severi
                   "writes would be held while that node is stopped",
                   node);
         ovnha_advise(f, "to accept writes that only one node stores");
-        by_ending_strict_mode(f, cluster->db->id);
+        ovnha_by_parameter(f, cluster->db->id, "synchronous_strict", "no");
     }
 }
 
@@ -152,7 +147,7 @@ static void find_blocked_by_strictness(struct ovnha_findings *f,
                        node->name);
     ovnha_advise(f, "restore a replica; or, to accept writes that only %s stores",
                  node->name);
-    by_ending_strict_mode(f, o->resource);
+    ovnha_by_parameter(f, o->resource, "synchronous_strict", "no");
 }
 
 static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *o,

@@ -63,7 +63,7 @@ static int prepare(const struct ovnha_restart_turn *turn)
     const char *service = restart->rollout.service;
     struct ovnha_findings findings = {0};
 
-    if (!service && (ovnha_restart_count_running(turn->before) < restart->n_running ||
+    if (!service && (ovnha_cli_cluster_count_running(turn->before) < restart->n_running ||
                      !ovnha_cli_cluster_promoted(turn->before))) {
         return ovnha_restart_give_up(restart->work,
                                      "an instance has stopped or lost the active role");
@@ -236,7 +236,7 @@ static void begin(struct ovnha_restart *restart, const struct ovnha_cli_cluster 
 
     restart->databases = restart->own;
     restart->databases.resource = databases ? databases->id : NULL;
-    restart->n_running = ovnha_restart_count_running(cluster);
+    restart->n_running = ovnha_cli_cluster_count_running(cluster);
     restart->sets = ovnha_cli_rollout_sets(cluster);
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const char *node = cluster->node[i].name;

@@ -139,16 +139,6 @@ const struct ovnha_cli_node *ovnha_restart_next(const struct ovnha_restart_queue
     return next;
 }
 
-size_t ovnha_restart_count_running(const struct ovnha_cli_cluster *cluster)
-{
-    size_t n = 0;
-
-    for (size_t i = 0; i < cluster->n_nodes; i++) {
-        n += ovnha_cli_role_runs(cluster->node[i].role);
-    }
-    return n;
-}
-
 /* Each node returns once, and Pacemaker would then restart the active node, too. */
 static void check_instance_preferences(const struct ovnha_cli_cluster *cluster,
                                        const char *node, struct ovnha_findings *f)
@@ -274,8 +264,8 @@ size_t ovnha_restart_awaited(const struct ovnha_restart_queue *queue,
                              const struct ovnha_cli_cluster *stopped, const char *node,
                              const char *awaited[OVNHA_NODES_MAX])
 {
-    const bool has_moved =
-        ovnha_restart_count_running(stopped) >= ovnha_restart_count_running(before);
+    const bool has_moved = ovnha_cli_cluster_count_running(stopped) >=
+                           ovnha_cli_cluster_count_running(before);
     size_t n = 0;
 
     for (size_t i = 0; i < before->n_nodes && n < OVNHA_NODES_MAX; i++) {

@@ -41,8 +41,6 @@ bool ovnha_restart_lacks_database(const struct ovnha_cli_cluster *cluster,
 bool ovnha_restart_is_last_working(const struct ovnha_cli_cluster *cluster,
                                    const char *node);
 
-size_t ovnha_restart_count_running(const struct ovnha_cli_cluster *cluster);
-
 /* Reports another restart and unmanaged instances.  After false, the other checks would
  * only report their consequences. */
 bool ovnha_restart_can_stop(const struct ovnha_restart_queue *queue,

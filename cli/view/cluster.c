@@ -203,6 +203,16 @@ bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_
     return true;
 }
 
+size_t ovnha_cli_cluster_count_running(const struct ovnha_cli_cluster *cluster)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        n += ovnha_cli_role_runs(cluster->node[i].role);
+    }
+    return n;
+}
+
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster)
 {
     size_t n = 0;

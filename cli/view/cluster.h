@@ -313,6 +313,7 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text);
  * which can be seconds older.  Returns false if the reply has no valid state. */
 bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_t *reply);
 
+size_t ovnha_cli_cluster_count_running(const struct ovnha_cli_cluster *cluster);
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster);
 /* The one that has the promoted role; NULL when nobody has it, or several have. */
 const struct ovnha_cli_node *

@@ -55,16 +55,6 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
                  "if they are lost permanently, " OVNHA_SEE("No quorum"));
 }
 
-static bool runs_anywhere(const struct ovnha_cli_cluster *cluster)
-{
-    for (size_t i = 0; i < cluster->n_nodes; i++) {
-        if (ovnha_cli_role_runs(cluster->node[i].role)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severity,
                            const struct ovnha_cli_cluster *cluster)
 {
@@ -82,7 +72,7 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
                      "%s=true",
                      name);
     } else if (state == OVNHA_CLI_WITHOUT_DEVICE) {
-        const bool runs = runs_anywhere(cluster);
+        const bool runs = ovnha_cli_cluster_count_running(cluster) > 0;
 
         ovnha_findings_add(
             f, runs ? severity : OVNHA_CRITICAL, OVNHA_FINDING_NO_FENCING, "",

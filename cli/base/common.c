@@ -17,6 +17,7 @@
 #include "agent/base/env.h"
 
 #define TIMEOUT_MS 10000
+#define JUDGE_MS   1000
 #define TEXT_LIMIT (16L * 1024 * 1024)
 
 bool ovnha_cli_takes_root(const char *path)
@@ -157,18 +158,22 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
     return result;
 }
 
+json_t *ovnha_cli_try_ask(const char *resource, const char *method, const char *argument,
+                          int timeout_ms)
+{
+    char *text = NULL;
+    const enum ovnha_result result =
+        ovnha_cli_ask_with(resource, method, argument, &text,
+                           ovnha_deadline_after(ovnha_now(), timeout_ms), NULL);
+    json_t *reply = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
+
+    free(text);
+    return reply;
+}
+
 json_t *ovnha_cli_try_judge(const char *resource)
 {
-    enum { TRY_MS = 1000 };
-    struct ovnha_err err;
-    char *reply = NULL;
-    const enum ovnha_result result =
-        ovnha_cli_ask_with(resource, "ovnha/judge", NULL, &reply,
-                           ovnha_deadline_after(ovnha_now(), TRY_MS), &err);
-    json_t *judged = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
-
-    free(reply);
-    return judged;
+    return ovnha_cli_try_ask(resource, "ovnha/judge", NULL, JUDGE_MS);
 }
 
 json_t *ovnha_cli_json_begin(enum ovnha_cli_schema schema)

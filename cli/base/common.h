@@ -123,6 +123,10 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The reply as JSON (a new reference), or NULL if there is no valid one in time. */
+json_t *ovnha_cli_try_ask(const char *resource, const char *method, const char *argument,
+                          int timeout_ms);
+
 /* The local daemon's reply to ovnha/judge (a new reference), for a command that also works
  * without it.  NULL if there is no valid reply within a second. */
 json_t *ovnha_cli_try_judge(const char *resource);

@@ -2,8 +2,6 @@
 /* Computes the end of a temporary constraint, allowing for the DC's clock. */
 #include "expiry.h"
 
-#include <stdlib.h>
-
 #include <ovnha/text.h>
 
 #include "libovnha/base/wall_clock.h"
@@ -17,12 +15,7 @@ static void read_clock(struct ovnha_cli_work *work,
 {
     struct ovnha_cli_dc_clock *clock = &work->dc_clock;
     const ovnha_msec asked_at = ovnha_now();
-    char *text = NULL;
-    json_t *reply =
-        ovnha_cli_ask_with(cluster->db->id, "ovnha/status", NULL, &text,
-                           ovnha_deadline_after(asked_at, NOTABLE_MS), NULL) == OVNHA_OK
-            ? json_loads(text, 0, NULL)
-            : NULL;
+    json_t *reply = ovnha_cli_try_ask(cluster->db->id, "ovnha/status", NULL, NOTABLE_MS);
     const int64_t there = json_integer_value(json_object_get(
         json_object_get(json_object_get(reply, "nodes"), cluster->dc), "time"));
     const int64_t ahead = there - ovnha_wall_clock_ms();
@@ -37,7 +30,6 @@ static void read_clock(struct ovnha_cli_work *work,
                        cluster->dc, (long long)(ahead + 500) / 1000);
     }
     json_decref(reply);
-    free(text);
 }
 
 void ovnha_cli_expiry(struct ovnha_cli_work *work,

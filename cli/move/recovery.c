@@ -2,25 +2,19 @@
 /* Reports the recovery times of a switchover. */
 #include "recovery.h"
 
-#include <stdlib.h>
-
 #include "cli/base/progress.h"
 
 #define POLL_MS   200
+#define ASK_MS    10000
 #define NORTHD_MS 60000
 
 /* The node's part of the status.  Returns a new reference, or NULL without a daemon. */
 static json_t *ask_node(const char *resource, const char *node)
 {
-    struct ovnha_err err;
-    char *reply = NULL;
-    json_t *status = ovnha_cli_ask(resource, "ovnha/status", &reply, &err) == OVNHA_OK
-                         ? json_loads(reply, 0, NULL)
-                         : NULL;
+    json_t *status = ovnha_cli_try_ask(resource, "ovnha/status", NULL, ASK_MS);
     json_t *answer = json_incref(json_object_get(json_object_get(status, "nodes"), node));
 
     json_decref(status);
-    free(reply);
     return answer;
 }
 

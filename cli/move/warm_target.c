@@ -3,8 +3,6 @@
  */
 #include "warm_target.h"
 
-#include <stdlib.h>
-
 #include "cli/base/progress.h"
 
 #define LOAD_MS   60000
@@ -17,18 +15,12 @@ static const char relay[] = "the relay", score[] = "the promotion score";
  * daemon refuses the command. */
 static const char *find_loading(const char *resource, const char *node)
 {
-    char *reply = NULL;
-    struct ovnha_err err;
-    const enum ovnha_result result =
-        ovnha_cli_ask_with(resource, "ovnha/prepare", node, &reply,
-                           ovnha_deadline_after(ovnha_now(), ASK_MS), &err);
-    json_t *json = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
+    json_t *json = ovnha_cli_try_ask(resource, "ovnha/prepare", node, ASK_MS);
     const bool loads = json_is_false(json_object_get(json, "ready"));
     const bool is_relay = json_is_true(json_object_get(json, "relay"));
     const bool is_score = json_is_true(json_object_get(json, "score"));
 
     json_decref(json);
-    free(reply);
     return !loads ? NULL : is_relay ? relay : is_score ? score : "ovn-northd";
 }
 

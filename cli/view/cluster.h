@@ -38,7 +38,6 @@ struct ovnha_cli_op {
     const char *role;               /* "Promoted", "Unpromoted", "Started" or "" */
     const char *interval, *timeout; /* as written; the timeout also in op_defaults */
     long long interval_ms;          /* 0: none */
-    long long timeout_ms;           /* -1: not set, or not understood */
     const char *on_fail, *enabled;
 };
 
@@ -196,7 +195,7 @@ struct ovnha_cli_bundle {
 struct ovnha_cli_cluster {
     struct ovnha_cli_documents *documents; /* private: they own the texts */
 
-    const char *dc, *version;
+    const char *dc;
     const char *schema; /* of the CIB: "pacemaker-3.8" */
     bool quorate, mixed_version, maintenance_mode;
     struct ovnha_cli_pairs properties;

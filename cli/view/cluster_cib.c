@@ -89,7 +89,6 @@ static void read_ops(const struct ovnha_cli_cluster *cluster,
                                           .interval_ms =
                                               interval[0] ? ovnha_cli_msec(interval) : 0,
                                           .op = one};
-        const char *timeout = read_op_value(cluster, &query, "timeout");
 
         *OVNHA_CLI_ADD(resource->op, resource->n_ops) =
             (struct ovnha_cli_op){.id = ovnha_xml_get(one, "id"),
@@ -97,8 +96,7 @@ static void read_ops(const struct ovnha_cli_cluster *cluster,
                                   .role = ovnha_role_word(ovnha_xml_get(one, "role")),
                                   .interval = interval,
                                   .interval_ms = query.interval_ms,
-                                  .timeout = timeout,
-                                  .timeout_ms = ovnha_cli_msec(timeout),
+                                  .timeout = read_op_value(cluster, &query, "timeout"),
                                   .on_fail = read_op_value(cluster, &query, "on-fail"),
                                   .enabled = ovnha_xml_get(one, "enabled")};
         resource->n_ops -= is_overridden(resource, n_own);

@@ -393,7 +393,6 @@ void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster)
     const xmlNode *resources = ovnha_xml_child(mon, "resources");
 
     cluster->dc = ovnha_xml_get(dc, "name");
-    cluster->version = ovnha_xml_get(dc, "version");
     cluster->quorate = is_true(dc, "with_quorum");
     /* By its rules some of the configuration may not be in force now; of a file, nobody
      * knows. */

@@ -59,7 +59,7 @@ static long long start_timeout(const struct ovnha_cli_cluster *cluster)
 {
     for (size_t i = 0; i < cluster->db->n_ops; i++) {
         if (strcmp(cluster->db->op[i].name, "start") == 0) {
-            return cluster->db->op[i].timeout_ms;
+            return ovnha_cli_msec(cluster->db->op[i].timeout);
         }
     }
     return ovnha_cli_msec(ovnha_cli_default_timeout(cluster, "start"));

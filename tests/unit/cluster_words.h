@@ -44,7 +44,6 @@ static void world_begin(struct world *w)
     memset(w, 0, sizeof *w);
     w->cluster = (struct ovnha_cli_cluster){.dc = "a",
                                             .state = "S_IDLE",
-                                            .version = "",
                                             .schema = "pacemaker-3.8",
                                             .quorate = true,
                                             .n_resources = 1,

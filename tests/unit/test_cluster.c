@@ -58,7 +58,6 @@ static void test_all_in_order(void **state)
     load("plain");
     assert_true(cluster.quorate);
     assert_false(cluster.maintenance_mode);
-    assert_string_equal(cluster.version, "2.1.5-a3f44794f94");
     assert_true(node(cluster.dc)->online);
     assert_int_equal(cluster.n_nodes, 3);
     assert_string_equal(ovnha_cli_cluster_promoted(&cluster)->name, "node3");
@@ -131,7 +130,7 @@ static void test_the_resource(void **state)
     assert_int_equal(cluster.db->n_ops, 8);
     assert_string_equal(cluster.db->op[1].role, "Promoted");
     assert_int_equal(cluster.db->op[1].interval_ms, 2000);
-    assert_int_equal(cluster.db->op[1].timeout_ms, 60000);
+    assert_int_equal(ovnha_cli_msec(cluster.db->op[1].timeout), 60000);
 }
 
 static void test_what_follows_the_role(void **state)
@@ -144,7 +143,7 @@ static void test_what_follows_the_role(void **state)
     assert_int_equal(vip->n_on, 1);
     assert_string_equal(vip->on[0], "node3");
     assert_string_equal(vip->top, "");
-    assert_int_equal(vip->op[0].timeout_ms, -1);
+    assert_int_equal(ovnha_cli_msec(vip->op[0].timeout), -1);
     assert_int_equal(cluster.n_colocations, 1);
     assert_string_equal(cluster.colocation[0].with_role, "Promoted");
     assert_int_equal(cluster.n_orders, 1);
@@ -192,7 +191,6 @@ static void test_two_versions(void **state)
     ovnha_cli_cluster_free(&cluster);
     load_pair("busy-3.0.0", "busy");
     check_busy();
-    assert_string_equal(cluster.version, "3.0.0-3.0.0");
 }
 
 static void test_constraints(void **state)
@@ -342,9 +340,9 @@ static void test_a_template(void **state)
                         "192.0.2.10");
     assert_string_equal(cluster.db->op[0].role, "Promoted");
     assert_int_equal(cluster.db->op[0].interval_ms, 60000);
-    assert_int_equal(cluster.db->op[0].timeout_ms, 90000);
+    assert_int_equal(ovnha_cli_msec(cluster.db->op[0].timeout), 90000);
     assert_int_equal(cluster.db->op[1].interval_ms, 0);
-    assert_int_equal(cluster.db->op[1].timeout_ms, -1);
+    assert_int_equal(ovnha_cli_msec(cluster.db->op[1].timeout), -1);
 }
 
 /* The primitive's own, then those of its template that it has none for. */

@@ -25,16 +25,6 @@
  * Into a file.
  */
 
-static enum ovnha_result start(const char *const *argv, int fd, int errors, pid_t *pid,
-                               struct ovnha_err *err)
-{
-    const struct ovnha_program program = {
-        .argv = argv, .stdout_fd = fd, .stderr_fd = errors};
-    const int rc = ovnha_subprocess_exec(&program, pid);
-
-    return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, rc, "cannot run %s", argv[0]);
-}
-
 /* A program's messages would otherwise be appended to the progress line. */
 static void print_errors(int errors)
 {
@@ -53,17 +43,20 @@ enum ovnha_result ovnha_cli_run(pid_t container, const char *const *argv, int fd
     struct ovnha_cli_command command;
     pid_t pid;
     const int errors = memfd_create("errors", MFD_CLOEXEC);
-    const enum ovnha_result result = start(
-        ovnha_cli_container_command(container, argv, &command), fd, errors, &pid, err);
+    const struct ovnha_program program = {
+        .argv = ovnha_cli_container_command(container, argv, &command),
+        .stdout_fd = fd,
+        .stderr_fd = errors};
+    const int rc = ovnha_subprocess_exec(&program, &pid);
     const int status =
-        result == OVNHA_OK ? ovnha_cli_await_program(pid, what, fd, OVNHA_SILENCE_MS) : 0;
+        rc == 0 ? ovnha_cli_await_program(pid, what, fd, OVNHA_SILENCE_MS) : 0;
 
     if (errors >= 0) {
         print_errors(errors);
         close(errors);
     }
-    if (result != OVNHA_OK) {
-        return result;
+    if (rc != 0) {
+        return ovnha_fail_errno(err, rc, "cannot run %s", program.argv[0]);
     }
     if (WIFEXITED(status) && WEXITSTATUS(status) == 0) {
         return OVNHA_OK;

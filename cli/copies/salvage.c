@@ -99,8 +99,8 @@ static void print_previous(const char *resource)
     json_decref(files);
 }
 
-static int print_json_list(const char *resource, const struct ovnha_aside_store *store,
-                           const struct ovnha_aside_list *list)
+static void print_json_list(const char *resource, const struct ovnha_aside_store *store,
+                            const struct ovnha_aside_list *list)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE), *copies = json_array();
 
@@ -120,7 +120,6 @@ static int print_json_list(const char *resource, const struct ovnha_aside_store 
     json_object_set_new(json, "copies", copies);
     json_object_set_new(json, "previous", previous_files(resource));
     ovnha_cli_json_print(stdout, json);
-    return EXIT_OK;
 }
 
 static void print_preserved(const struct ovnha_aside_store *store,
@@ -147,14 +146,6 @@ static void print_preserved(const struct ovnha_aside_store *store,
     printf("\nROWS counts the rows with a lost insert, update or deletion.\n"
            "Preview them with 'ovnha salvage --apply NAME'. After the review, run\n"
            "'ovnha salvage --done NAME'.\n");
-}
-
-static int print_list(const char *resource, const struct ovnha_aside_store *store,
-                      const struct ovnha_aside_list *list)
-{
-    print_preserved(store, list);
-    print_previous(resource);
-    return EXIT_OK;
 }
 
 /*
@@ -244,7 +235,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     struct ovnha_aside_store store;
     struct ovnha_err err;
     char resource[OVNHA_NODE_SIZE] = "";
-    int code;
+    int code = EXIT_OK;
 
     ovnha_activity_begin(cli);
     if (cli->resource) {
@@ -261,10 +252,13 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     } else if (cli->done && cli->n_operands == 0) {
         fprintf(stderr, "ovnha: --done requires a name that 'ovnha salvage' lists\n");
         code = EXIT_UNKNOWN;
+    } else if (cli->n_operands > 0) {
+        code = for_names(cli, resource, &store, list);
+    } else if (cli->json) {
+        print_json_list(resource, &store, list);
     } else {
-        code = cli->n_operands > 0 ? for_names(cli, resource, &store, list)
-               : cli->json         ? print_json_list(resource, &store, list)
-                                   : print_list(resource, &store, list);
+        print_preserved(&store, list);
+        print_previous(resource);
     }
     free(list);
     return code;

@@ -389,24 +389,26 @@ static int check_result(struct ovnha_cli_work *work,
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : fine ? EXIT_OK : EXIT_WARNING;
 }
 
-/* With the guard on its post.  `held`, unless it is NULL, runs before the constraint is
- * removed. */
-static int move_guarded(struct ovnha_cli_work *work,
-                        const struct ovnha_cli_cluster *cluster, const char *to,
-                        const char *leaving, struct ovnha_cli_constraint *guard,
-                        const struct ovnha_cli_sequel *held)
+/* `held`, unless it is NULL, runs before the constraint is removed. */
+static int move_now(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
+                    const char *to, const char *leaving,
+                    const struct ovnha_cli_sequel *held)
 {
+    struct ovnha_cli_constraint guard;
     struct ovnha_err err = {""};
     struct ovnha_cli_request request = {
-        .cluster = cluster, .ids = &guard->ids, .to = to, .is_held = held != NULL};
+        .cluster = cluster, .ids = &guard.ids, .to = to, .is_held = held != NULL};
     struct clients clients;
     char why[300] = "";
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
     int code = EXIT_OK;
 
+    if (!ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)) {
+        return EXIT_CRITICAL;
+    }
     begin_clients(work, cluster, &clients);
     ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", to,
-                   guard->ids.constraint);
+                   guard.ids.constraint);
     const enum ovnha_result result = ovnha_cli_request_add(work, &request, &err);
 
     if (result == OVNHA_OK) {
@@ -419,31 +421,20 @@ static int move_guarded(struct ovnha_cli_work *work,
         }
         code = held->run(work, code, held->aux);
     }
-    const bool removed = ovnha_cli_constraint_end(work, guard);
+    const bool removed = ovnha_cli_constraint_end(work, &guard);
 
     if (removed && result == OVNHA_OK) {
-        ovnha_cli_tell(work, "removed constraint %s", guard->ids.constraint);
+        ovnha_cli_tell(work, "removed constraint %s", guard.ids.constraint);
     }
     if (state != OVNHA_CLI_MOVED) {
         end_clients(work, &clients, 0);
         return result == OVNHA_OK ? report_failure(work, state, to, why)
-                                  : report_refusal(work, guard, result, &err);
+                                  : report_refusal(work, &guard, result, &err);
     }
     if (!held) {
         code = check_result(work, cluster, to, leaving, &clients);
     }
     return code == EXIT_OK && !removed ? EXIT_WARNING : code;
-}
-
-static int move_now(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
-                    const char *to, const char *leaving,
-                    const struct ovnha_cli_sequel *held)
-{
-    struct ovnha_cli_constraint guard;
-
-    return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
-               ? move_guarded(work, cluster, to, leaving, &guard, held)
-               : EXIT_CRITICAL;
 }
 
 /* The checks of `before` are out of date. */

@@ -299,38 +299,27 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
     }
 }
 
-static void print_page(struct page *page, const struct ovnha_overview *o,
-                       const struct ovnha_findings *findings)
+void ovnha_overview_print(FILE *out, const struct ovnha_overview *o,
+                          const struct ovnha_findings *findings, bool colour, bool all)
 {
+    struct page page = {.out = out, .colour = colour, .all = all};
     struct ovnha_folding folding;
 
     ovnha_fold(o, findings, &folding);
-    ovnha_print_verdict(page->out, page->colour, o, findings->worst, folding.n_problems);
-    ovnha_print_node_table(page->out, page->colour, o);
+    ovnha_print_verdict(out, colour, o, findings->worst, folding.n_problems);
+    ovnha_print_node_table(out, colour, o);
     for (size_t i = 0; i < folding.n_causes; i++) {
-        print_cause(page, findings, &folding, folding.cause[i]);
+        print_cause(&page, findings, &folding, folding.cause[i]);
     }
-    print_summary(page, o, findings);
+    print_summary(&page, o, findings);
 
     const size_t n_folded = findings->n - folding.n_causes;
 
-    if (page->all) {
-        print_dbs(page, o);
+    if (all) {
+        print_dbs(&page, o);
     } else if (n_folded > 0) {
-        label(page, "not shown");
-        fprintf(page->out, "%zu related finding%s: ovnha status --all\n", n_folded,
+        label(&page, "not shown");
+        fprintf(out, "%zu related finding%s: ovnha status --all\n", n_folded,
                 n_folded == 1 ? "" : "s");
     }
-}
-
-void ovnha_overview_print(FILE *out, const struct ovnha_overview *o,
-                          const struct ovnha_findings *findings, bool colour)
-{
-    print_page(&(struct page){.out = out, .colour = colour}, o, findings);
-}
-
-void ovnha_overview_print_all(FILE *out, const struct ovnha_overview *o,
-                              const struct ovnha_findings *findings, bool colour)
-{
-    print_page(&(struct page){.out = out, .colour = colour, .all = true}, o, findings);
 }

@@ -31,8 +31,7 @@ int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
     if (cli->json) {
         ovnha_cli_json_print(out, ovnha_overview_to_json(overview, &findings));
     } else if (overview->cluster_known || overview->helper_known) {
-        (cli->all ? ovnha_overview_print_all
-                  : ovnha_overview_print)(out, overview, &findings, uses_colour());
+        ovnha_overview_print(out, overview, &findings, uses_colour(), cli->all);
     } else {
         fprintf(out == stdout ? stderr : out, "ovnha: %s\novnha: %s\n",
                 overview->helper_trouble, overview->cluster_trouble);

@@ -320,11 +320,9 @@ void ovnha_overview_judge_node(const struct ovnha_overview *overview,
  * Printed.
  */
 
+/* `all` adds the folded findings and a line for each database. */
 void ovnha_overview_print(FILE *out, const struct ovnha_overview *overview,
-                          const struct ovnha_findings *findings, bool colour);
-/* The same with the folded findings and a line for each database. */
-void ovnha_overview_print_all(FILE *out, const struct ovnha_overview *overview,
-                              const struct ovnha_findings *findings, bool colour);
+                          const struct ovnha_findings *findings, bool colour, bool all);
 /* doc/status-json.md describes it. */
 json_t *ovnha_overview_to_json(const struct ovnha_overview *overview,
                                const struct ovnha_findings *findings);

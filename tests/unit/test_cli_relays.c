@@ -156,7 +156,7 @@ static bool status_has(const char *role, const char *a, const char *b, const cha
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
                      OVNHA_OK);
     ovnha_overview_take_cluster(overview, &cluster);
-    ovnha_overview_print(out, overview, &none, false);
+    ovnha_overview_print(out, overview, &none, false, false);
     fclose(out);
     const bool found = strstr(text, line) != NULL;
 

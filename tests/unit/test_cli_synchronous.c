@@ -118,7 +118,7 @@ static void print_all(void)
     free(printed);
     FILE *out = open_memstream(&printed, &size);
 
-    ovnha_overview_print(out, all, &findings, false);
+    ovnha_overview_print(out, all, &findings, false, false);
     ovnha_overview_print_metrics(out, all, &findings);
     json_dumpf(json, out, JSON_COMPACT);
     json_decref(json);

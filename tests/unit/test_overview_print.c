@@ -45,7 +45,7 @@ static const char *print(bool colour)
     free(printed);
     FILE *out = open_memstream(&printed, &size);
 
-    ovnha_overview_print(out, overview, findings, colour);
+    ovnha_overview_print(out, overview, findings, colour, false);
     fclose(out);
     return printed;
 }
@@ -57,7 +57,7 @@ static const char *print_all(void)
     free(printed);
     FILE *out = open_memstream(&printed, &size);
 
-    ovnha_overview_print_all(out, overview, findings, false);
+    ovnha_overview_print(out, overview, findings, false, true);
     fclose(out);
     return printed;
 }

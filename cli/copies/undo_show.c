@@ -14,15 +14,20 @@
 #define ROWS_SHOWN    20
 #define COMMENT_SHOWN 200
 
-size_t ovnha_undo_count_unplaced(const struct ovnha_undo_report *report)
+static size_t count_listed(const struct ovnha_undo *undo, bool is_selected)
 {
-    const struct ovnha_undo *undo = report->undo;
     size_t n = 0;
 
-    for (size_t i = 0; i < undo->n_transactions && report->request->n_ids == 0; i++) {
-        n += undo->transactions[i].is_listed && !undo->transactions[i].is_selected;
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        n += undo->transactions[i].is_listed &&
+             undo->transactions[i].is_selected == is_selected;
     }
     return n;
+}
+
+size_t ovnha_undo_count_unplaced(const struct ovnha_undo_report *report)
+{
+    return report->request->n_ids == 0 ? count_listed(report->undo, false) : 0;
 }
 
 /*
@@ -113,16 +118,6 @@ void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
     fputc('\n', out);
 }
 
-static size_t count_selected(const struct ovnha_undo *undo)
-{
-    size_t n = 0;
-
-    for (size_t i = 0; i < undo->n_transactions; i++) {
-        n += undo->transactions[i].is_listed && undo->transactions[i].is_selected;
-    }
-    return n;
-}
-
 static void print_outcome(const struct ovnha_undo_report *report)
 {
     const struct ovnha_salvage_summary *summary =
@@ -174,7 +169,7 @@ void ovnha_undo_print_text(const struct ovnha_undo_report *report)
                summary->conflicts);
         ovnha_salvage_print_preview(report->undo->changes, stdout);
     }
-    printf("\nTransactions selected: %zu of %zu.\n", count_selected(report->undo),
+    printf("\nTransactions selected: %zu of %zu.\n", count_listed(report->undo, true),
            n_listed);
     print_outcome(report);
 }

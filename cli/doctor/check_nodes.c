@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/view/judge_readiness.h"
-#include "cli/view/judge_tls.h"
 
 void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *findings)

@@ -12,9 +12,7 @@ cli_libcli_a_SOURCES += \
 	cli/move/reinit_check.c \
 	cli/move/reinit_check.h \
 	cli/move/restart_check.c \
-	cli/move/restart_check.h \
-	cli/move/target_relay.c \
-	cli/move/target_relay.h
+	cli/move/restart_check.h
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \

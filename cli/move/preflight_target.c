@@ -9,8 +9,8 @@
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
+#include "cli/view/relay.h"
 #include "cli/view/takeover.h"
-#include "target_relay.h"
 
 /* The agent's scores for the formerly active node and for the active one. */
 #define FORMER_SCORE 60
@@ -153,6 +153,46 @@ static void check_preferences(const struct ovnha_cli_cluster *cluster, const cha
     }
 }
 
+/* Returns NULL if the relay serves on that node. */
+static const char *find_relay_problem(const struct ovnha_cli_cluster *cluster,
+                                      const struct ovnha_cli_resource *relay,
+                                      const char *node)
+{
+    if (!ovnha_cli_runs_on(relay, node)) {
+        return "is not running";
+    }
+    return ovnha_cli_is_cut_off(cluster, relay->id, node) ? "has no database" : NULL;
+}
+
+/* Refuses `node` if chassis that use a relay at the virtual IP would find none there.
+ * If the active node's relay does not serve either, a move makes nothing worse. */
+static void check_relays(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_node *node,
+                         struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+
+    for (size_t i = 0; active && i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &cluster->resource[i];
+
+        if (!ovnha_cli_is_relay_at_virtual_ip(relay)) {
+            continue;
+        }
+        const char *problem = find_relay_problem(cluster, relay, node->name);
+
+        if (!problem) {
+            ovnha_say(findings, OVNHA_FINE, "the relay %s is running on %s", relay->id,
+                      node->name);
+        } else if (!find_relay_problem(cluster, relay, active->name)) {
+            ovnha_say(findings, OVNHA_CRITICAL,
+                      "the relay %s %s on %s: chassis that use the virtual IP would not "
+                      "be served",
+                      relay->id, problem, node->name);
+            ovnha_advise(findings, "find the cause: ovnha status");
+        }
+    }
+}
+
 void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_node *node, const char *leaving,
                                 struct ovnha_findings *f)
@@ -200,5 +240,5 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                                                                        : OVNHA_CRITICAL,
                         node);
     }
-    ovnha_cli_check_target_relay(cluster, node, f);
+    check_relays(cluster, node, f);
 }

@@ -6,7 +6,6 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_readiness.h"
-#include "cli/view/judge_tls.h"
 #include "cli/base/text_codes.h"
 #include "damage.h"
 

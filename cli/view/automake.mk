@@ -36,8 +36,6 @@ cli_libcli_a_SOURCES += \
 	cli/view/judge_readiness.h \
 	cli/view/judge_synchronous.c \
 	cli/view/judge_synchronous.h \
-	cli/view/judge_tls.c \
-	cli/view/judge_tls.h \
 	cli/view/kept_list.c \
 	cli/view/kept_list.h \
 	cli/view/listeners.c \

@@ -10,9 +10,6 @@
  * notification of a failover. */
 
 void ovnha_reporting_destroy(struct resident_reporting *reporting);
-void ovnha_reporting_start_history(struct resident *r);
-/* Call at the end of each turn. */
-void ovnha_reporting_run_history(struct resident *r);
 
 /* `ovnha status`. */
 

@@ -166,7 +166,7 @@ static void tidy_up(struct resident *r)
     ovnha_synchronous_audit(r);
     ovnha_synchronous_probe(r);
     ovnha_resident_write_attributes(r);
-    ovnha_reporting_run_history(r);
+    ovnha_role_history_run(r);
     ovnha_reporting_watch_northd(r);
 }
 

@@ -73,7 +73,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_divergence_load(r);
         ovnha_ports_load(r);
         ovnha_resident_load_change(r);
-        ovnha_reporting_start_history(r);
+        ovnha_role_history_create(r);
         ovnha_view_start(r);
         ovnha_sync_obey_shared(r);
         result = ovnha_resident_keep_files(r, err);

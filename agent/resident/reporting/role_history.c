@@ -22,6 +22,8 @@
 #include "libovnha/protocol/lag.h"
 #include "northd_timer.h"
 
+#define MESSAGE_KEY "role-change"
+
 /* After a role change, the disk is left to the replication state for this long. */
 #define QUIET_MS 1000
 
@@ -312,15 +314,6 @@ json_t *ovnha_role_history_to_json(const struct resident *r)
     return json;
 }
 
-static json_t *take_news(struct ovnha_role_history *h)
-{
-    if (!h->is_untold || h->state != OVNHA_FORMER_SERVING) {
-        return NULL;
-    }
-    h->is_untold = false;
-    return ovnha_role_change_to_json(&h->current);
-}
-
 /* Without a duration, the active node has counted from the promotion. */
 static void count_from_outage(struct ovnha_role_change *news, int64_t own_duration_ms)
 {
@@ -335,7 +328,7 @@ static void count_from_outage(struct ovnha_role_change *news, int64_t own_durati
 bool ovnha_role_history_hear(struct resident *r, json_t *message)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
-    json_t *json = json_object_get(message, OVNHA_ROLE_CHANGE_KEY);
+    json_t *json = json_object_get(message, MESSAGE_KEY);
     struct ovnha_role_change news;
 
     if (h && json && ovnha_role_change_parse(json, &news)) {
@@ -422,12 +415,12 @@ static void start_writing(struct resident *r)
     }
 }
 
-json_t *ovnha_role_history_run(struct resident *r)
+void ovnha_role_history_run(struct resident *r)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
 
     if (!h) {
-        return NULL;
+        return;
     }
     ovnha_role_history_observe(r);
     time_northd(r, h);
@@ -436,7 +429,10 @@ json_t *ovnha_role_history_run(struct resident *r)
         !ovnha_sync_record(r)->attempt_node[0] && ovnha_resident_is_steady(r)) {
         start_writing(r);
     }
-    return take_news(h);
+    if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
+        h->is_untold = false;
+        ovnha_resident_beat_with(r, MESSAGE_KEY, ovnha_role_change_to_json(&h->current));
+    }
 }
 
 /* Continues the entry that an earlier daemon wrote for the current generation. */
@@ -470,7 +466,7 @@ static void note_stop(const struct resident *r, struct ovnha_role_history *h)
     }
 }
 
-struct ovnha_role_history *ovnha_role_history_create(const struct resident *r)
+void ovnha_role_history_create(struct resident *r)
 {
     struct ovnha_role_history *h = calloc(1, sizeof *h);
 
@@ -479,7 +475,7 @@ struct ovnha_role_history *ovnha_role_history_create(const struct resident *r)
         h->state = OVNHA_FORMER_NOT_SERVING;
         load_current(r, h);
     }
-    return h;
+    r->reporting->role_history = h;
 }
 
 void ovnha_role_history_destroy(struct resident *r)

@@ -8,10 +8,10 @@
 /* Makes an entry for `ovnha history` of each generation that this node learns of.
  *
  * It only observes, and a child process writes the file, so nothing here can delay or
- * fail an operation.  All functions do nothing before ovnha_reporting_start_history(). */
+ * fail an operation.  All functions do nothing before ovnha_role_history_create(). */
 
 /* Call after the replication state is loaded. */
-struct ovnha_role_history *ovnha_role_history_create(const struct resident *r);
+void ovnha_role_history_create(struct resident *r);
 
 /* Starts writing what is still unwritten, without waiting for it. */
 void ovnha_role_history_destroy(struct resident *r);
@@ -39,9 +39,8 @@ json_t *ovnha_role_history_to_json(const struct resident *r);
  * message. */
 bool ovnha_role_history_hear(struct resident *r, json_t *message);
 
-/* Observes, and writes new entries when no role is changing.  Returns an entry that must
- * be sent to the other daemons under this key, or NULL. */
-#define OVNHA_ROLE_CHANGE_KEY "role-change"
-json_t *ovnha_role_history_run(struct resident *r);
+/* Call at the end of each turn.  Observes, writes new entries when no role is changing,
+ * and sends the active node's entry to the other daemons. */
+void ovnha_role_history_run(struct resident *r);
 
 #endif

@@ -7,6 +7,7 @@
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/loop/task.h"
 #include "agent/resident/reporting.h"
+#include "libovnha/ovsdb/jsonrpc_socket.h"
 #include "libovnha/rules/admission.h"
 #include "libovnha/rules/northd_stall.h"
 
@@ -115,6 +116,25 @@ struct resident_changes {
     struct ovnha_northd_stall stall;
 };
 
+struct ovnha_verify {
+    /* The step that a command on this node waits for. */
+    struct {
+        struct ovnha_request *request; /* NULL: none */
+        json_t *step, *answers;
+        ovnha_msec repeat_at, deadline;
+    } asked;
+
+    /* The running session, whichever node began it. */
+    char session[OVNHA_UUID_SIZE]; /* "": none */
+    ovnha_msec expires_at;
+
+    /* This node's part in it. */
+    json_t *step;   /* the last one; NULL before the first */
+    json_t *answer; /* NULL while the child works on it */
+    struct ovnha_child child;
+    struct jsonrpc_socket to_child; /* on child.fd */
+};
+
 #define RESIDENT_ASKERS_MAX 32
 
 struct resident_asker {
@@ -133,10 +153,8 @@ struct resident_reporting {
     struct resident_where where;
     struct resident_inquiry inquiry;
     json_t *change; /* when and why this node was last promoted; NULL: unknown */
-
-    /* Private to their files; NULL until needed. */
-    struct ovnha_verify *verify;
-    struct ovnha_role_history *role_history;
+    struct ovnha_verify verify;
+    struct ovnha_role_history *role_history; /* private to its file; may be NULL */
 };
 
 /* This node's part of the report. */

@@ -15,32 +15,12 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "libovnha/base/json_member.h"
-#include "libovnha/ovsdb/jsonrpc_socket.h"
 
 #define FIRST_VERSION "0.3.0" /* of daemons that take part */
 
 #define REPEAT_MS 1000
 #define LEASE_MS  10000 /* a session without a step for this long has ended */
 #define ANSWER_MS 1000  /* beyond a step's time limit, for its answer to arrive */
-
-struct ovnha_verify {
-    /* The step that a command on this node waits for. */
-    struct {
-        struct ovnha_request *request; /* NULL: none */
-        json_t *step, *answers;
-        ovnha_msec repeat_at, deadline;
-    } asked;
-
-    /* The running session, whichever node began it. */
-    char session[OVNHA_UUID_SIZE]; /* "": none */
-    ovnha_msec expires_at;
-
-    /* This node's part in it. */
-    json_t *step;   /* the last one; NULL before the first */
-    json_t *answer; /* NULL while the child works on it */
-    struct ovnha_child child;
-    struct jsonrpc_socket to_child; /* on child.fd */
-};
 
 static json_int_t number_of(const json_t *message)
 {
@@ -66,24 +46,13 @@ static bool is_addressed_to(const json_t *step, const char *node)
     return !nodes;
 }
 
-static struct ovnha_verify *state_of(struct resident *r)
-{
-    if (!r->reporting->verify) {
-        r->reporting->verify = calloc(1, sizeof *r->reporting->verify);
-        if (r->reporting->verify) {
-            r->reporting->verify->child = OVNHA_CHILD_NONE;
-        }
-    }
-    return r->reporting->verify;
-}
-
 /*
  * This node's part.
  */
 
 static void stop_child(struct resident *r)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
 
     if (v->child.fd < 0) {
         return;
@@ -97,7 +66,7 @@ static void stop_child(struct resident *r)
 
 static void end_session(struct resident *r)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
 
     stop_child(r);
     json_decref(v->step);
@@ -108,7 +77,7 @@ static void end_session(struct resident *r)
 
 static void send_answer(struct resident *r)
 {
-    const struct ovnha_verify *v = r->reporting->verify;
+    const struct ovnha_verify *v = &r->reporting->verify;
 
     ovnha_resident_beat_with(r, "verified",
                              json_pack("{s:s,s:I,s:s,s:O}", "session", v->session, "step",
@@ -131,7 +100,7 @@ static void scrub_damaged_files(struct resident *r, const json_t *databases)
 /* Takes `answer`. */
 static void finish_step(struct resident *r, json_t *answer)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
 
     if (is_op(v->step, "files")) {
         scrub_damaged_files(r, json_object_get(answer, "databases"));
@@ -158,7 +127,7 @@ static void fail_step(struct resident *r, const char *why)
 static int32_t child_readable(int32_t fd, int32_t events, void *aux)
 {
     struct resident *r = aux;
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     enum ovnha_result result;
     json_t *answer;
 
@@ -190,7 +159,7 @@ static void serve(int fd, void *aux)
 
 static enum ovnha_result start_child(struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     const enum ovnha_result result =
         ovnha_child_start(&v->child, "ovnha-verify", serve, r, err);
 
@@ -211,7 +180,7 @@ static enum ovnha_result start_child(struct resident *r, struct ovnha_err *err)
 
 static enum ovnha_result pass_to_child(struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     enum ovnha_result result = v->child.fd < 0 ? start_child(r, err) : OVNHA_OK;
     char *text = NULL;
 
@@ -245,7 +214,7 @@ static bool exclude(struct resident *r, const json_t *step)
 
 static void begin_step(struct resident *r, json_t *step)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     struct ovnha_err err;
 
     if (v->step && !v->answer) {
@@ -268,7 +237,7 @@ static void begin_step(struct resident *r, json_t *step)
 
 static void reply(struct resident *r, const json_t *answers)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     char *text = answers ? json_dumps(answers, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
 
     ovnha_resident_reply(&v->asked.request, text ? text : "{}");
@@ -296,7 +265,7 @@ static json_t *excuse(const struct resident *r, const char *node)
 
 static void reply_if_complete(struct resident *r)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     const bool is_late = ovnha_deadline_passed(v->asked.deadline, ovnha_now());
     bool complete = true;
     const char *node;
@@ -321,8 +290,8 @@ static void reply_if_complete(struct resident *r)
 
 static void send_step(struct resident *r)
 {
-    r->reporting->verify->asked.repeat_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
-    ovnha_resident_beat_with(r, "verify", json_incref(r->reporting->verify->asked.step));
+    r->reporting->verify.asked.repeat_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
+    ovnha_resident_beat_with(r, "verify", json_incref(r->reporting->verify.asked.step));
 }
 
 static void send_end(struct resident *r, const json_t *step)
@@ -351,14 +320,13 @@ static json_t *expected_answers(const struct resident *r, const json_t *step)
 void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
                           const char *text)
 {
-    struct ovnha_verify *v = state_of(r);
+    struct ovnha_verify *v = &r->reporting->verify;
     json_t *step = json_loads(text, 0, NULL);
     const size_t length = strlen(ovnha_json_string_or_empty(step, "session"));
 
-    if (!v || length == 0 || length >= OVNHA_UUID_SIZE) {
-        ovnha_request_refuse(request, v ? "invalid verification request: it needs a "
-                                          "session ID; use 'ovnha verify'"
-                                        : "out of memory");
+    if (length == 0 || length >= OVNHA_UUID_SIZE) {
+        ovnha_request_refuse(request, "invalid verification request: it needs a session "
+                                      "ID; use 'ovnha verify'");
     } else if (is_op(step, "end")) {
         send_end(r, step);
         ovnha_request_reply(request, "{}");
@@ -392,7 +360,7 @@ static bool is_asked(const struct ovnha_verify *v, const json_t *message)
 
 static void hear_step(struct resident *r, json_t *step)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
     const char *session = ovnha_json_string_or_empty(step, "session");
 
     if (v->session[0] && strcmp(v->session, session) != 0) {
@@ -419,10 +387,10 @@ static void hear_step(struct resident *r, json_t *step)
 
 static void hear_answer(struct resident *r, const json_t *message)
 {
-    json_t *answers = r->reporting->verify->asked.answers;
+    json_t *answers = r->reporting->verify.asked.answers;
     const char *node = ovnha_json_string_or_empty(message, "node");
 
-    if (is_asked(r->reporting->verify, message) &&
+    if (is_asked(&r->reporting->verify, message) &&
         json_is_null(json_object_get(answers, node))) {
         json_object_set(answers, node, json_object_get(message, "answer"));
         reply_if_complete(r);
@@ -434,9 +402,9 @@ bool ovnha_verify_hear(struct resident *r, json_t *message)
     json_t *step = json_object_get(message, "verify");
     const json_t *answer = json_object_get(message, "verified");
 
-    if (step && state_of(r)) {
+    if (step) {
         hear_step(r, step);
-    } else if (answer && r->reporting->verify) {
+    } else if (answer) {
         hear_answer(r, answer);
     }
     return step || answer;
@@ -444,11 +412,8 @@ bool ovnha_verify_hear(struct resident *r, json_t *message)
 
 void ovnha_verify_run(struct resident *r)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
 
-    if (!v) {
-        return;
-    }
     if (v->asked.request && !ovnha_request_is_awaited(v->asked.request)) {
         send_end(r, v->asked.step);
         reply(r, NULL);
@@ -466,14 +431,11 @@ void ovnha_verify_run(struct resident *r)
 
 void ovnha_verify_free(struct resident *r)
 {
-    struct ovnha_verify *v = r->reporting->verify;
+    struct ovnha_verify *v = &r->reporting->verify;
 
-    if (v) {
-        ovnha_resident_refuse(&v->asked.request, "the ovnha daemon is stopping");
-        json_decref(v->asked.step);
-        json_decref(v->asked.answers);
-        end_session(r);
-    }
-    free(v);
-    r->reporting->verify = NULL;
+    ovnha_resident_refuse(&v->asked.request, "the ovnha daemon is stopping");
+    json_decref(v->asked.step);
+    json_decref(v->asked.answers);
+    v->asked.step = v->asked.answers = NULL;
+    end_session(r);
 }

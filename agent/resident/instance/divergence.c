@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -19,30 +18,9 @@
 #define CHECK_LOG_MS 2000
 #define PAUSE_MAX_MS 60000
 
-struct ovnha_divergence {
-    /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
-     * at the time.  Every new replication session reloads the whole database.
-     * "logged" means that the server itself has reported the difference. */
-    json_t *databases;
-    bool reloaded[OVNHA_DB_MAX];
-    bool compaction_requested[OVNHA_DB_MAX];
-};
-
 static json_t *finding_of(const struct resident *r, size_t i)
 {
     return json_object_get(ovnha_divergence_to_json(r), db_name(r, i));
-}
-
-/* Takes `databases`. */
-static void replace(struct resident *r, json_t *databases)
-{
-    ovnha_divergence_free(r);
-    r->instance->divergence = calloc(1, sizeof *r->instance->divergence);
-    if (r->instance->divergence) {
-        r->instance->divergence->databases = databases;
-    } else {
-        json_decref(databases);
-    }
 }
 
 static void save(const struct resident *r)
@@ -89,13 +67,13 @@ void ovnha_divergence_load(struct resident *r)
     json_t *databases = json_object_get(json, "databases");
 
     if (json_is_object(databases)) {
-        replace(r, json_incref(databases));
+        r->instance->divergence.databases = json_incref(databases);
     } else {
         qb_log(LOG_ERR,
                "%s is invalid: assuming that all databases have diverged from the active "
                "server",
                path);
-        replace(r, unknown_findings(r));
+        r->instance->divergence.databases = unknown_findings(r);
         save(r);
     }
     json_decref(json);
@@ -103,11 +81,8 @@ void ovnha_divergence_load(struct resident *r)
 
 void ovnha_divergence_free(struct resident *r)
 {
-    if (r->instance->divergence) {
-        json_decref(r->instance->divergence->databases);
-    }
-    free(r->instance->divergence);
-    r->instance->divergence = NULL;
+    json_decref(r->instance->divergence.databases);
+    r->instance->divergence = (struct ovnha_divergence){.databases = NULL};
 }
 
 /* Takes `tables`. */
@@ -117,20 +92,18 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
     const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
     char why[OVNHA_ERR_SIZE];
 
-    if (!r->instance->divergence) {
-        replace(r, json_object());
+    if (!ovnha_instance_has_diverged(r)) {
+        r->instance->divergence.databases = json_object();
     }
     json_object_set_new(ovnha_divergence_to_json(r), db_name(r, i),
                         json_pack("{s:o,s:i,s:s,s:o*}", "tables", tables, "pid",
                                   (int)r->instance->facts.server[i].pid, "stream",
                                   stream.name, "logged", logged ? json_true() : NULL));
     save(r);
-    if (r->instance->divergence) {
-        r->instance->divergence->reloaded[i] = false;
-        r->instance->divergence->compaction_requested[i] = false;
-        (void)ovnha_divergence_explain(r, why);
-        qb_log(LOG_ERR, "this replica %s", why);
-    }
+    r->instance->divergence.reloaded[i] = false;
+    r->instance->divergence.compaction_requested[i] = false;
+    (void)ovnha_divergence_explain(r, why);
+    qb_log(LOG_ERR, "this replica %s", why);
 }
 
 void ovnha_divergence_note(struct resident *r, const json_t *tables)
@@ -191,7 +164,7 @@ void ovnha_divergence_read_logs(struct resident *r)
             r->context, i, facts->server[i].pid, &r->instance->log[i], table);
 
         if (is_replica && (has_violation || was_silent) &&
-            !(is_logged(r, i) && !r->instance->divergence->reloaded[i])) {
+            !(is_logged(r, i) && !r->instance->divergence.reloaded[i])) {
             ovnha_resident_withdraw(
                 r, has_violation
                        ? "its server has logged a consistency violation"
@@ -204,7 +177,7 @@ void ovnha_divergence_read_logs(struct resident *r)
 
 bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
 {
-    return is_logged(r, i) && !r->instance->divergence->reloaded[i] &&
+    return is_logged(r, i) && !r->instance->divergence.reloaded[i] &&
            !ovnha_instance_attachment(r)[0] &&
            ovnha_deadline_passed(r->instance->log_check[i].reload_at, ovnha_now());
 }
@@ -212,7 +185,7 @@ bool ovnha_divergence_needs_reload(const struct resident *r, size_t i)
 void ovnha_divergence_session_ended(struct resident *r, size_t i)
 {
     if (ovnha_divergence_needs_reload(r, i)) {
-        r->instance->divergence->reloaded[i] = true;
+        r->instance->divergence.reloaded[i] = true;
     }
 }
 
@@ -255,7 +228,7 @@ static bool has_new_session(const struct resident *r, size_t i)
  * once the files are compacted. */
 static bool rewrite_files(struct resident *r)
 {
-    struct ovnha_divergence *d = r->instance->divergence;
+    struct ovnha_divergence *d = &r->instance->divergence;
 
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         if (ovnha_storage_awaits_compaction(r, i)) {
@@ -274,12 +247,12 @@ void ovnha_divergence_update(struct resident *r, bool is_loaded)
 {
     char path[OVNHA_PATH_SIZE];
 
-    if (!r->instance->divergence) {
+    if (!ovnha_instance_has_diverged(r)) {
         return;
     }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        r->instance->divergence->reloaded[i] =
-            r->instance->divergence->reloaded[i] || has_new_session(r, i);
+        r->instance->divergence.reloaded[i] =
+            r->instance->divergence.reloaded[i] || has_new_session(r, i);
     }
     const bool has_reloaded = is_loaded && !ovnha_divergence_excludes(r);
 
@@ -296,9 +269,8 @@ void ovnha_divergence_update(struct resident *r, bool is_loaded)
 
 bool ovnha_divergence_excludes(const struct resident *r)
 {
-    for (size_t i = 0; r->instance->divergence && i < r->instance->facts.settings.n_dbs;
-         i++) {
-        if (finding_of(r, i) && !r->instance->divergence->reloaded[i]) {
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        if (finding_of(r, i) && !r->instance->divergence.reloaded[i]) {
             return true;
         }
     }
@@ -307,7 +279,7 @@ bool ovnha_divergence_excludes(const struct resident *r)
 
 json_t *ovnha_divergence_to_json(const struct resident *r)
 {
-    return r->instance->divergence ? r->instance->divergence->databases : NULL;
+    return r->instance->divergence.databases;
 }
 
 bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE])
@@ -316,8 +288,7 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
     char tables[OVNHA_ERR_SIZE / 2] = "";
     bool reloads = true;
 
-    for (size_t i = 0; r->instance->divergence && i < r->instance->facts.settings.n_dbs;
-         i++) {
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         const json_t *names = json_object_get(finding_of(r, i), "tables");
 
         reloads = reloads && (!names || is_logged(r, i));
@@ -337,5 +308,5 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
              "has diverged from the active server (%s): %srun 'ovnha reinit %.100s'",
              tables, reloads ? "if it does not reload by itself, " : "",
              r->instance->facts.self);
-    return r->instance->divergence != NULL;
+    return ovnha_instance_has_diverged(r);
 }

@@ -78,7 +78,7 @@ uint64_t ovnha_instance_database_bytes(const struct resident *r)
 
 bool ovnha_instance_has_diverged(const struct resident *r)
 {
-    return r->instance->divergence != NULL;
+    return r->instance->divergence.databases != NULL;
 }
 
 pid_t ovnha_instance_northd_pid(const struct resident *r)

@@ -132,6 +132,15 @@ struct resident_attachment {
     bool confirmed;
 };
 
+struct ovnha_divergence {
+    /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
+     * at the time.  Every new replication session reloads the whole database.
+     * "logged" means that the server itself has reported the difference. */
+    json_t *databases; /* NULL: there is no finding */
+    bool reloaded[OVNHA_DB_MAX];
+    bool compaction_requested[OVNHA_DB_MAX];
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -155,7 +164,7 @@ struct resident_instance {
 
     bool served; /* written only in instance.c */
     struct resident_attachment attachment;
-    struct ovnha_divergence *divergence; /* private to divergence.c; may be NULL */
+    struct ovnha_divergence divergence; /* written only in divergence.c */
     struct ovnha_server_log log[OVNHA_DB_MAX];
     struct resident_log_check {
         ovnha_msec due;       /* of the next check of the levels */

@@ -20,7 +20,7 @@
 
 static char root[32];
 static struct ovnha_context context;
-static struct ovnha_scrub *scrub;
+static struct ovnha_scrub scrub;
 
 static int set_up(void **state)
 {
@@ -32,8 +32,8 @@ static int set_up(void **state)
     context.params.settings.db[0].database = &ovnha_databases[0];
     snprintf(context.paths.file[0], OVNHA_PATH_SIZE, "%s/ovnnb_db.db", root);
     snprintf(context.paths.quarantine, OVNHA_PATH_SIZE, "%s/quarantine", root);
-    scrub = ovnha_scrub_create(&context);
-    return scrub ? 0 : -1;
+    scrub = (struct ovnha_scrub){.context = &context};
+    return 0;
 }
 
 static int remove_entry(const char *path, const struct stat *status, int type,
@@ -48,7 +48,7 @@ static int remove_entry(const char *path, const struct stat *status, int type,
 static int tear_down(void **state)
 {
     (void)state;
-    ovnha_scrub_destroy(scrub);
+    ovnha_scrub_stop(&scrub);
     return nftw(root, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 }
 
@@ -67,8 +67,8 @@ static void start_pass(bool is_damaged)
     assert_non_null(file);
     assert_true(fputs(text, file) >= 0);
     assert_int_equal(fclose(file), 0);
-    ovnha_scrub_run(scrub, 0, false, 1);
-    ovnha_scrub_run(scrub, 0, true, 3600000);
+    ovnha_scrub_run(&scrub, 0, false, 1);
+    ovnha_scrub_run(&scrub, 0, true, 3600000);
 }
 
 static bool is_reported(void)
@@ -82,8 +82,8 @@ static bool is_reported(void)
 
 static bool has_taken_outcome(void)
 {
-    ovnha_scrub_run(scrub, 0, false, 3600000);
-    return ovnha_scrub_verified_at(scrub, 0) != 0;
+    ovnha_scrub_run(&scrub, 0, false, 3600000);
+    return ovnha_scrub_verified_at(&scrub, 0) != 0;
 }
 
 static void await(bool (*condition)(void))
@@ -100,20 +100,20 @@ static void test_file_is_damaged_from_the_report_to_the_rewrite(void **state)
     (void)state;
     start_pass(true);
     await(is_reported);
-    assert_true(ovnha_scrub_is_damaged(scrub, 0));
+    assert_true(ovnha_scrub_is_damaged(&scrub, 0));
     await(has_taken_outcome);
-    assert_true(ovnha_scrub_is_damaged(scrub, 0));
-    ovnha_scrub_rewritten(scrub, 0);
-    assert_false(ovnha_scrub_is_damaged(scrub, 0));
+    assert_true(ovnha_scrub_is_damaged(&scrub, 0));
+    ovnha_scrub_rewritten(&scrub, 0);
+    assert_false(ovnha_scrub_is_damaged(&scrub, 0));
 }
 
 static void test_intact_file_is_never_damaged(void **state)
 {
     (void)state;
     start_pass(false);
-    assert_false(ovnha_scrub_is_damaged(scrub, 0));
+    assert_false(ovnha_scrub_is_damaged(&scrub, 0));
     await(has_taken_outcome);
-    assert_false(ovnha_scrub_is_damaged(scrub, 0));
+    assert_false(ovnha_scrub_is_damaged(&scrub, 0));
     assert_false(is_reported());
 }
 

@@ -103,12 +103,12 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
     all->core.lock = all->instance.watch.netlink = -1;
     all->pacemaker.score.published.score = OVNHA_SCORE_NEVER;
     all->pacemaker.calls.since = ovnha_now();
-    all->storage.files.scrub = ovnha_scrub_create(&all->core.context);
+    all->storage.files.scrub.context = &all->core.context;
     all->viewer.child = all->reporting.verify.child = OVNHA_CHILD_NONE;
     all->viewer.request = mmap(NULL, sizeof *all->viewer.request, PROT_READ | PROT_WRITE,
                                MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     ovnha_state_bound_writes(RESIDENT_WRITE_MS);
-    if (!all->storage.files.scrub || all->viewer.request == MAP_FAILED) {
+    if (all->viewer.request == MAP_FAILED) {
         free(all);
         return NULL;
     }

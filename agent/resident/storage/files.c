@@ -94,7 +94,7 @@ static void watch_syncing(struct resident *r)
                             : "the file is being flushed to disk normally again");
         }
         if (synced.suspicions != r->storage->files.synced[i].suspicions) {
-            ovnha_scrub_request(r->storage->files.scrub, i);
+            ovnha_scrub_request(&r->storage->files.scrub, i);
         }
         r->storage->files.synced[i] = synced;
     }
@@ -215,7 +215,7 @@ static void assess_server(struct resident *r, size_t i)
     struct resident_repair *repair = &r->storage->files.repair[i];
     const pid_t pid = ovnha_instance_facts(r)->server[i].pid;
     const bool is_fine = !r->storage->files.synced[i].replaced &&
-                         !*ovnha_scrub_damage(r->storage->files.scrub, i);
+                         !*ovnha_scrub_damage(&r->storage->files.scrub, i);
 
     if (pid > 0 && pid != repair->pid) {
         repair->is_trusted = !repair->pid || ovnha_resident_is_restarting(r);
@@ -299,7 +299,7 @@ static void take_outcome(struct resident *r)
         r->storage->files.wanted_at[i] = 0;
         r->storage->files.is_reloaded[i] = false;
         r->storage->files.size[i] = ovnha_database_file_size(r->context->paths.file[i]);
-        ovnha_scrub_rewritten(r->storage->files.scrub, i);
+        ovnha_scrub_rewritten(&r->storage->files.scrub, i);
         qb_log(LOG_INFO, "%s: compacted", name);
         if (r->storage->files.repair[i].is_running) {
             end_repair(r, i);
@@ -338,7 +338,7 @@ void ovnha_resident_watch_files(struct resident *r)
         restart_syncing(r);
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ovnha_scrub_run(r->storage->files.scrub, i,
+        ovnha_scrub_run(&r->storage->files.scrub, i,
                         ovnha_instance_facts(r)->server[i].answered && !is_starting,
                         ovnha_now());
         assess_server(r, i);
@@ -360,7 +360,7 @@ void ovnha_resident_watch_files(struct resident *r)
 /* The latest report, and whether the damage still affects this node. */
 static void add_damage(const struct resident *r, size_t i, json_t *file)
 {
-    const int64_t verified_at = ovnha_scrub_verified_at(r->storage->files.scrub, i);
+    const int64_t verified_at = ovnha_scrub_verified_at(&r->storage->files.scrub, i);
     json_t *report = ovnha_damage_report_latest(r->context, i);
 
     if (verified_at) {
@@ -372,8 +372,10 @@ static void add_damage(const struct resident *r, size_t i, json_t *file)
         const char *error = r->storage->files.repair[i].error;
         /* The scrubber finds nothing wrong with an intact file that the server has not
          * opened. */
-        const bool persists = ovnha_scrub_is_damaged(r->storage->files.scrub, i) ||
-                              (ovnha_storage_is_detached(r, i) && (error[0] || json_is_true(json_object_get(report, "replaced"))));
+        const bool persists =
+            ovnha_scrub_is_damaged(&r->storage->files.scrub, i) ||
+            (ovnha_storage_is_detached(r, i) &&
+             (error[0] || json_is_true(json_object_get(report, "replaced"))));
 
         json_object_set_new(report, "repaired", json_boolean(!banned && !persists));
         json_object_set_new(report, "repair-error", json_string(persists ? error : ""));
@@ -405,7 +407,7 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         const struct ovnha_file_synced synced =
             ovnha_file_sync_look(r->storage->files.sync, i);
-        const char *damage = ovnha_scrub_damage(r->storage->files.scrub, i);
+        const char *damage = ovnha_scrub_damage(&r->storage->files.scrub, i);
         const char *unwritable = ovnha_storage_write_trouble(r, i);
         json_t *file =
             json_pack("{s:I,s:I,s:I,s:s,s:b,s:b}", "synced", (json_int_t)synced.length,

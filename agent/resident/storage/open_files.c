@@ -24,7 +24,7 @@ bool ovnha_storage_is_detached(const struct resident *r, size_t i)
 
 bool ovnha_storage_needs_repair(const struct resident *r, size_t i)
 {
-    return *ovnha_scrub_damage(r->storage->files.scrub, i) ||
+    return *ovnha_scrub_damage(&r->storage->files.scrub, i) ||
            ovnha_storage_is_detached(r, i) || r->storage->files.synced[i].needs_rewrite;
 }
 
@@ -75,7 +75,7 @@ void ovnha_storage_check_open_files(struct resident *r)
         ovnha_open_file_check(r->context, i, file);
         if (file->relation == OVNHA_FILE_CHANGED && file->is_short &&
             !r->storage->files.synced[i].replaced &&
-            !*ovnha_scrub_damage(r->storage->files.scrub, i)) {
+            !*ovnha_scrub_damage(&r->storage->files.scrub, i)) {
             file->relation = OVNHA_FILE_OWN;
         }
     }

@@ -36,7 +36,7 @@ struct resident_files {
     ovnha_msec wanted_at[OVNHA_DB_MAX]; /* a compaction is needed since then; or 0 */
     unsigned n_compacted[OVNHA_DB_MAX];
     ovnha_msec compact_again_at; /* after a failure; or 0 */
-    struct ovnha_scrub *scrub;
+    struct ovnha_scrub scrub;
     struct resident_repair repair[OVNHA_DB_MAX];
     bool accept_when_repaired;
     size_t compacted_offline;

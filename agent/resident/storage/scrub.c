@@ -2,7 +2,6 @@
 /* Schedules the background verification of the database files. */
 #include "scrub.h"
 
-#include <stdlib.h>
 #include <time.h>
 
 #include <qb/qblog.h>
@@ -16,42 +15,11 @@
 /* Requested passes are not rate limited, so they are spaced out. */
 #define REQUEST_INTERVAL_MS 2000
 
-struct scrubbed_file {
-    struct ovnha_task task;
-    ovnha_msec ended_at;
-    bool requested;
-    bool outdated; /* the running pass started before the file was rewritten */
-    bool repairing;
-    char damage[OVNHA_ERR_SIZE];
-    int64_t verified_at;
-};
-
-struct ovnha_scrub {
-    const struct ovnha_context *context;
-    struct scrubbed_file file[OVNHA_DB_MAX];
-};
-
-struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context)
-{
-    struct ovnha_scrub *scrub = calloc(1, sizeof *scrub);
-
-    if (scrub) {
-        scrub->context = context;
-    }
-    return scrub;
-}
-
 void ovnha_scrub_stop(struct ovnha_scrub *scrub)
 {
-    for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         ovnha_task_abandon(&scrub->file[i].task);
     }
-}
-
-void ovnha_scrub_destroy(struct ovnha_scrub *scrub)
-{
-    ovnha_scrub_stop(scrub);
-    free(scrub);
 }
 
 static void take_outcome(struct scrubbed_file *file, const char *path,

@@ -3,15 +3,27 @@
 #define OVNHA_AGENT_RESIDENT_STORAGE_SCRUB_H
 
 #include "agent/base/context.h"
+#include "agent/loop/task.h"
 
 /* Schedules the background verification of the database files and remembers which of
  * them are damaged.  The caller repairs those by a compaction. */
 
-struct ovnha_scrub;
+struct scrubbed_file {
+    struct ovnha_task task;
+    ovnha_msec ended_at;
+    bool requested;
+    bool outdated; /* the running pass started before the file was rewritten */
+    bool repairing;
+    char damage[OVNHA_ERR_SIZE];
+    int64_t verified_at;
+};
 
-/* 'context' must outlive the result.  Returns NULL if out of memory. */
-struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context);
-void ovnha_scrub_destroy(struct ovnha_scrub *scrub);
+/* Initialize `context`, and the rest with zeros. */
+struct ovnha_scrub {
+    const struct ovnha_context *context;
+    struct scrubbed_file file[OVNHA_DB_MAX];
+};
+
 void ovnha_scrub_stop(struct ovnha_scrub *scrub);
 
 /* Collects the result of a pass over the file of database 'i', and starts the next one

@@ -7,7 +7,7 @@
 
 void ovnha_storage_destroy(struct resident_storage *storage)
 {
-    ovnha_scrub_destroy(storage->files.scrub);
+    ovnha_scrub_stop(&storage->files.scrub);
     json_decref(storage->final_state.proof);
     ovnha_task_kill(&storage->final_state.reader.task);
 }
@@ -87,7 +87,7 @@ bool ovnha_storage_has_moved(const struct resident *r)
 
 void ovnha_storage_damage_suspected(struct resident *r, size_t i)
 {
-    ovnha_scrub_request(r->storage->files.scrub, i);
+    ovnha_scrub_request(&r->storage->files.scrub, i);
 }
 
 void ovnha_storage_stop(struct resident *r)
@@ -96,7 +96,7 @@ void ovnha_storage_stop(struct resident *r)
 
     ovnha_file_sync_stop(storage->files.sync);
     storage->files.sync = NULL;
-    ovnha_scrub_stop(storage->files.scrub);
+    ovnha_scrub_stop(&storage->files.scrub);
     ovnha_task_abandon(&storage->files.compactor.task);
 }
 

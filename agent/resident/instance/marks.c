@@ -28,52 +28,40 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
     return result;
 }
 
-/* `other`: the node of a token, the parent of a generation. */
-typedef json_t *mark_operations(const struct resident *r, size_t i, const char *other,
-                                const char *uuid);
+/* The meaning of the two values depends on the mark. */
+typedef json_t *mark_operations(const struct ovnha_database *database,
+                                const char *resource, const char *first,
+                                const char *second);
 
 static enum ovnha_result write_in_all(struct resident *r, mark_operations *operations,
-                                      const char *other, const char *uuid,
+                                      const char *first, const char *second,
                                       struct ovnha_err *err)
 {
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
     enum ovnha_result result = OVNHA_OK;
 
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs && result == OVNHA_OK; i++) {
+    for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
         json_t *results;
 
-        result =
-            ovnha_resident_transact(r, i, operations(r, i, other, uuid), &results, err);
+        result = ovnha_resident_transact(
+            r, i, operations(settings->db[i].database, settings->resource, first, second),
+            &results, err);
         json_decref(results);
     }
     return result;
 }
 
-static json_t *generation_operations(const struct resident *r, size_t i,
-                                     const char *parent, const char *uuid)
+static json_t *set_barrier(const struct ovnha_database *database, const char *resource,
+                           const char *uuid, const char *unused)
 {
-    return ovnha_marks_set_generation(r->instance->facts.settings.db[i].database,
-                                      r->instance->facts.settings.resource, uuid, parent);
-}
-
-static json_t *token_operations(const struct resident *r, size_t i, const char *node,
-                                const char *uuid)
-{
-    return ovnha_marks_set_token(r->instance->facts.settings.db[i].database,
-                                 r->instance->facts.settings.resource, node, uuid);
-}
-
-static json_t *barrier_operations(const struct resident *r, size_t i, const char *node,
-                                  const char *uuid)
-{
-    (void)node;
-    return ovnha_marks_set_barrier(r->instance->facts.settings.db[i].database,
-                                   r->instance->facts.settings.resource, uuid);
+    (void)unused;
+    return ovnha_marks_set_barrier(database, resource, uuid);
 }
 
 enum ovnha_result ovnha_resident_write_marker(struct resident *r, const char *uuid,
                                               const char *parent, struct ovnha_err *err)
 {
-    return write_in_all(r, generation_operations, parent, uuid, err);
+    return write_in_all(r, ovnha_marks_set_generation, uuid, parent, err);
 }
 
 /* Each database has a list of its own. */
@@ -110,10 +98,10 @@ enum ovnha_result ovnha_resident_write_complete(struct resident *r, struct ovnha
 enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *node,
                                              const char *uuid, struct ovnha_err *err)
 {
-    return write_in_all(r, token_operations, node, uuid, err);
+    return write_in_all(r, ovnha_marks_set_token, node, uuid, err);
 }
 
 enum ovnha_result ovnha_resident_write_barrier(struct resident *r, struct ovnha_err *err)
 {
-    return write_in_all(r, barrier_operations, "", ovnha_roles_barrier(r), err);
+    return write_in_all(r, set_barrier, ovnha_roles_barrier(r), "", err);
 }

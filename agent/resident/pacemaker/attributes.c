@@ -73,17 +73,6 @@ static void count_set_aside(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZ
     snprintf(text, OVNHA_ANNOUNCEMENT_SIZE, "%zu", r->pacemaker->attributes.set_aside);
 }
 
-static void say_when_certificate_ends(struct resident *r,
-                                      char text[OVNHA_ANNOUNCEMENT_SIZE])
-{
-    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_instance_certificate_end(r));
-}
-
-static void describe_synchronous(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
-{
-    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_synchronous_attribute(r));
-}
-
 /* The value stays for the whole hold, because each change starts a transition. */
 static void date_hold(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
 {
@@ -112,15 +101,17 @@ static void describe_disk(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]
 static const struct {
     const char *name;
     void (*form)(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]);
+    /* Instead of `form`.  The attribute is not written while this returns NULL. */
+    const char *(*get)(const struct resident *r);
 } attributes[RESIDENT_N_ATTRIBUTES] = {
-    [RESIDENT_NOT_SERVED] = {"not-served", ovnha_reachability_list_failed},
-    [RESIDENT_IN_SYNC] = {"in-sync", list_in_sync},
-    [RESIDENT_AWAITS] = {"awaits", list_awaited},
-    [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
-    [RESIDENT_CERTIFICATE] = {"certificate-ends", say_when_certificate_ends},
-    [RESIDENT_HELD_SINCE] = {"held-since", date_hold},
-    [RESIDENT_SYNCHRONOUS] = {"synchronous", describe_synchronous},
-    [RESIDENT_DISK] = {"disk-trouble", describe_disk},
+    [RESIDENT_NOT_SERVED] = {"not-served", .form = ovnha_reachability_list_failed},
+    [RESIDENT_IN_SYNC] = {"in-sync", .form = list_in_sync},
+    [RESIDENT_AWAITS] = {"awaits", .form = list_awaited},
+    [RESIDENT_SET_ASIDE] = {"set-aside", .form = count_set_aside},
+    [RESIDENT_CERTIFICATE] = {"certificate-ends", .get = ovnha_instance_certificate_end},
+    [RESIDENT_HELD_SINCE] = {"held-since", .form = date_hold},
+    [RESIDENT_SYNCHRONOUS] = {"synchronous", .get = ovnha_synchronous_attribute},
+    [RESIDENT_DISK] = {"disk-trouble", .form = describe_disk},
 };
 
 /*
@@ -198,14 +189,15 @@ void ovnha_resident_write_attributes(struct resident *r)
     bool free_to_write = take_written(r);
 
     for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
-        if (i == RESIDENT_CERTIFICATE && !ovnha_instance_certificate_end(r)) {
-            continue; /* no database here uses one */
-        }
-        if (i == RESIDENT_SYNCHRONOUS && !ovnha_synchronous_attribute(r)) {
+        const char *text = attributes[i].get ? attributes[i].get(r) : "";
+
+        if (!text) {
             continue;
         }
-        value[0] = '\0';
-        attributes[i].form(r, value);
+        ovnha_text_copy(value, sizeof value, text);
+        if (attributes[i].form) {
+            attributes[i].form(r, value);
+        }
         if (i == RESIDENT_HELD_SINCE && !value[0] &&
             !r->pacemaker->attributes.value[i].wanted[0]) {
             continue; /* no write has been held yet */

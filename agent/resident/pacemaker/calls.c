@@ -53,18 +53,13 @@ static void reply(struct ovnha_request *request, enum ovnha_ocf code, const char
     json_decref(json);
 }
 
-static void free_call(struct resident_call *call)
-{
-    json_decref(call->environment);
-    free(call);
-}
-
 static struct ovnha_request *take_request(struct resident *r, size_t i)
 {
     struct resident_calls *calls = &r->pacemaker->calls;
     struct ovnha_request *request = calls->call[i]->request;
 
-    free_call(calls->call[i]);
+    json_decref(calls->call[i]->environment);
+    free(calls->call[i]);
     calls->n--;
     for (; i < calls->n; i++) {
         calls->call[i] = calls->call[i + 1];
@@ -411,22 +406,17 @@ static void forget_abandoned(struct resident *r)
 {
     struct resident_calls *calls = &r->pacemaker->calls;
     const size_t first = r->pacemaker->job.kind == RESIDENT_OPERATION;
-    size_t n = first;
 
     if (first && !ovnha_request_is_awaited(calls->call[0]->request)) {
         ovnha_resident_cancel_job(r);
     }
-    for (size_t i = first; i < calls->n; i++) {
-        struct resident_call *call = calls->call[i];
-
-        if (ovnha_request_is_awaited(call->request)) {
-            calls->call[n++] = call;
+    for (size_t i = first; i < calls->n;) {
+        if (ovnha_request_is_awaited(calls->call[i]->request)) {
+            i++;
         } else {
-            ovnha_request_refuse(call->request, "the caller has disconnected");
-            free_call(call);
+            ovnha_request_refuse(take_request(r, i), "the caller has disconnected");
         }
     }
-    calls->n = n;
 }
 
 /* ovn-northd has nothing to lose, and a replica is told anew whom to follow. */

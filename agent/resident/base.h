@@ -101,6 +101,12 @@ static inline const struct ovnha_repl_state *ovnha_sync_record(const struct resi
     return r->base->record;
 }
 
+/* This node's entry in the in-sync set, or NULL. */
+static inline const struct ovnha_member *ovnha_sync_own_entry(const struct resident *r)
+{
+    return ovnha_members_find(&r->base->record->in_sync, ovnha_instance_node(r));
+}
+
 static inline bool ovnha_synchronous_is_on(const struct resident *r)
 {
     return *r->base->n_gates > 0;
@@ -173,6 +179,8 @@ enum resident_phase ovnha_resident_phase(const struct resident *r);
 /* Whether no role is being changed on this node. */
 bool ovnha_resident_is_steady(const struct resident *r);
 struct ovnha_node_facts ovnha_resident_node_facts(const struct resident *r);
+/* Whether the record names this node as active, even if it does not serve. */
+bool ovnha_resident_is_recorded(const struct resident *r);
 bool ovnha_resident_is_serving(const struct resident *r);
 /* The same, but one server that responds as active is enough if the others are busy. */
 bool ovnha_resident_is_seen_serving(const struct resident *r);

@@ -158,6 +158,11 @@ void ovnha_peers_token_missing(struct resident *r, size_t i);
 /* Returns NULL for an unknown node. */
 const struct resident_peer *ovnha_resident_peer(const struct resident *r,
                                                 const char *node);
+/* The node that the record names as active, or NULL if that is no known peer. */
+static inline const struct resident_peer *ovnha_peers_active(const struct resident *r)
+{
+    return ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+}
 /* Whether Corosync is known to have lost `node`. */
 bool ovnha_peers_has_left(const struct resident *r, const char *node);
 /* Whether `node` is this node, or its daemon is in the group. */

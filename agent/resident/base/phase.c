@@ -23,20 +23,25 @@ static bool awaits_generation(const struct resident *r)
             strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0);
 }
 
+bool ovnha_resident_is_recorded(const struct resident *r)
+{
+    return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
 struct ovnha_node_facts ovnha_resident_node_facts(const struct resident *r)
 {
     const struct ovnha_facts *facts = ovnha_instance_facts(r);
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    return (struct ovnha_node_facts){
-        .condition = ovnha_condition(facts),
-        .assigned = facts->memory.role,
-        .may_write = ovnha_condition_may_write(facts),
-        .has_served = *r->base->has_served,
-        .is_recorded = strcmp(record->active, facts->self) == 0,
-        .has_attempt = strcmp(record->attempt_node, facts->self) == 0,
-        .is_opening = awaits_generation(r),
-        .hands_over = ovnha_roles_barrier(r)[0] != '\0'};
+    return (struct ovnha_node_facts){.condition = ovnha_condition(facts),
+                                     .assigned = facts->memory.role,
+                                     .may_write = ovnha_condition_may_write(facts),
+                                     .has_served = *r->base->has_served,
+                                     .is_recorded = ovnha_resident_is_recorded(r),
+                                     .has_attempt =
+                                         strcmp(record->attempt_node, facts->self) == 0,
+                                     .is_opening = awaits_generation(r),
+                                     .hands_over = ovnha_roles_barrier(r)[0] != '\0'};
 }
 
 static enum ovnha_node_role role(const struct resident *r)

@@ -46,8 +46,7 @@ static bool is_named(const struct resident *r)
  * restart.  Its helper may have died, and another one come soon. */
 static bool is_being_struck_out(struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return ovnha_resident_quorum(r) == OVNHA_YES &&
            ovnha_instance_condition(r) == OVNHA_COPY_STOPPED && active &&
@@ -61,8 +60,7 @@ static void await_active_daemon(struct resident *r)
     struct resident_exit *exit = &r->core->exit;
 
     if (exit->request && ovnha_synchronous_is_on(r) && is_being_struck_out(r) &&
-        ovnha_sync_record(r)->voters.n <= 2 &&
-        !ovnha_resident_peer(r, ovnha_sync_record(r)->active)->state.present) {
+        ovnha_sync_record(r)->voters.n <= 2 && !ovnha_peers_active(r)->state.present) {
         const ovnha_msec at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
 
         exit->at = at < exit->limit ? at : exit->limit;
@@ -83,8 +81,7 @@ static void say_goodbye(struct resident *r)
  * taken for one that has everything. */
 static void withdraw_if_unrecorded(struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     if ((is_being_struck_out(r) && active->beat.serves) ||
         (ovnha_instance_condition(r) == OVNHA_COPY_STOPPED &&

@@ -53,10 +53,9 @@ void ovnha_early_hear(struct resident *r, bool is_prepare)
 /* No message is read during a check of the servers, so the silence ends at its start. */
 static bool active_seems_lost(const struct resident *r)
 {
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-    const struct resident_peer *active = ovnha_resident_peer(r, record->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
-    return active && ovnha_members_find(&record->in_sync, ovnha_instance_node(r)) &&
+    return active && ovnha_sync_own_entry(r) &&
            (!ovnha_resident_is_cluster_member(r, active->nodeid) ||
             ovnha_deadline_passed(r->instance->early.heard_at + SILENCE_MS,
                                   r->instance->looked_at));

@@ -67,8 +67,7 @@ static void send_question(struct resident_feeder *feeder)
 {
     struct resident *r = feeder->r;
     const char *question = ovnha_feeder_text(feeder, "question");
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     if (!question[0] || !ovnha_deadline_passed(feeder->repeat_at, ovnha_now())) {
         return;

@@ -162,7 +162,7 @@ static bool token_is_read_back(const struct resident *r)
 /* A switchover waits for every in-sync replica, and the virtual IP may already be down. */
 static bool gives_up_on_disk(const struct resident *r)
 {
-    const struct resident_peer *active = ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return r->instance->hung_disk[0] ||
            (r->instance->waits_for_disk && active && active->barrier[0]);
@@ -188,8 +188,7 @@ static void follow_attachment(struct resident *r)
     if (is_attached(r)) {
         char uuid[OVNHA_UUID_SIZE];
 
-        if (!ovnha_members_find(&ovnha_sync_record(r)->in_sync,
-                                r->instance->facts.self)) {
+        if (!ovnha_sync_own_entry(r)) {
             ovnha_resident_set_unbroken(r, false); /* its copy was thrown away */
         }
         ovnha_resident_make_uuid(uuid);

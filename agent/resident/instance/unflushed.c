@@ -15,8 +15,7 @@
 
 void ovnha_instance_guard_unflushed_rows(struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     if (ovnha_instance_attachment(r)[0]) {
         r->instance->is_ahead_of_disk = !ovnha_instance_is_confirmed(r) && active &&

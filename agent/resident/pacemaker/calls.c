@@ -472,12 +472,11 @@ static void yield_to_claim(struct resident *r)
     struct resident_calls *calls = &r->pacemaker->calls;
     const char *claimant = ovnha_peers_find_claimant(r);
     struct ovnha_invocation demote = *r->context->invocation;
-    struct ovnha_request *request =
-        claimant && ovnha_pacemaker_holds_role(r) && calls->n == 0 &&
-                !calls->is_stopping &&
-                strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0
-            ? ovnha_request_new(ignore_answer, NULL)
-            : NULL;
+    struct ovnha_request *request = claimant && ovnha_pacemaker_holds_role(r) &&
+                                            calls->n == 0 && !calls->is_stopping &&
+                                            ovnha_resident_is_recorded(r)
+                                        ? ovnha_request_new(ignore_answer, NULL)
+                                        : NULL;
 
     if (request) {
         qb_log(LOG_NOTICE, "demoting: Pacemaker is promoting %s", claimant);

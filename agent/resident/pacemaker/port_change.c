@@ -73,8 +73,7 @@ static bool waits_for_replicas(struct resident *r, struct resident_call *call)
 
 static bool is_announced(const struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return active && active->state.present && active->beat.changes_ports;
 }

@@ -183,8 +183,7 @@ static void withdraw(struct resident *r, const char *attachment, const char *why
 
 void ovnha_resident_withdraw(struct resident *r, const char *why)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+    const struct ovnha_member *member = ovnha_sync_own_entry(r);
 
     withdraw(r, member ? member->attachment : "", why);
 }
@@ -211,8 +210,7 @@ static void check_absent_active(struct resident *r)
  * nothing without a replica that the record lists, even while no daemon runs. */
 static void count_own_beat(struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
     const ovnha_msec untracked_at = ovnha_decision(r)->holder_untracked_at;
     const bool is_tracked = active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
                             (active->beat.serves || active->beat.measures);
@@ -238,8 +236,7 @@ static void count_own_beat(struct resident *r)
  * to be confirmed. */
 static void notice_exclusion(struct resident *r)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+    const struct ovnha_member *member = ovnha_sync_own_entry(r);
     const bool is_member = member && ovnha_instance_attachment(r)[0] &&
                            strcmp(member->attachment, ovnha_instance_attachment(r)) == 0;
 
@@ -422,8 +419,7 @@ static void take_lateness(struct resident *r, json_t *late)
 {
     const char *attachment =
         json_string_value(json_object_get(late, ovnha_instance_node(r)));
-    const struct ovnha_member *member =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+    const struct ovnha_member *member = ovnha_sync_own_entry(r);
 
     if (attachment && ovnha_instance_is_confirmed(r) &&
         strcmp(attachment, ovnha_instance_attachment(r)) == 0) {

@@ -104,7 +104,7 @@ static bool is_measuring(const struct resident *r)
                          ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
                          !ovnha_roles_barrier(r)[0] && !ovnha_roles_awaits_quorum(r);
 
-    return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
+    return ovnha_resident_is_recorded(r) &&
            (ovnha_resident_is_serving(r) || is_busy || ovnha_resident_is_restarting(r) ||
             ovnha_resident_is_dying(r) || ovnha_roles_recovery_postponed(r) ||
             ovnha_resident_phase(r) == RESIDENT_PROMOTING);
@@ -233,9 +233,8 @@ static void measure(const struct resident *r, struct resident_peer *peer, bool i
     const struct ovnha_member *entry =
         ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->state.node);
 
-    peer->state.provisional =
-        peer->state.provisional && entry && ovnha_entry_lags(entry) &&
-        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+    peer->state.provisional = peer->state.provisional && entry &&
+                              ovnha_entry_lags(entry) && ovnha_resident_is_recorded(r);
     if (!entry || !peer->state.present || !is_measuring(r)) {
         peer->lag.entry[0] = '\0';
         return;

@@ -42,8 +42,7 @@ void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *method
 const struct ovnha_announced *ovnha_peers_active_listeners(const struct resident *r)
 {
     static const struct ovnha_announced unknown;
-    const struct resident_peer *peer =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *peer = ovnha_peers_active(r);
 
     return peer ? &peer->beat.listeners : &unknown;
 }

@@ -20,8 +20,7 @@ void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *pe
 
 bool ovnha_peers_owes_positions(const struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return ovnha_instance_attachment(r)[0] && active && active->barrier[0] &&
            !active->beat.serves;

@@ -231,7 +231,7 @@ void ovnha_relay_clients_run(struct resident *r)
     if (!r->reporting->clients.group) {
         return;
     }
-    if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0) {
+    if (!ovnha_resident_is_recorded(r)) {
         self->inactive_at = ovnha_now();
     }
     if (self->heard && !self->is_waking &&

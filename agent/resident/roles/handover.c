@@ -82,7 +82,7 @@ static bool is_to_hand_over(const struct resident *r)
     return ovnha_resident_is_serving(r) ||
            (ovnha_instance_condition(r) == OVNHA_COPY_SILENT &&
             ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-            strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0);
+            ovnha_resident_is_recorded(r));
 }
 
 /* A server that is busy is asked again: without a barrier nobody is complete. */
@@ -215,7 +215,7 @@ static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *e
 {
     struct ovnha_repl_state fresh = *ovnha_sync_record(r);
 
-    if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0) {
+    if (ovnha_resident_is_recorded(r)) {
         leave_out(r, &fresh);
     }
     return fresh.revision != ovnha_sync_record(r)->revision

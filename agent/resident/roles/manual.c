@@ -22,8 +22,7 @@
 
 static bool has_missed_promotion(const struct resident *r)
 {
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return active && active->state.present && active->beat.serves &&
            !active->beat.changes_ports &&

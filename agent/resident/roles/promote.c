@@ -78,10 +78,8 @@ static void record(struct resident *r, make_record *make,
  * that the earlier one has just opened. */
 static bool lags_behind_live_active(const struct resident *r)
 {
-    const struct ovnha_member *own =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
-    const struct resident_peer *active =
-        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct ovnha_member *own = ovnha_sync_own_entry(r);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return own && ovnha_entry_lags(own) && active && active->state.present &&
            active->beat.measures;

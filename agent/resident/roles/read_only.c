@@ -66,8 +66,7 @@ static bool was_started_by_others(struct resident *r)
  * gets round to a demote, clients would write what is going to be thrown away. */
 void ovnha_resident_yield_to_successor(struct resident *r)
 {
-    if (ovnha_sync_record(r)->active[0] &&
-        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0 &&
+    if (ovnha_sync_record(r)->active[0] && !ovnha_resident_is_recorded(r) &&
         (ovnha_condition_active_may_write(ovnha_instance_facts(r)) ||
          was_started_by_others(r))) {
         ovnha_resident_turn_read_only(r,

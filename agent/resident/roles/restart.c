@@ -10,8 +10,6 @@
 
 #include "private.h"
 
-#include <string.h>
-
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>
@@ -56,8 +54,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
         .quorate = ovnha_resident_quorum(r),
         .managed = !ovnha_view_is_unmanaged(r),
         .is_recorded_active =
-            strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
-            !ovnha_sync_record(r)->attempt_node[0],
+            ovnha_resident_is_recorded(r) && !ovnha_sync_record(r)->attempt_node[0],
         .turn_is_free = ovnha_resident_may_begin(r),
         .has_candidate = true,
         .restarts = r->roles->restart.past,
@@ -185,8 +182,7 @@ static bool is_still_the_active(const struct resident *r)
 
     return (condition == OVNHA_COPY_BACKUP || condition == OVNHA_COPY_SILENT) &&
            ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-           strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
-           !ovnha_sync_record(r)->attempt_node[0];
+           ovnha_resident_is_recorded(r) && !ovnha_sync_record(r)->attempt_node[0];
 }
 
 static bool may_resume(struct resident *r)

@@ -40,9 +40,8 @@ bool ovnha_storage_may_repair(const struct resident *r, size_t i)
     if (r->storage->files.open[i].detached[0] && ovnha_resident_serving_peer(r)) {
         return true;
     }
-    return is_sound &&
-           (!is_foreign(r, i) || ovnha_resident_serving_peer(r) ||
-            ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r)));
+    return is_sound && (!is_foreign(r, i) || ovnha_resident_serving_peer(r) ||
+                        ovnha_sync_own_entry(r));
 }
 
 /* A server stops reading at a record that it cannot apply, which looks like a change. */

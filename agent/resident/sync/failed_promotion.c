@@ -149,7 +149,7 @@ static bool has_equal_replica(const struct resident *r)
 /* The servers of the active node outlive its daemon. */
 static bool is_served(const struct resident *r)
 {
-    const struct resident_peer *active = ovnha_resident_peer(r, r->sync->record.active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return ovnha_resident_is_seen_serving(r) || (active && active->beat.serves);
 }

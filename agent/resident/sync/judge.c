@@ -44,8 +44,7 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
 
 void ovnha_resident_live_through(struct resident *r)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r));
+    const struct ovnha_member *member = ovnha_sync_own_entry(r);
 
     ovnha_sync_watch_promotion(r);
     /* The active node may list this replica as in sync before this daemon learns that. */

@@ -93,7 +93,7 @@ static void announce_received(struct resident *r)
     qb_log(LOG_NOTICE, OVNHA_LINE_OBEYS, text);
     free(text);
     r->sync->unshared = false;
-    if (!ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
+    if (!ovnha_sync_own_entry(r)) {
         ovnha_sync_continuity_lost(r);
     }
     ovnha_resident_tell(r);

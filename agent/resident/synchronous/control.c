@@ -171,7 +171,7 @@ static void poll_gate(struct resident_gate *gate, ovnha_msec passed)
 /* Clients of a new gate wait for its first orders. */
 static bool expects_gate(const struct resident *r)
 {
-    return ovnha_synchronous_leads(r) &&
+    return ovnha_resident_is_recorded(r) &&
            (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r));
 }
 
@@ -200,7 +200,7 @@ void ovnha_synchronous_record_changed(struct resident *r,
     if (!ovnha_synchronous_is_on(r)) {
         return;
     }
-    if (ovnha_synchronous_leads(r)) {
+    if (ovnha_resident_is_recorded(r)) {
         ovnha_awaited_update(&r->synchronous->awaited, facts);
     } else {
         r->synchronous->awaited.released.n = 0;

@@ -96,8 +96,6 @@ struct resident_synchronous {
 
 /* synchronous.c */
 const char *ovnha_gate_name(const struct resident_gate *gate);
-/* Whether the record names this node as active. */
-bool ovnha_synchronous_leads(const struct resident *r);
 /* Flags that outlive the daemon, but not a reboot. */
 bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file flag);
 void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file flag,

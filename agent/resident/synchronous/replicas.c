@@ -162,7 +162,7 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
     size_t peer[OVNHA_NODES_MAX], n = 0;
 
     memset(orders, 0, sizeof *orders);
-    if (!ovnha_synchronous_leads(r)) {
+    if (!ovnha_resident_is_recorded(r)) {
         orders->hold = true;
         return true;
     }

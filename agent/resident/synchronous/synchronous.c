@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include <fcntl.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "agent/state/writer.h"
@@ -53,11 +52,6 @@ void ovnha_synchronous_yield(struct resident *r)
         ovnha_gate_task_abandon(r->synchronous->gate[g].task);
         r->synchronous->gate[g].task = NULL;
     }
-}
-
-bool ovnha_synchronous_leads(const struct resident *r)
-{
-    return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
 }
 
 bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file flag)

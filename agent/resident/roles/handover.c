@@ -39,21 +39,14 @@
 #define RECORD_MS       10000
 #define RECORD_AGAIN_MS 500
 
-static bool holds_barrier(const struct resident *r, const char *node)
-{
-    const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
-    return peer && strcmp(peer->barrier_seen, r->roles->handover.barrier) == 0;
-}
-
-typedef bool node_test(const struct resident *r, const char *node);
-
-static bool all_others(const struct resident *r, node_test *test)
+static bool replicas_hold_barrier(const struct resident *r)
 {
     for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
         const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
+        const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
-        if (strcmp(node, ovnha_instance_node(r)) != 0 && !test(r, node)) {
+        if (strcmp(node, ovnha_instance_node(r)) != 0 &&
+            (!peer || strcmp(peer->barrier_seen, r->roles->handover.barrier) != 0)) {
             return false;
         }
     }
@@ -183,7 +176,7 @@ static void answer_barrier(struct resident *r)
     if (!ovnha_request_is_awaited(r->roles->handover.at_barrier)) {
         ovnha_resident_refuse(&r->roles->handover.at_barrier,
                               "the caller has disconnected");
-    } else if (!r->roles->handover.barrier_is_out || !all_others(r, holds_barrier) ||
+    } else if (!r->roles->handover.barrier_is_out || !replicas_hold_barrier(r) ||
                some_may_yet_join(r)) {
         return;
     } else if (ovnha_sync_record(r)->in_sync.n > 1 &&

@@ -126,7 +126,7 @@ void ovnha_takeover_add_facts(const struct resident *r, struct ovnha_role_facts 
         facts->peer[p].in_cib =
             in_cib(r, facts->peer[p].name) |
             ovnha_impediment_if(!ovnha_view(r)->is_known, OVNHA_LACKS_FORECAST);
-        facts->peer[p].has_forecast = ovnha_takeover_has_forecast(r, p, FORECAST_FRESH);
+        facts->peer[p].has_forecast = ovnha_takeover_has_fresh_forecast(r, p);
         facts->peer[p].in_forecast = r->takeover->prospect[p].in_forecast;
     }
 }

@@ -138,10 +138,9 @@ static bool is_usable(const struct resident *r, size_t p, enum forecast_age age)
            now[0] && strcmp(then, now) == 0;
 }
 
-bool ovnha_takeover_has_forecast(const struct resident *r, size_t p,
-                                 enum forecast_age age)
+bool ovnha_takeover_has_fresh_forecast(const struct resident *r, size_t p)
 {
-    return is_usable(r, p, age) &&
+    return is_usable(r, p, FORECAST_FRESH) &&
            (!ovnha_view(r)->is_known ||
             ovnha_view(r)->read_at >= r->takeover->prospect[p].ended_at);
 }

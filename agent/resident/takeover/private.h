@@ -68,7 +68,6 @@ enum forecast_age {
 /* forecast.c.  Returns the impediments that the scheduler finds in a move to peer `p`.
  * It is asked in the background, and until it has answered the move counts as impeded. */
 unsigned ovnha_takeover_forecast(struct resident *r, size_t p, enum forecast_age age);
-bool ovnha_takeover_has_forecast(const struct resident *r, size_t p,
-                                 enum forecast_age age);
+bool ovnha_takeover_has_fresh_forecast(const struct resident *r, size_t p);
 
 #endif

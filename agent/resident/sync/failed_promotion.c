@@ -64,17 +64,6 @@ static json_t *note_to_json(const struct resident_failure *failure)
     return json_pack("{s:I,s:o}", "turn", (json_int_t)failure->turn, "stamps", stamps);
 }
 
-static void remove_note(struct resident *r)
-{
-    char path[OVNHA_PATH_SIZE];
-    struct ovnha_err err;
-
-    ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path);
-    if (ovnha_state_set_flag(OVNHA_STATE_PROMOTION, path, false, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-    }
-}
-
 /* An outdated note could hide a client's write from the next daemon. */
 static void write_note(struct resident *r)
 {
@@ -86,7 +75,7 @@ static void write_note(struct resident *r)
     if (ovnha_state_write_json(OVNHA_STATE_PROMOTION, path, note, JSON_COMPACT, &err) !=
         OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
-        remove_note(r);
+        ovnha_sync_set_flag(r, OVNHA_STATE_PROMOTION, false);
     }
     json_decref(note);
 }
@@ -163,7 +152,7 @@ void ovnha_sync_watch_promotion(struct resident *r)
         ovnha_peers_forget_failures(r);
         if (failure->is_noted) {
             *failure = (struct resident_failure){.is_noted = false};
-            remove_note(r);
+            ovnha_sync_set_flag(r, OVNHA_STATE_PROMOTION, false);
         }
     } else if (is_promoting && !failure->was_promoting &&
                ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY) {

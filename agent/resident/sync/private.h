@@ -66,6 +66,10 @@ enum ovnha_result ovnha_sync_store(struct resident *r,
 /* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
 void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
 
+/* Creates an empty file or removes one, and logs a failure. */
+void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,
+                         bool exists);
+
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */
 void ovnha_sync_watch_promotion(struct resident *r);

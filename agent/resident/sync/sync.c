@@ -2,8 +2,11 @@
 /* The state of the sync module, and access to it. */
 #include "private.h"
 
+#include <qb/qblog.h>
+
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"
+#include "agent/state/writer.h"
 
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r)
 {
@@ -38,6 +41,18 @@ bool ovnha_sync_is_unbroken(const struct resident *r)
 void ovnha_sync_continuity_lost(struct resident *r)
 {
     r->sync->lived_through = false;
+}
+
+void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,
+                         bool exists)
+{
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    ovnha_context_path(r->context, file, path);
+    if (ovnha_state_set_flag(file, path, exists, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
 }
 
 const char *ovnha_resident_write_trouble(const struct resident *r)

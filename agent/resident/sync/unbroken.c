@@ -13,10 +13,6 @@
 
 #include <unistd.h>
 
-#include <qb/qblog.h>
-
-#include "agent/state/writer.h"
-
 /* A new daemon reads what the previous one has stored.  A start that finds a torn
  * file removes the file `unbroken`, and leaves `kept-power`. */
 void ovnha_resident_load_unbroken(struct resident *r)
@@ -28,24 +24,13 @@ void ovnha_resident_load_unbroken(struct resident *r)
     r->sync->kept_power = access(path, F_OK) == 0;
 }
 
-static void set_flag(const struct resident *r, enum ovnha_state_file file, bool exists)
-{
-    char path[OVNHA_PATH_SIZE];
-    struct ovnha_err err;
-
-    ovnha_context_path(r->context, file, path);
-    if (ovnha_state_set_flag(file, path, exists, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-    }
-}
-
 void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
 {
     if (unbroken == r->sync->unbroken && unbroken == r->sync->kept_power) {
         return;
     }
-    set_flag(r, OVNHA_STATE_KEPT_POWER, unbroken);
-    set_flag(r, OVNHA_STATE_UNBROKEN, unbroken);
+    ovnha_sync_set_flag(r, OVNHA_STATE_KEPT_POWER, unbroken);
+    ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, unbroken);
     r->sync->unbroken = r->sync->kept_power = unbroken;
     ovnha_resident_tell(r);
 }

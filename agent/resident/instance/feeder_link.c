@@ -235,11 +235,3 @@ void ovnha_feeder_links_run(struct resident *r, size_t i)
     }
     globfree(&relays);
 }
-
-void ovnha_feeder_links_close(struct resident *r, size_t i)
-{
-    ovnha_feeder_link_close(&r->instance->feeder[i]);
-    for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-        ovnha_feeder_link_close(&r->instance->relay_feeder[i][k]);
-    }
-}

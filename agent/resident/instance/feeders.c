@@ -360,7 +360,10 @@ void ovnha_feeders_close(struct resident *r)
     ovnha_task_abandon(&r->instance->hasher);
     r->instance->hashing = NULL;
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        ovnha_feeder_links_close(r, i);
+        ovnha_feeder_link_close(&r->instance->feeder[i]);
+        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+            ovnha_feeder_link_close(&r->instance->relay_feeder[i][k]);
+        }
         ovnha_task_abandon(&r->instance->feeder[i].apply);
     }
 }

@@ -202,7 +202,6 @@ void ovnha_feeder_hashes_run(struct resident *r);
 /* Connects to the feeders of database `i` that have started, and repeats their questions.
  */
 void ovnha_feeder_links_run(struct resident *r, size_t i);
-void ovnha_feeder_links_close(struct resident *r, size_t i);
 void ovnha_feeder_link_close(struct resident_feeder *feeder);
 /* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);

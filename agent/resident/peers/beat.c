@@ -458,6 +458,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         if (peer->nodeid == nodeid) {
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
+            const json_t *failure = json_object_get(beat, "failure");
 
             ovnha_peers_take_role(r, peer, beat);
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
@@ -465,7 +466,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.lag_ms = json_integer_value(lag);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
-            ovnha_peers_take_failure(peer, json_object_get(beat, "failure"));
+            if (json_is_integer(failure)) {
+                peer->beat.failure = json_integer_value(failure);
+            }
             peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
             peer->beat.outdated = json_is_true(
                 json_object_get(json_object_get(beat, "outdated"), ovnha_instance_node(r)));

@@ -2,13 +2,6 @@
 /* Remembers the failed promotions of other nodes, which may be unable to note them. */
 #include "private.h"
 
-void ovnha_peers_take_failure(struct resident_peer *peer, const json_t *failure)
-{
-    if (json_is_integer(failure)) {
-        peer->beat.failure = json_integer_value(failure);
-    }
-}
-
 void ovnha_peers_forget_failures(struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {

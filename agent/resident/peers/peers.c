@@ -16,7 +16,8 @@
 
 void ovnha_peers_destroy(struct resident_peers *peers)
 {
-    ovnha_periods_free(&peers->periods);
+    json_decref(peers->periods.report);
+    ovnha_task_abandon(&peers->periods.task);
     json_decref(peers->beat.told);
 }
 

@@ -46,10 +46,4 @@ void ovnha_periods_run(struct resident *r);
 /* Takes the member "writes" of the active node's heartbeat, which may be NULL. */
 void ovnha_periods_hear(struct resident *r, json_t *report);
 
-static inline void ovnha_periods_free(struct resident_periods *periods)
-{
-    json_decref(periods->report);
-    ovnha_task_abandon(&periods->task);
-}
-
 #endif

@@ -82,9 +82,6 @@ bool ovnha_peers_owes_positions(const struct resident *r);
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);
 void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);
 
-/* `failure` is from a heartbeat, and may be NULL. */
-void ovnha_peers_take_failure(struct resident_peer *peer, const json_t *failure);
-
 /* Takes the members of a heartbeat that concern a role change. */
 void ovnha_peers_take_role(struct resident *r, struct resident_peer *peer,
                            const json_t *beat);

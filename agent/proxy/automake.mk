@@ -29,5 +29,4 @@ agent_libhelper_a_SOURCES += \
 	agent/proxy/watchdog.c \
 	agent/proxy/watchdog.h \
 	agent/proxy/will.c \
-	agent/proxy/will.h \
-	agent/resident/membership/outage.h
+	agent/proxy/will.h

@@ -52,7 +52,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/membership/identity.c \
 	agent/resident/membership/membership.c \
 	agent/resident/membership/nodes.c \
-	agent/resident/membership/outage.h \
 	agent/resident/membership/private.h \
 	agent/resident/messages.h \
 	agent/resident/messages/group.c \

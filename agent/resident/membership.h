@@ -41,6 +41,10 @@ ovnha_resident_watch_quorum(struct resident *r,
                             struct ovnha_err *err) OVNHA_MUST_USE;
 /* Call on every turn.  Detects a loss of quorum before Corosync reports it. */
 void ovnha_resident_check_ring(struct resident *r);
+/* For a daemon that lacks Corosync: whether only the way to Corosync has failed, so that
+ * the servers may keep their role.  Stops the loop, to make room for a new daemon, once
+ * that way works again. */
+bool ovnha_membership_awaits_provider(struct resident *r);
 /* Whether the node is a Corosync member, with or without a daemon. */
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid);
 

@@ -6,7 +6,6 @@
 
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/membership/outage.h"
 #include "agent/resident/messages.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"

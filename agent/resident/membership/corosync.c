@@ -9,8 +9,6 @@
 
 #include <ovnha/log_line.h>
 
-#include "outage.h"
-
 static void set_quorate(struct resident *r, bool quorate)
 {
     r->membership->quorate = quorate ? OVNHA_YES : OVNHA_NO;

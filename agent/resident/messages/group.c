@@ -11,7 +11,6 @@
 #include <ovnha/log_line.h>
 
 #include "agent/resident/instance.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"

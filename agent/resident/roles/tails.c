@@ -14,7 +14,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 
 /* Of a file's end, where the barrier is looked for: what OVNHA_TAIL_ROWS_MAX rows come

@@ -75,11 +75,10 @@ static void finish(struct resident_answer *answer, const char *text, const char 
 {
     if (!text) {
         qb_log(LOG_WARNING, "%s: a replica must fetch every row: %s",
-               answer->r->instance->facts.settings.db[answer->i].database->name, problem);
+               db_name(answer->r, answer->i), problem);
     } else if (strstr(text, "\"kept\":true")) {
         qb_log(LOG_INFO, "%s: answered %s from kept hashes",
-               answer->r->instance->facts.settings.db[answer->i].database->name,
-               answer->niceness ? "a relay" : "a replica");
+               db_name(answer->r, answer->i), answer->niceness ? "a relay" : "a replica");
     }
     answer->reply = json_pack("{s:s,s:s?}", "question", answer->question, "answer", text);
     send_reply(answer);
@@ -150,7 +149,7 @@ void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool i
         }
     }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs && n < ANSWERS_MAX; i++) {
-        if (strcmp(r->instance->facts.settings.db[i].database->name, database) == 0) {
+        if (strcmp(db_name(r, i), database) == 0) {
             begin(r, i, question, niceness);
         }
     }

@@ -79,8 +79,7 @@ void ovnha_feeder_hashes_hear(struct resident *r, const json_t *message, uint32_
     const json_t *keys = json_object_get(json_object_get(message, "beat"), "relay-keys");
 
     for (size_t i = 0; keys && i < r->instance->facts.settings.n_dbs; i++) {
-        const char *key = json_string_value(
-            json_object_get(keys, r->instance->facts.settings.db[i].database->name));
+        const char *key = json_string_value(json_object_get(keys, db_name(r, i)));
         const size_t k = is_own ? 0 : find_slot(r->instance->hashes[i], nodeid);
         struct resident_hashes *hashes = &r->instance->hashes[i][k];
 

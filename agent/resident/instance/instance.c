@@ -262,8 +262,5 @@ json_t *ovnha_feeders_relay_keys(const struct resident *r)
     const struct resident_feeder *feeder = find_resuming_relay(r);
     const char *key = feeder ? ovnha_feeder_text(feeder, "key") : "";
 
-    return key[0]
-               ? json_pack("{s:s}",
-                           r->instance->facts.settings.db[feeder->i].database->name, key)
-               : NULL;
+    return key[0] ? json_pack("{s:s}", db_name(r, feeder->i), key) : NULL;
 }

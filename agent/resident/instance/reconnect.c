@@ -43,8 +43,7 @@ bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *so
                                   ovnha_deadline_after(ovnha_now(), ms), &err);
     }
     if (result != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s: cannot reconnect: %s",
-               r->instance->facts.settings.db[i].database->name, err.text);
+        qb_log(LOG_WARNING, "%s: cannot reconnect: %s", db_name(r, i), err.text);
     }
     return result == OVNHA_OK;
 }

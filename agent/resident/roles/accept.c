@@ -32,9 +32,7 @@
 static bool follows_living_node(const struct resident *r)
 {
     const struct resident_peer *active =
-        ovnha_instance_attachment(r)[0]
-            ? ovnha_resident_peer(r, ovnha_instance_attached_to(r))
-            : NULL;
+        ovnha_resident_peer(r, ovnha_instance_attached_to(r));
 
     return ovnha_instance_attachment(r)[0] &&
            (!active || !active->nodeid ||

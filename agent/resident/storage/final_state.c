@@ -39,9 +39,9 @@ void ovnha_final_state_remember(struct resident *r, const char *barrier,
 
 static bool is_of_current_generation(const struct resident *r, const json_t *proof)
 {
-    const char *generation = json_string_value(json_object_get(proof, "generation"));
+    const char *generation = ovnha_json_string_or_empty(proof, "generation");
 
-    return generation && generation[0] &&
+    return generation[0] &&
            strcmp(generation, ovnha_sync_record(r)->generation.uuid) == 0;
 }
 

@@ -14,6 +14,7 @@
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/preserve/kept_store.h"
 #include "agent/host/preserve/undo_store.h"
+#include "agent/resident/base.h"
 
 #define CHANGED_MS 3000  /* between updates while the database files change */
 #define IDLE_MS    10000 /* otherwise, if a disk is filling up */
@@ -146,19 +147,14 @@ static void start(const struct ovnha_context *context, ovnha_msec now)
 void ovnha_previous_job_run(const struct ovnha_context *context, bool busy)
 {
     const ovnha_msec now = ovnha_now();
-
-    if (!busy) {
-        job.busy_since = 0;
-    } else if (!job.busy_since) {
-        job.busy_since = now;
-    }
+    const bool is_overdue = ovnha_resident_lasts(&job.busy_since, busy, BUSY_MS);
     const bool has_ended = ovnha_task_wait(&job.task, 0);
 
     log_messages();
     if (has_ended) {
         ovnha_task_abandon(&job.task);
     }
-    if (!ovnha_task_is_pending(&job.task) && (!busy || now - job.busy_since >= BUSY_MS) &&
+    if (!ovnha_task_is_pending(&job.task) && (!busy || is_overdue) &&
         is_due(context, now)) {
         start(context, now);
     }

@@ -2,7 +2,6 @@
 /* Follows the progress of a relay from one monitor to the next. */
 #include "relay_progress.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,7 +10,6 @@
 
 #include "agent/host/service/feeder_process.h"
 #include "libovnha/base/atomic_file.h"
-#include "libovnha/base/socket_diag.h"
 #include "stream.h"
 
 /* Between two monitors; more than inactivity probes amount to. */
@@ -39,52 +37,22 @@ static void store(const char *path, json_t *value)
     json_decref(value);
 }
 
-struct search {
-    const char *source;
-    pid_t pid;
-    char stream[OVNHA_STREAM_SIZE];
-};
-
 /* `source` is a list of connection methods. */
-static bool has_port(const char *source, uint16_t port)
+static bool find_connection(pid_t pid, const char *source,
+                            struct ovnha_stream_position *position)
 {
     for (const char *at = source; (at = strchr(at, ':')); at++) {
-        char *end;
+        char stream[OVNHA_STREAM_SIZE], *end;
+        const long port = strtol(at + 1, &end, 10);
 
-        if (strtol(at + 1, &end, 10) == port && (*end == ',' || *end == '\0')) {
+        if (port > 0 && port <= UINT16_MAX && (*end == ',' || *end == '\0') &&
+            ovnha_stream_find(pid, (uint16_t)port, stream, NULL) == OVNHA_OK &&
+            stream[0] && ovnha_stream_look(stream, false, position, NULL) == OVNHA_OK &&
+            position->found) {
             return true;
         }
     }
     return false;
-}
-
-static bool take_connection(const struct ovnha_socket *socket, void *aux)
-{
-    struct search *search = aux;
-
-    if (has_port(search->source, socket->remote_port) &&
-        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0) {
-        snprintf(search->stream, sizeof search->stream, "%s %u %s %u", socket->local,
-                 socket->local_port, socket->remote, socket->remote_port);
-    }
-    return !search->stream[0];
-}
-
-static bool find_connection(pid_t pid, const char *source, unsigned char family,
-                            struct ovnha_stream_position *position)
-{
-    struct search search = {.source = source, .pid = pid};
-    struct ovnha_diag_question question;
-    int fd;
-
-    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
-        ovnha_diag_ask_for(&question, family, OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
-        (void)ovnha_diag_put(fd, &question, take_connection, &search);
-        close(fd);
-    }
-    return search.stream[0] &&
-           ovnha_stream_look(search.stream, false, position, NULL) == OVNHA_OK &&
-           position->found;
 }
 
 /* A relay pauses between two attempts when a busy server lets its probe expire.  An
@@ -100,8 +68,7 @@ bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
 
     (void)json_unpack(stored, "[I,I,I]", &most, &progress_at, &connected_at);
     json_decref(stored);
-    if (find_connection(client, relay->params.source, AF_INET, &position) ||
-        find_connection(client, relay->params.source, AF_INET6, &position)) {
+    if (find_connection(client, relay->params.source, &position)) {
         const json_int_t received = (json_int_t)position.read;
 
         progress_at = received - most >= PROGRESS_BYTES ? now : progress_at;

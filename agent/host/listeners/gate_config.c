@@ -239,13 +239,13 @@ ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
         const json_t *client = json_array_get(config->clients, k);
 
         json_array_append_new(
-            rows,
-            json_pack("{s:o,s:i,s:s,s:O}", "target", backend(context, i, config, k, true),
-                      "inactivity_probe", number_at(config->probes, k), "role",
-                      ovnha_json_string_or_empty(client, "role"), "read_only",
-                      json_object_get(client, "read_only")));
+            rows, ovnha_listener_db_row(
+                      backend(context, i, config, k, true), number_at(config->probes, k),
+                      ovnha_json_string_or_empty(client, "role"),
+                      json_is_true(json_object_get(client, "read_only"))));
     }
-    return (struct ovnha_listener_db){.name = OVNHA_GATE_DB, .rows = rows};
+    return (struct ovnha_listener_db){
+        .name = OVNHA_GATE_DB, .rows = rows, .has_fixed_targets = true};
 }
 
 bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,

@@ -13,19 +13,11 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/db_log.h"
 
-static size_t count_rows(const struct ovnha_listener_db *db)
+json_t *ovnha_listener_db_row(json_t *target, int probe_ms, const char *role,
+                              bool read_only)
 {
-    return json_array_size(db->rows ? db->rows : db->targets);
-}
-
-static json_t *make_row(const struct ovnha_listener_db *db, size_t i)
-{
-    if (db->rows) {
-        return json_incref(json_array_get(db->rows, i));
-    }
-    return json_pack("{s:O,s:i,s:s,s:b}", "target", json_array_get(db->targets, i),
-                     "inactivity_probe", db->probe_ms, "role", db->role, "read_only",
-                     db->read_only);
+    return json_pack("{s:o,s:i,s:s,s:b}", "target", target, "inactivity_probe", probe_ms,
+                     "role", role, "read_only", read_only);
 }
 
 /* Adds a column that admits only the values that it has in the rows of `db`. */
@@ -34,13 +26,12 @@ static void add_fixed_column(json_t *columns, const struct ovnha_listener_db *db
 {
     json_t *values = json_array();
 
-    for (size_t i = 0; i < count_rows(db); i++) {
-        json_t *row = make_row(db, i), *value = json_object_get(row, name);
+    for (size_t i = 0; i < json_array_size(db->rows); i++) {
+        json_t *value = json_object_get(json_array_get(db->rows, i), name);
 
         if (!ovnha_json_contains(values, value)) {
             json_array_append(values, value);
         }
-        json_decref(row);
     }
     json_object_set_new(columns, name,
                         json_pack("{s:{s:{s:s,s:[s,o]}}}", "type", "key", "type", type,
@@ -60,7 +51,7 @@ static json_t *make_schema(const struct ovnha_listener_db *db)
 
     add_fixed_column(columns, db, "role", "string");
     add_fixed_column(columns, db, "read_only", "boolean");
-    if (db->rows) {
+    if (db->has_fixed_targets) {
         add_fixed_column(columns, db, "target", "string");
     }
     json_object_set_new(columns, "status",
@@ -79,9 +70,9 @@ static json_t *make_contents(const struct ovnha_listener_db *db)
     json_t *rows = json_object(), *references = json_array();
     char uuid[48];
 
-    for (size_t i = 0; i < count_rows(db); i++) {
+    for (size_t i = 0; i < json_array_size(db->rows); i++) {
         snprintf(uuid, sizeof uuid, "00000000-0000-4000-8000-%012zx", i + 1);
-        json_object_set_new(rows, uuid, make_row(db, i));
+        json_object_set(rows, uuid, json_array_get(db->rows, i));
         json_array_append_new(references, json_pack("[s,s]", "uuid", uuid));
     }
     return json_pack("{s:o,s:{s:{s:[s,o]}}}", "Connection", rows, "Config",
@@ -160,13 +151,10 @@ static json_t *select_listeners(void)
 static bool has_listeners(const struct ovnha_listener_db *db, json_t *results)
 {
     const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
-    bool matches = json_array_size(rows) == count_rows(db);
+    bool matches = json_array_size(rows) == json_array_size(db->rows);
 
-    for (size_t i = 0; matches && i < count_rows(db); i++) {
-        json_t *row = make_row(db, i);
-
-        matches = ovnha_json_contains(rows, row);
-        json_decref(row);
+    for (size_t i = 0; matches && i < json_array_size(db->rows); i++) {
+        matches = ovnha_json_contains(rows, json_array_get(db->rows, i));
     }
     return matches;
 }
@@ -178,11 +166,12 @@ static json_t *replace_listeners(const struct ovnha_listener_db *db)
     json_t *references = json_array();
     char name[32];
 
-    for (size_t i = 0; i < count_rows(db); i++) {
+    for (size_t i = 0; i < json_array_size(db->rows); i++) {
         snprintf(name, sizeof name, "listener%zu", i);
-        json_array_append_new(operations, json_pack("{s:s,s:s,s:s,s:o}", "op", "insert",
-                                                    "table", "Connection", "uuid-name",
-                                                    name, "row", make_row(db, i)));
+        json_array_append_new(operations,
+                              json_pack("{s:s,s:s,s:s,s:O}", "op", "insert", "table",
+                                        "Connection", "uuid-name", name, "row",
+                                        json_array_get(db->rows, i)));
         json_array_append_new(references, json_pack("[s,s]", "named-uuid", name));
     }
     json_array_append_new(operations,

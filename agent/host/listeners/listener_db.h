@@ -21,15 +21,13 @@
 
 struct ovnha_listener_db {
     const char *name;
-    const char *role; /* of all its listeners; "" for none */
-    bool read_only;
-    int probe_ms;
-    json_t *targets; /* an array of passive connection methods */
-
-    /* If not NULL, complete rows in place of the four members above.  The schema then
-     * admits no other target. */
-    json_t *rows;
+    json_t *rows;           /* an array of ovnha_listener_db_row() */
+    bool has_fixed_targets; /* the schema admits no other target */
 };
+
+/* Takes `target`, a passive connection method.  `role` is "" for none. */
+json_t *ovnha_listener_db_row(json_t *target, int probe_ms, const char *role,
+                              bool read_only);
 
 /* The account of the running server of database `i`. */
 enum ovnha_result ovnha_listener_db_user(const struct ovnha_context *context, size_t i,

@@ -17,12 +17,11 @@
 
 /* The server merges remotes that have the same target string, in no defined order.  A
  * leading zero in the port keeps a row in the Connection table from overriding ours. */
-static void add_target(json_t *targets, const char *method)
+static json_t *distinct_target(const char *method)
 {
     const char *port = strchr(method, ':') + 1;
 
-    json_array_append_new(targets,
-                          json_sprintf("%.*s0%s", (int)(port - method), method, port));
+    return json_sprintf("%.*s0%s", (int)(port - method), method, port);
 }
 
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
@@ -41,23 +40,27 @@ json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
     return methods;
 }
 
-static json_t *list_targets(const struct ovnha_context *context,
-                            const struct ovnha_facts *facts, size_t i, const char *first)
+static json_t *list_rows(const struct ovnha_context *context,
+                         const struct ovnha_facts *facts, size_t i, const char *first)
 {
+    const int probe_ms = facts->settings.replica_probe_ms;
     char socket[OVNHA_PATH_SIZE];
 
     if (ovnha_params_is_synchronous(&context->params, i)) {
         ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
-        return json_pack("[s+]", "punix:", socket);
+        return json_pack("[o]", ovnha_listener_db_row(json_sprintf("punix:%s", socket),
+                                                      probe_ms, ROLE, true));
     }
     json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
-    json_t *targets = json_array();
+    json_t *rows = json_array();
 
     for (size_t k = 0; k < json_array_size(methods); k++) {
-        add_target(targets, json_string_value(json_array_get(methods, k)));
+        json_t *target = distinct_target(json_string_value(json_array_get(methods, k)));
+
+        json_array_append_new(rows, ovnha_listener_db_row(target, probe_ms, ROLE, true));
     }
     json_decref(methods);
-    return targets;
+    return rows;
 }
 
 /* Finds the server's user, and creates the directory of the socket if there is one. */
@@ -71,16 +74,13 @@ static enum ovnha_result prepare(const struct ovnha_context *context, size_t i,
                : result;
 }
 
-/* The caller releases `targets`. */
+/* The caller releases `rows`. */
 static struct ovnha_listener_db describe(const struct ovnha_context *context,
                                          const struct ovnha_facts *facts, size_t i,
                                          const char *first)
 {
     return (struct ovnha_listener_db){.name = OVNHA_REPLICA_LISTENERS_DB,
-                                      .role = ROLE,
-                                      .read_only = true,
-                                      .probe_ms = facts->settings.replica_probe_ms,
-                                      .targets = list_targets(context, facts, i, first)};
+                                      .rows = list_rows(context, facts, i, first)};
 }
 
 /* A symbolic link holds the first method, so that one system call reads it. */
@@ -107,7 +107,7 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
     snprintf(path, OVNHA_PATH_SIZE, "%s/%s.listeners", context->params.ovn_rundir,
              facts->settings.db[i].database->basename);
     result = ovnha_listener_db_create(&db, path, user.uid, user.gid, err);
-    json_decref(db.targets);
+    json_decref(db.rows);
     return result;
 }
 
@@ -136,7 +136,7 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
     const enum ovnha_result result = ovnha_listener_db_check(
         &db, ovnha_context_socket(context, i), up_to_date, deadline, err);
 
-    json_decref(db.targets);
+    json_decref(db.rows);
     *up_to_date = *up_to_date || result != OVNHA_OK;
     return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result; /* "unknown database" */
 }
@@ -160,7 +160,7 @@ enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *con
 
         result = ovnha_listener_db_update(&db, ovnha_context_socket(context, i), deadline,
                                           err);
-        json_decref(db.targets);
+        json_decref(db.rows);
     }
     return result;
 }

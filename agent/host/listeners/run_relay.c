@@ -257,14 +257,14 @@ static enum ovnha_result write_listener(const struct ovnha_relay *relay,
     char method[OVNHA_METHOD_SIZE];
 
     ovnha_method_passive(method, params->protocol, address_of(params), params->port);
+    json_t *row = ovnha_listener_db_row(json_string(method), params->client_probe_ms,
+                                        role_of(params), false);
     const struct ovnha_listener_db db = {.name = LISTENER_SCHEMA,
-                                         .role = role_of(params),
-                                         .probe_ms = params->client_probe_ms,
-                                         .targets = json_pack("[s]", method)};
+                                         .rows = json_pack("[o]", row)};
     const enum ovnha_result result =
         ovnha_listener_db_create(&db, relay->listener, user->uid, user->gid, err);
 
-    json_decref(db.targets);
+    json_decref(db.rows);
     return result;
 }
 

@@ -5,9 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/unixctl.h>
-
 #include "agent/base/memory.h"
+#include "agent/host/database/ask.h"
 
 /* Of the demote's time.  A failover may be waiting for the stop. */
 #define ANSWER_PERCENT 10
@@ -40,17 +39,11 @@ bool ovnha_stop_needs_demote(const struct ovnha_context *context)
     static const struct ovnha_unixctl_command command = {.method = "ovnha/needs-demote"};
     const ovnha_msec deadline =
         ovnha_deadline_part(context->deadline, ovnha_now(), ANSWER_PERCENT);
-    struct ovnha_unixctl *ctl;
-    char *reply = NULL;
-
-    if (ovnha_unixctl_open(context->paths.helper, deadline, &ctl, NULL) != OVNHA_OK) {
-        return false;
-    }
-    const bool needs =
-        ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, NULL) == OVNHA_OK &&
-        strcmp(reply, "true") == 0;
+    char *reply;
+    const bool needs = ovnha_ask_daemon(context->paths.helper, &command, 1, &reply,
+                                        deadline, NULL) == OVNHA_OK &&
+                       strcmp(reply, "true") == 0;
 
     free(reply);
-    ovnha_unixctl_close(ctl);
     return needs;
 }

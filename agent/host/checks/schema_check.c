@@ -5,28 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/ovsdb.h>
 #include <ovnha/schema.h>
 #include <ovnha/spawn.h>
+#include "agent/host/database/ask.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/ovsdb/schema_bridge.h"
 
 #define CHECK_MS   3000
 #define SCHEMA_MAX (4 * 1024 * 1024)
-
-static enum ovnha_result get_schema(const char *method, const char *name, json_t **schema,
-                                    ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
-
-    *schema = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_get_schema(db, name, schema, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    return result;
-}
 
 /* Over TLS, by the distribution's own tool.  What it is refused, it does not tell apart
  * from what it cannot reach. */
@@ -69,9 +55,10 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     result =
         strncmp(source, "ssl:", 4) == 0
             ? get_schema_over_tls(&params->tls[i], source, name, &theirs, deadline, err)
-            : get_schema(source, name, &theirs, deadline, err);
+            : ovnha_ask_schema(source, name, &theirs, deadline, err);
     if (result == OVNHA_OK) {
-        result = get_schema(ovnha_context_socket(context, i), name, &ours, deadline, err);
+        result = ovnha_ask_schema(ovnha_context_socket(context, i), name, &ours, deadline,
+                                  err);
         result = result == OVNHA_ERR_REFUSED ? OVNHA_ERR_PROTOCOL : result;
     }
     if (result == OVNHA_OK) {

@@ -51,6 +51,20 @@ enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
     return result;
 }
 
+enum ovnha_result ovnha_ask_schema(const char *method, const char *name, json_t **schema,
+                                   ovnha_msec deadline, struct ovnha_err *err)
+{
+    struct ovnha_ovsdb *db = NULL;
+    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
+
+    *schema = NULL;
+    if (result == OVNHA_OK) {
+        result = ovnha_ovsdb_get_schema(db, name, schema, deadline, err);
+    }
+    ovnha_ovsdb_close(db);
+    return result;
+}
+
 static pid_t server_pid(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};

@@ -32,6 +32,11 @@ enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context
                                              json_t **results, ovnha_msec deadline,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* *schema is a new reference, or NULL. */
+enum ovnha_result ovnha_ask_schema(const char *method, const char *name, json_t **schema,
+                                   ovnha_msec deadline,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Has the local server `i` compact its file.  After `deadline`, it waits for as long as
  * that server makes progress, so only a task may call it. */
 enum ovnha_result ovnha_ask_server_to_compact(const struct ovnha_context *context,

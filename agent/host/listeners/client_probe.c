@@ -7,7 +7,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <ovnha/ovsdb.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
@@ -23,21 +22,6 @@
 static const struct ovnha_database *database_of(const struct ovnha_client_probe *probe)
 {
     return probe->params->settings.db[probe->db].database;
-}
-
-static enum ovnha_result ask_over_tcp(const struct ovnha_client_probe *probe,
-                                      json_t *operations, json_t **results,
-                                      ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(probe->method, deadline, &db, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_transact(db, database_of(probe)->schema, operations, results,
-                                      deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    return result;
 }
 
 static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
@@ -170,7 +154,8 @@ static void attempt(const struct ovnha_client_probe *probe,
     const enum ovnha_result result =
         protocol_of(probe) == OVNHA_SSL
             ? ask_over_tls(probe, tls, operations, &results, deadline, out)
-            : ask_over_tcp(probe, operations, &results, deadline, &out->err);
+            : ovnha_ask_database(probe->method, database_of(probe)->schema,
+                                 json_incref(operations), &results, deadline, &out->err);
 
     if (result == OVNHA_ERR_MISSING) {
         out->attempt = OVNHA_ATTEMPT_NONE;

@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/ovsdb.h>
 #include <ovnha/record.h>
 #include <ovnha/text.h>
 
+#include "agent/host/database/ask.h"
 #include "libovnha/copies/content_digest.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wait.h"
@@ -90,16 +90,12 @@ enum ovnha_result ovnha_content_schema(const char *method, const char *database,
                                        json_t **summary, ovnha_msec deadline,
                                        struct ovnha_err *err)
 {
-    struct ovnha_ovsdb *db = NULL;
-    json_t *schema = NULL, *table;
+    json_t *schema, *table;
     const char *name;
-    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
+    const enum ovnha_result result =
+        ovnha_ask_schema(method, database, &schema, deadline, err);
 
     *summary = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_get_schema(db, database, &schema, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
     if (result != OVNHA_OK) {
         return result;
     }

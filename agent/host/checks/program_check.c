@@ -10,6 +10,7 @@
 
 #include "agent/base/helper_lock.h"
 #include "agent/base/helper_supervisor.h"
+#include "agent/host/database/ask.h"
 #include "agent/state/record_file.h"
 #include "condition.h"
 
@@ -55,11 +56,9 @@ static void check_pid(struct ovnha_replaced *replaced, const char *name, pid_t p
 void ovnha_replaced_check(struct ovnha_replaced *replaced, const char *name,
                           const char *pidfile)
 {
-    const struct ovnha_daemon_paths paths = {.pidfile = pidfile};
-    struct ovnha_daemon process;
+    const struct ovnha_daemon process = ovnha_pidfile_look(pidfile);
 
-    if (ovnha_daemon_look(&paths, &process, NULL) == OVNHA_OK &&
-        process.presence == OVNHA_PRESENCE_RUNNING) {
+    if (process.presence == OVNHA_PRESENCE_RUNNING) {
         check_pid(replaced, name, process.pid);
     }
 }

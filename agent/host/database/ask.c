@@ -65,12 +65,13 @@ enum ovnha_result ovnha_ask_schema(const char *method, const char *name, json_t 
     return result;
 }
 
-static pid_t server_pid(const struct ovnha_context *context, size_t i)
+struct ovnha_daemon ovnha_pidfile_look(const char *pidfile)
 {
-    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
-    struct ovnha_daemon server;
+    struct ovnha_daemon process;
 
-    return ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0;
+    (void)!ovnha_daemon_look(&(struct ovnha_daemon_paths){.pidfile = pidfile}, &process,
+                             NULL);
+    return process;
 }
 
 enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
@@ -79,7 +80,7 @@ enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context
                                              struct ovnha_err *err)
 {
     const struct ovnha_patience patience = {
-        .pid = server_pid(context, i),
+        .pid = ovnha_pidfile_look(context->paths.pidfile[i]).pid,
         .limit = ovnha_deadline_part(context->deadline, ovnha_now(), PATIENCE_PERCENT)};
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open_patiently(
@@ -101,8 +102,9 @@ enum ovnha_result ovnha_ask_server_to_compact(const struct ovnha_context *contex
 {
     const struct ovnha_unixctl_command command = {
         "ovsdb-server/compact", {context->params.settings.db[i].database->schema}};
-    const struct ovnha_patience patience = {.pid = server_pid(context, i),
-                                            .works_in_thread = true};
+    const struct ovnha_patience patience = {
+        .pid = ovnha_pidfile_look(context->paths.pidfile[i]).pid,
+        .works_in_thread = true};
     struct ovnha_unixctl *ctl = NULL;
     char *reply = NULL;
     enum ovnha_result result = ovnha_unixctl_open_patiently(

@@ -10,6 +10,9 @@
 
 /* A conversation of one question: connect, ask, hang up. */
 
+/* As ovnha_daemon_look(), with the pidfile alone.  After a failure, the pid is 0. */
+struct ovnha_daemon ovnha_pidfile_look(const char *pidfile);
+
 /* Up to five commands for a daemon's control socket.  `reply`, unless NULL, is the first
  * one's, for the caller to free, or NULL. */
 enum ovnha_result ovnha_ask_daemon(const char *control,

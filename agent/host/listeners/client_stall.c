@@ -14,6 +14,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/start_settings.h"
 #include "libovnha/base/socket_diag.h"
 
 struct stall {
@@ -120,14 +121,10 @@ static bool visit_sockets(struct stall *stall, socket_visitor *visit)
 static void find_processes(const struct ovnha_context *context, size_t i,
                            struct stall *stall)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
     struct ovnha_daemon process;
 
     stall->replication_port = context->params.settings.db[i].replication_port;
-    if (ovnha_daemon_look(&paths, &process, NULL) == OVNHA_OK &&
-        process.presence == OVNHA_PRESENCE_RUNNING) {
-        stall->server = stall->listener = process.pid;
-    }
+    stall->server = stall->listener = ovnha_start_settings_pid(context, i);
     if (ovnha_gate_is_wanted(context, i)) {
         stall->listener =
             ovnha_gate_look(context, i, &process, NULL) == OVNHA_OK ? process.pid : 0;

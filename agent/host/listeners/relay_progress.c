@@ -8,20 +8,12 @@
 
 #include <jansson.h>
 
-#include "agent/host/service/feeder_process.h"
+#include "agent/host/database/ask.h"
 #include "libovnha/base/atomic_file.h"
 #include "stream.h"
 
 /* Between two monitors; more than inactivity probes amount to. */
 #define PROGRESS_BYTES 4096
-
-static pid_t pid_of(struct ovnha_service service)
-{
-    struct ovnha_daemon process;
-
-    return ovnha_daemon_look(&service.paths, &process, NULL) == OVNHA_OK ? process.pid
-                                                                         : 0;
-}
 
 static bool write_json(int fd, const void *value)
 {
@@ -59,7 +51,7 @@ static bool find_connection(pid_t pid, const char *source,
  * attempt is progress only once it has received more than those before it. */
 bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
 {
-    const pid_t feeder = pid_of(ovnha_feeder_service(relay->feeder.pidfile));
+    const pid_t feeder = ovnha_pidfile_look(relay->feeder.pidfile).pid;
     const pid_t client = feeder > 0 ? feeder : pid;
     const ovnha_msec now = ovnha_now();
     json_t *stored = json_load_file(relay->loading, 0, NULL);

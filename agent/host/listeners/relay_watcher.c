@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
+#include "agent/host/database/ask.h"
 #include "agent/loop/detach.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/subprocess.h"
@@ -51,15 +52,6 @@ struct watcher {
     json_int_t by_relay, by_feeder, feeder_pid;
 };
 
-static struct ovnha_daemon look_at(const char *pidfile)
-{
-    struct ovnha_daemon process;
-
-    (void)!ovnha_daemon_look(&(struct ovnha_daemon_paths){.pidfile = pidfile}, &process,
-                             NULL);
-    return process;
-}
-
 /*
  * What cannot wait for the relay.
  */
@@ -75,8 +67,8 @@ static void hold_clients(struct watcher *watcher, bool hold)
     if (!queue.inode || wanted == watcher->held) {
         return;
     }
-    if (ovnha_client_queue_drop(&queue, look_at(watcher->relay.pidfile).pid, &filter,
-                                &err) == OVNHA_OK) {
+    if (ovnha_client_queue_drop(&queue, ovnha_pidfile_look(watcher->relay.pidfile).pid,
+                                &filter, &err) == OVNHA_OK) {
         ovnha_log(LOG_INFO, "%s",
                   hold ? "the relay may be behind: new clients wait"
                        : "the relay is current: it admits new clients");
@@ -117,7 +109,7 @@ static void attend(struct watcher *watcher)
         hold_clients(watcher, true);
     }
     if (ovnha_deadline_passed(watcher->next_feeder_at, ovnha_now()) &&
-        look_at(watcher->relay.feeder.pidfile).stale_pidfile) {
+        ovnha_pidfile_look(watcher->relay.feeder.pidfile).stale_pidfile) {
         restart_feeder(watcher);
     }
 }
@@ -376,7 +368,7 @@ enum ovnha_result ovnha_relay_watcher_start(const struct ovnha_relay *relay,
     struct stat st;
     int code;
 
-    if (look_at(relay->watcher).presence == OVNHA_PRESENCE_RUNNING &&
+    if (ovnha_pidfile_look(relay->watcher).presence == OVNHA_PRESENCE_RUNNING &&
         stat(relay->watcher, &st) == 0 &&
         labs((long)(time(NULL) - st.st_mtime)) < HUNG_S) {
         return OVNHA_OK;

@@ -9,6 +9,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/database/ask.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/patience.h"
 
@@ -93,12 +94,9 @@ bool ovnha_feeder_is_wanted(const struct ovnha_context *context, size_t i)
 bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i)
 {
     char path[OVNHA_PATH_SIZE];
-    const struct ovnha_daemon_paths paths = {.pidfile = path};
-    struct ovnha_daemon feeder;
 
     ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, path);
-    return ovnha_daemon_look(&paths, &feeder, NULL) == OVNHA_OK &&
-           feeder.presence == OVNHA_PRESENCE_RUNNING;
+    return ovnha_pidfile_look(path).presence == OVNHA_PRESENCE_RUNNING;
 }
 
 void ovnha_feeder_find_relays(const struct ovnha_context *context, size_t i,

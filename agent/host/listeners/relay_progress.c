@@ -9,25 +9,11 @@
 #include <jansson.h>
 
 #include "agent/host/database/ask.h"
-#include "libovnha/base/atomic_file.h"
+#include "agent/host/service/service.h"
 #include "stream.h"
 
 /* Between two monitors; more than inactivity probes amount to. */
 #define PROGRESS_BYTES 4096
-
-static bool write_json(int fd, const void *value)
-{
-    return json_dumpfd(value, fd, JSON_COMPACT) == 0;
-}
-
-/* Takes `value`.  The file is replaced, because the relay's user owns the directory. */
-static void store(const char *path, json_t *value)
-{
-    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
-
-    (void)ovnha_atomic_file_replace(&file, write_json, value);
-    json_decref(value);
-}
 
 /* `source` is a list of connection methods. */
 static bool find_connection(pid_t pid, const char *source,
@@ -64,8 +50,9 @@ bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
         const json_int_t received = (json_int_t)position.read;
 
         progress_at = received - most >= PROGRESS_BYTES ? now : progress_at;
-        store(relay->loading, json_pack("[I,I,I]", received > most ? received : most,
-                                        progress_at, (json_int_t)now));
+        ovnha_service_store(relay->loading,
+                            json_pack("[I,I,I]", received > most ? received : most,
+                                      progress_at, (json_int_t)now));
     } else if (!connected_at || (now - connected_at) / 1000 >= OVNHA_RELAY_NEW_S) {
         (void)unlink(relay->loading);
         return false;

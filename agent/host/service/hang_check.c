@@ -6,20 +6,6 @@
 
 #include <jansson.h>
 
-#include "libovnha/base/atomic_file.h"
-
-static bool write_stall(int fd, const void *aux)
-{
-    const struct ovnha_stall *stall = aux;
-    json_t *json =
-        json_pack("[i,I,I,I]", (int)stall->pid, (json_int_t)stall->cpu,
-                  (json_int_t)stall->silent_since, (json_int_t)stall->moved_at);
-    const bool is_written = json_dumpfd(json, fd, JSON_COMPACT) == 0;
-
-    json_decref(json);
-    return is_written;
-}
-
 void ovnha_hang_check_begin(struct ovnha_hang_check *check,
                             const struct ovnha_service *service)
 {
@@ -39,20 +25,21 @@ void ovnha_hang_check_begin(struct ovnha_hang_check *check,
     (void)check->observe(&check->stall, pid);
 }
 
-/* The file is replaced, because the service's user owns the directory. */
 enum ovnha_stall_verdict ovnha_hang_check_end(struct ovnha_hang_check *check,
                                               pid_t silent)
 {
-    const struct ovnha_atomic_file file = {.path = check->path,
-                                           .durability = OVNHA_SYNC_NONE};
-    const ovnha_msec moved_at = check->stall.moved_at;
+    struct ovnha_stall *stall = &check->stall;
+    const ovnha_msec moved_at = stall->moved_at;
 
-    if (silent <= 0 || silent != check->stall.pid) {
+    if (silent <= 0 || silent != stall->pid) {
         (void)unlink(check->path);
         return OVNHA_NOT_STALLED;
     }
-    const enum ovnha_stall_verdict verdict = check->observe(&check->stall, silent);
+    const enum ovnha_stall_verdict verdict = check->observe(stall, silent);
 
-    (void)ovnha_atomic_file_replace(&file, write_stall, &check->stall);
-    return check->stall.moved_at == moved_at ? OVNHA_STILL : verdict;
+    ovnha_service_store(check->path,
+                        json_pack("[i,I,I,I]", (int)stall->pid, (json_int_t)stall->cpu,
+                                  (json_int_t)stall->silent_since,
+                                  (json_int_t)stall->moved_at));
+    return stall->moved_at == moved_at ? OVNHA_STILL : verdict;
 }

@@ -10,6 +10,7 @@
 #include "agent/base/log.h"
 #include "agent/base/scope.h"
 #include "orphans.h"
+#include "libovnha/base/atomic_file.h"
 #include "libovnha/base/earlier.h"
 
 /* A process that its monitor has just restarted has written its pidfile by then. */
@@ -160,6 +161,19 @@ enum ovnha_result ovnha_service_run_command(const char *const *argv,
     const struct ovnha_spawn spawn = {.argv = argv, .env_add = env, .env_drop = drop};
 
     return ovnha_spawn_run(&spawn, output, deadline, err);
+}
+
+static bool write_json(int fd, const void *value)
+{
+    return json_dumpfd(value, fd, JSON_COMPACT) == 0;
+}
+
+void ovnha_service_store(const char *path, json_t *value)
+{
+    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
+
+    (void)ovnha_atomic_file_replace(&file, write_json, value);
+    json_decref(value);
 }
 
 void ovnha_service_prepare_start(const char *resource, ovnha_msec deadline)

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include <jansson.h>
 #include <ovnha/daemon.h>
 #include <ovnha/spawn.h>
 
@@ -65,6 +66,9 @@ enum ovnha_result ovnha_service_run_command(const char *const *argv,
                                             struct ovnha_spawn_result *output,
                                             ovnha_msec deadline,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Takes `value`.  The file is replaced, because the service's user owns the directory. */
+void ovnha_service_store(const char *path, json_t *value);
 
 /* Call this before a start, because the service inherits from this process.  Raises the
  * file limit (file_limit.h) and leaves Pacemaker's systemd unit (scope.h). */

@@ -11,6 +11,7 @@
 
 #include "agent/state/writer.h"
 #include "libovnha/base/glob_prefix.h"
+#include "libovnha/base/json_member.h"
 
 #define FORMAT           OVNHA_STATE_FORMAT(OVNHA_STATE_DAMAGE_REPORT)
 #define REPORT_PATH_SIZE (OVNHA_PATH_SIZE + 80)
@@ -35,13 +36,6 @@ static void find_reports(const struct ovnha_context *context, size_t i, glob_t *
     snprintf(prefix, sizeof prefix, "%s/%s.", context->paths.quarantine,
              base_name(context, i));
     (void)ovnha_glob_prefix(prefix, "*.json", 0, found);
-}
-
-static const char *preserved_file(const json_t *report)
-{
-    const char *path = json_string_value(json_object_get(report, "preserved"));
-
-    return path ? path : "";
 }
 
 /* Deletes the reports whose file no longer exists. */
@@ -133,7 +127,7 @@ json_t *ovnha_damage_report_latest(const struct ovnha_context *context, size_t i
     find_reports(context, i, &found);
     for (size_t n = 0; n < found.gl_pathc; n++) {
         json_t *report = json_load_file(found.gl_pathv[n], 0, NULL);
-        const char *preserved = preserved_file(report);
+        const char *preserved = ovnha_json_string_or_empty(report, "preserved");
 
         if (json_is_object(report) && time_of(report) >= time_of(latest) &&
             (!preserved[0] || access(preserved, F_OK) == 0)) {

@@ -13,6 +13,8 @@
 #include <ovnha/deadline.h>
 #include <ovnha/endpoint.h>
 
+#include "libovnha/base/wait.h"
+
 static struct addrinfo *parse_method(const char *method)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM,
@@ -34,14 +36,7 @@ static struct addrinfo *parse_method(const char *method)
 
 static bool wait_for(int fd, short events, int ms)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ms);
-    struct pollfd polled = {.fd = fd, .events = events};
-    int n;
-
-    do {
-        n = poll(&polled, 1, ovnha_deadline_left(deadline, ovnha_now()));
-    } while (n < 0 && errno == EINTR);
-    return n > 0;
+    return wait_for_fd(fd, events, ovnha_deadline_after(ovnha_now(), ms)) > 0;
 }
 
 /* Returns 0 or an errno value. */

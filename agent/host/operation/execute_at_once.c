@@ -16,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "libovnha/base/subprocess.h"
+#include "libovnha/base/wait.h"
 
 /* For a step to end what it has begun, when its time is over. */
 #define GRACE_MS 2000
@@ -82,14 +83,10 @@ static void await(struct execution *x, const struct ovnha_subprocess *companion,
                   struct ovnha_step_outcome *outcome)
 {
     const ovnha_msec deadline = ovnha_deadline_after(x->context->deadline, GRACE_MS);
-    struct pollfd pipe = {.fd = companion->fd, .events = POLLIN};
     struct told told;
-    int ready;
 
-    do {
-        ready = poll(&pipe, 1, ovnha_deadline_left(deadline, ovnha_now()));
-    } while (ready < 0 && errno == EINTR);
-    if (ready > 0 && read(companion->fd, &told, sizeof told) == (ssize_t)sizeof told) {
+    if (wait_for_fd(companion->fd, POLLIN, deadline) > 0 &&
+        read(companion->fd, &told, sizeof told) == (ssize_t)sizeof told) {
         *outcome = told.outcome;
         remember(&x->memory, before, &told.memory, step->db);
     } else {

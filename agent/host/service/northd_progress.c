@@ -3,7 +3,6 @@
 #include "northd_progress.h"
 
 #include <poll.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +12,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/host/database/ask.h"
+#include "agent/state/record_file.h"
 #include "run_northd.h"
 
 /* The pause between rounds grows with the wait, so that the error stays near 2%. */
@@ -86,14 +86,10 @@ static void read_cfg(const struct ovnha_context *context, size_t i,
 
 static pid_t read_pid(const char *pidfile)
 {
-    FILE *file = fopen(pidfile, "re");
-    char line[32];
-    const long pid = file && fgets(line, sizeof line, file) ? strtol(line, NULL, 10) : 0;
+    char text[32];
 
-    if (file) {
-        fclose(file);
-    }
-    return (pid_t)pid;
+    (void)!ovnha_text_file_read(pidfile, text, sizeof text, NULL);
+    return (pid_t)strtol(text, NULL, 10);
 }
 
 void ovnha_northd_take_sample(const struct ovnha_context *context, int ms,

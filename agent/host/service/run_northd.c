@@ -16,6 +16,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/earlier.h"
 #include "libovnha/ovsdb/file_lock.h"
 #include "northd_lock.h"
 #include "ovn_ctl.h"
@@ -46,14 +47,9 @@
  * promotion time out. */
 #define AWAIT_PERCENT 60
 
-static ovnha_msec earlier(ovnha_msec a, ovnha_msec b)
-{
-    return a < b ? a : b;
-}
-
 static ovnha_msec in_ms(int ms, ovnha_msec deadline)
 {
-    return earlier(ovnha_deadline_after(ovnha_now(), ms), deadline);
+    return ovnha_deadline_earlier(ovnha_deadline_after(ovnha_now(), ms), deadline);
 }
 
 /*
@@ -186,8 +182,9 @@ static enum ovnha_result await(const struct ovnha_context *context,
             used_ms = clock.used_ms;
         }
         poll(NULL, 0, LOOK_AGAIN_MS);
-    } while (status != OVNHA_NORTHD_ABSENT &&
-             !ovnha_deadline_passed(earlier(stuck_at, deadline), ovnha_now()));
+    } while (
+        status != OVNHA_NORTHD_ABSENT &&
+        !ovnha_deadline_passed(ovnha_deadline_earlier(stuck_at, deadline), ovnha_now()));
     return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "ovn-northd is %s, not %s",
                       ovnha_northd_status_to_str(status),
                       ovnha_northd_status_to_str(wanted));

@@ -409,7 +409,7 @@ static struct ovnha_file_note read_note(void)
     static const char *const name = "nb";
     struct ovnha_file_note note;
 
-    assert_int_equal(ovnha_file_notes_read(notes, &name, &note, 1, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_read(notes, &name, &note, NULL, 1, NULL), OVNHA_OK);
     return note;
 }
 
@@ -546,7 +546,8 @@ static void test_an_old_file_is_not_noted(void **state)
     struct ovnha_file_sync *files;
 
     SKIP_WITHOUT_SERVERS();
-    assert_int_equal(ovnha_file_notes_write(notes, &name, &before, 1, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(notes, &name, &before, NULL, 1, NULL),
+                     OVNHA_OK);
     start_server(server);
     insert(server, 100);
     files = start_syncing(server);
@@ -611,7 +612,8 @@ static void test_emptied_notes_do_not_clear_a_replaced_file(void **state)
     struct ovnha_file_sync *files;
 
     SKIP_WITHOUT_SERVERS();
-    assert_int_equal(ovnha_file_notes_write(notes, &name, &before, 1, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(notes, &name, &before, NULL, 1, NULL),
+                     OVNHA_OK);
     start_server(server);
     files = start_syncing(server);
     UNTIL(ovnha_file_sync_look(files, 0).replaced);
@@ -659,9 +661,8 @@ static void write_and_crash(struct server *server, char old[128])
     const struct ovnha_file_note note = ovnha_database_file_note(&file);
     const struct ovnha_file_identity noted = {file.chain, look_at_file(server).st_ino};
 
-    assert_int_equal(
-        ovnha_file_notes_write_identities(notes, &name, &note, &noted, 1, NULL),
-        OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(notes, &name, &note, &noted, 1, NULL),
+                     OVNHA_OK);
 }
 
 static enum ovnha_result run_repair(enum ovnha_substep substep, void *repair,

@@ -154,10 +154,11 @@ static void test_notes_of_the_databases(void **state)
     struct ovnha_err err;
 
     (void)state;
-    assert_int_equal(
-        ovnha_file_notes_read(path_of(DURABLE "/files.json"), names, notes, 2, &err),
-        OVNHA_OK);
-    assert_int_equal(ovnha_file_notes_write(new_path(), names, notes, 2, &err), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_read(path_of(DURABLE "/files.json"), names, notes,
+                                           NULL, 2, &err),
+                     OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(new_path(), names, notes, NULL, 2, &err),
+                     OVNHA_OK);
     assert_written_whole(DURABLE "/files.json");
     assert_false(
         ovnha_database_file_was_replaced(path_of("var/lib/ovn/ovnnb_db.db"), &notes[0]));
@@ -302,12 +303,11 @@ static void test_identities_of_the_databases(void **state)
     struct ovnha_err err;
 
     (void)state;
-    assert_int_equal(ovnha_file_notes_read_identities(path_of(DURABLE "/files.json"),
-                                                      names, notes, identities, 2, &err),
+    assert_int_equal(ovnha_file_notes_read(path_of(DURABLE "/files.json"), names, notes,
+                                           identities, 2, &err),
                      OVNHA_OK);
     assert_int_equal(
-        ovnha_file_notes_write_identities(new_path(), names, notes, identities, 2, &err),
-        OVNHA_OK);
+        ovnha_file_notes_write(new_path(), names, notes, identities, 2, &err), OVNHA_OK);
     assert_written_whole(DURABLE "/files.json");
     assert_int_equal(ovnha_database_file_read_named(path_of("var/lib/ovn/ovnnb_db.db"),
                                                     notes[0].last, &file, &err),

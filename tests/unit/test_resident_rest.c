@@ -124,7 +124,7 @@ static void note_files(void)
         notes[i] = ovnha_database_file_note(&file);
     }
     assert_int_equal(
-        ovnha_file_notes_write(r->core->context.paths.files, names, notes, 2, NULL),
+        ovnha_file_notes_write(r->core->context.paths.files, names, notes, NULL, 2, NULL),
         OVNHA_OK);
 }
 
@@ -268,11 +268,11 @@ static void test_notes(void **state)
     struct ovnha_file_note notes[2];
 
     (void)state;
-    assert_int_equal(ovnha_file_notes_read(path, names, notes, 2, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_read(path, names, notes, NULL, 2, NULL), OVNHA_OK);
     assert_string_equal(notes[0].last, "");
     note_files();
-    assert_int_equal(ovnha_file_notes_write(path, names, fresh, 2, NULL), OVNHA_OK);
-    assert_int_equal(ovnha_file_notes_read(path, names, notes, 2, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(path, names, fresh, NULL, 2, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_read(path, names, notes, NULL, 2, NULL), OVNHA_OK);
     assert_string_equal(notes[0].first, "1");
     assert_string_equal(notes[0].last, "2");
     assert_true(notes[0].date == OVNHA_CONTINUITY_NEVER);
@@ -288,13 +288,13 @@ static void test_one_writes_at_a_time(void **state)
 
     (void)state;
     assert_int_equal(flock(lock, LOCK_EX), 0);
-    assert_int_equal(
-        ovnha_file_notes_write(r->core->context.paths.files, names, &fresh, 1, NULL),
-        OVNHA_ERR_SYSTEM);
+    assert_int_equal(ovnha_file_notes_write(r->core->context.paths.files, names, &fresh,
+                                            NULL, 1, NULL),
+                     OVNHA_ERR_SYSTEM);
     close(lock);
-    assert_int_equal(
-        ovnha_file_notes_write(r->core->context.paths.files, names, &fresh, 1, NULL),
-        OVNHA_OK);
+    assert_int_equal(ovnha_file_notes_write(r->core->context.paths.files, names, &fresh,
+                                            NULL, 1, NULL),
+                     OVNHA_OK);
 }
 
 /*

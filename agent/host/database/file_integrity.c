@@ -79,10 +79,9 @@ struct ovnha_integrity_verdict ovnha_integrity_check(const struct ovnha_context 
 
     /* Without the daemon the notes are out of date.  With it, a node whose notes are
      * unreadable is not promoted. */
-    const bool has_bad_notes =
-        context->params.settings.guard &&
-        ovnha_file_notes_read_identities(context->paths.files, &name, &note, &noted, 1,
-                                         NULL) != OVNHA_OK;
+    const bool has_bad_notes = context->params.settings.guard &&
+                               ovnha_file_notes_read(context->paths.files, &name, &note,
+                                                     &noted, 1, NULL) != OVNHA_OK;
 
     if (!context->params.settings.guard || has_bad_notes) {
         note = (struct ovnha_file_note){.date = 0};

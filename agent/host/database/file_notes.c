@@ -35,16 +35,9 @@ static json_t *load(const char *path)
 }
 
 enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *names,
-                                        struct ovnha_file_note *notes, size_t n,
+                                        struct ovnha_file_note *notes,
+                                        struct ovnha_file_identity *identities, size_t n,
                                         struct ovnha_err *err)
-{
-    return ovnha_file_notes_read_identities(path, names, notes, NULL, n, err);
-}
-
-enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char *const *names,
-                                               struct ovnha_file_note *notes,
-                                               struct ovnha_file_identity *identities, size_t n,
-                                               struct ovnha_err *err)
 {
     json_t *json = load(path);
     bool ok = json;
@@ -92,13 +85,6 @@ static int lock_directory(const char *path)
     return -1;
 }
 
-enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *names,
-                                         const struct ovnha_file_note *notes, size_t n,
-                                         struct ovnha_err *err)
-{
-    return ovnha_file_notes_write_identities(path, names, notes, NULL, n, err);
-}
-
 /* Adds the notes to 'json', writes it and releases it.  The caller holds the lock. */
 static enum ovnha_result store(const char *path, json_t *json, const char *const *names,
                                const struct ovnha_file_note *notes,
@@ -130,11 +116,10 @@ static enum ovnha_result store(const char *path, json_t *json, const char *const
     return result;
 }
 
-enum ovnha_result ovnha_file_notes_write_identities(const char *path,
-                                                const char *const *names,
-                                                const struct ovnha_file_note *notes,
-                                                const struct ovnha_file_identity *identities, size_t n,
-                                                struct ovnha_err *err)
+enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *names,
+                                         const struct ovnha_file_note *notes,
+                                         const struct ovnha_file_identity *identities,
+                                         size_t n, struct ovnha_err *err)
 {
     const int lock = lock_directory(path);
 
@@ -160,7 +145,7 @@ enum ovnha_result ovnha_file_notes_repair(const char *path, const char *const *n
         return ovnha_fail_errno(err, errno, "cannot write %s", path);
     }
     const enum ovnha_result result =
-        ovnha_file_notes_read(path, names, stored, n, NULL) == OVNHA_OK
+        ovnha_file_notes_read(path, names, stored, NULL, n, NULL) == OVNHA_OK
             ? OVNHA_OK
             : store(path, json_object(), names, notes, identities, n, err);
 

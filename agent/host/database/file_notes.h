@@ -12,7 +12,7 @@
  * does for all. */
 
 /* Versions before 0.3.0 ignore these members and drop them when they write.  0 stands for
- * unknown. */
+ * unknown.  In the functions below, 'identities' may be NULL. */
 struct ovnha_file_identity {
     uint64_t chain; /* see database_file.h */
     uint64_t inode;
@@ -21,25 +21,16 @@ struct ovnha_file_identity {
 /* A file that is absent, or does not name a database, leaves its note blank.  One that
  * cannot be understood is an error: what it said must not be taken for nothing. */
 enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *names,
-                                        struct ovnha_file_note *notes, size_t n,
+                                        struct ovnha_file_note *notes,
+                                        struct ovnha_file_identity *identities, size_t n,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Durably.  Notes that are blank, and of other databases, stay as they are in the file.
  * Blocks for the disk, and for a second at most while another process writes it. */
 enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *names,
-                                         const struct ovnha_file_note *notes, size_t n,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The same with identities.  'identities' may be NULL. */
-enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char *const *names,
-                                               struct ovnha_file_note *notes,
-                                               struct ovnha_file_identity *identities, size_t n,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_file_notes_write_identities(const char *path,
-                                                const char *const *names,
-                                                const struct ovnha_file_note *notes,
-                                                const struct ovnha_file_identity *identities, size_t n,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
+                                         const struct ovnha_file_note *notes,
+                                         const struct ovnha_file_identity *identities,
+                                         size_t n, struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Replaces an invalid file with these notes.  A valid or missing file is left alone. */
 enum ovnha_result ovnha_file_notes_repair(const char *path, const char *const *names,

@@ -200,8 +200,8 @@ static void write_notes(struct ovnha_file_sync *sync)
             fresh[i] = sync->note[i];
         }
     }
-    sync->to_note = ovnha_file_notes_write_identities(files->notes, files->name, fresh,
-                                                  sync->identity, files->n, NULL) != OVNHA_OK;
+    sync->to_note = ovnha_file_notes_write(files->notes, files->name, fresh,
+                                           sync->identity, files->n, NULL) != OVNHA_OK;
     sync->noted_at = sync->to_note ? 0 : ovnha_now();
     if (sync->noted_at) { /* the file and its directory */
         note_flush(&sync->state_flushes, (sync->noted_at - began_at) / 2);
@@ -329,8 +329,8 @@ static void sync_for_ever(int fd, void *aux)
     sync->to_note = false;
     /* A note that cannot be read is not written over, and none of these is theirs. */
     const bool unreadable =
-        ovnha_file_notes_read_identities(files->notes, files->name, sync->note, sync->identity,
-                                     files->n, NULL) != OVNHA_OK;
+        ovnha_file_notes_read(files->notes, files->name, sync->note, sync->identity,
+                              files->n, NULL) != OVNHA_OK;
 
     for (size_t i = 0; i < files->n; i++) {
         sync->kept[i].fd = -1;

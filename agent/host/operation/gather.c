@@ -346,7 +346,7 @@ static void gather_files(const struct ovnha_context *context, struct ovnha_facts
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         names[i] = facts->settings.db[i].database->name;
     }
-    const bool known = ovnha_file_notes_read(context->paths.files, names, notes,
+    const bool known = ovnha_file_notes_read(context->paths.files, names, notes, NULL,
                                              facts->settings.n_dbs, &err) == OVNHA_OK;
 
     if (!known) {

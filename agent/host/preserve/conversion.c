@@ -149,7 +149,7 @@ static enum ovnha_result pass_on_note(const struct ovnha_context *context, size_
     const char *notes = context->paths.files, *path = context->paths.file[i];
     struct ovnha_database_file file;
     struct ovnha_file_note note;
-    enum ovnha_result result = ovnha_file_notes_read(notes, &name, &note, 1, err);
+    enum ovnha_result result = ovnha_file_notes_read(notes, &name, &note, NULL, 1, err);
 
     if (result != OVNHA_OK || !note.last[0] ||
         ovnha_database_file_read_named(second, note.last, &file, NULL) != OVNHA_OK ||
@@ -164,7 +164,7 @@ static enum ovnha_result pass_on_note(const struct ovnha_context *context, size_
     result = ovnha_database_file_read_named(path, "", &file, err);
     if (result == OVNHA_OK) {
         note = ovnha_database_file_note(&file);
-        result = ovnha_file_notes_write(notes, &name, &note, 1, err);
+        result = ovnha_file_notes_write(notes, &name, &note, NULL, 1, err);
     }
     return result;
 }

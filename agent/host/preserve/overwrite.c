@@ -24,8 +24,8 @@ static bool is_noted(const struct ovnha_context *context, size_t i)
     struct ovnha_file_note note;
     struct stat file;
 
-    return ovnha_file_notes_read_identities(context->paths.files, &name, &note, &noted, 1,
-                                            NULL) == OVNHA_OK &&
+    return ovnha_file_notes_read(context->paths.files, &name, &note, &noted, 1, NULL) ==
+               OVNHA_OK &&
            stat(context->paths.file[i], &file) == 0 && noted.inode == file.st_ino;
 }
 

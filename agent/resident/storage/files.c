@@ -453,7 +453,7 @@ static void note_for_good(const struct resident *r, const char *const *names,
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         notes[i].date = OVNHA_CONTINUITY_NEVER;
     }
-    if (ovnha_file_notes_write(r->context->paths.files, names, notes,
+    if (ovnha_file_notes_write(r->context->paths.files, names, notes, NULL,
                                ovnha_instance_settings(r)->n_dbs, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
@@ -469,7 +469,7 @@ void ovnha_resident_check_replaced_files(struct resident *r)
     for (size_t i = 0; i < n; i++) {
         names[i] = ovnha_instance_settings(r)->db[i].database->name;
     }
-    if (ovnha_file_notes_read(r->context->paths.files, names, notes, n, &err) !=
+    if (ovnha_file_notes_read(r->context->paths.files, names, notes, NULL, n, &err) !=
         OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
         r->storage->replaced = true;

@@ -33,13 +33,6 @@ static enum ovnha_result change_remote(const struct ovnha_context *context, size
                : result;
 }
 
-static enum ovnha_result remove_remote(const struct ovnha_context *context, size_t i,
-                                       const char *remote, ovnha_msec deadline,
-                                       struct ovnha_err *err)
-{
-    return change_remote(context, i, "ovsdb-server/remove-remote", remote, deadline, err);
-}
-
 /* ovn-ctl gives the run directory to root whenever it starts another daemon as root. */
 static enum ovnha_result give_directory(const struct ovnha_context *context, size_t i,
                                         struct ovnha_err *err)
@@ -62,7 +55,8 @@ static enum ovnha_result open_socket(const struct ovnha_context *context, size_t
 
     snprintf(remote, sizeof remote, "p%s", socket);
     if (result == OVNHA_OK) {
-        result = remove_remote(context, i, remote, deadline, err);
+        result = change_remote(context, i, "ovsdb-server/remove-remote", remote, deadline,
+                               err);
     }
     if (result == OVNHA_OK) {
         result =
@@ -97,7 +91,8 @@ static enum ovnha_result remove_bypasses(const struct ovnha_context *context, si
         ovnha_log(is_default_socket(context, i, remote) ? LOG_DEBUG : LOG_WARNING,
                   "%s: removing the remote %s, which bypasses synchronous replication",
                   context->params.settings.db[i].database->name, remote);
-        result = remove_remote(context, i, remote, deadline, err);
+        result = change_remote(context, i, "ovsdb-server/remove-remote", remote, deadline,
+                               err);
     }
     return result;
 }

@@ -38,12 +38,6 @@ void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *
     }
 }
 
-void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
-                             char path[OVNHA_PATH_SIZE])
-{
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, path);
-}
-
 enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
                                             const struct ovnha_server_user *user,
                                             struct ovnha_err *err)
@@ -173,7 +167,7 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
 {
     char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
 
-    ovnha_gate_control_path(context, i, control);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
     ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
     json_t *words = json_pack("[o,o,o,o,s]", program_path(context),
                               json_sprintf("--database=%s", context->paths.file[i]),
@@ -277,7 +271,7 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
     char control[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_gate_control_path(context, i, control);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
     const enum ovnha_result result = ovnha_ask_daemon(
         control, &drain, 1, NULL, ovnha_deadline_earlier(limit, deadline), &err);
 

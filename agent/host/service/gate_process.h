@@ -23,8 +23,6 @@
 /* `suffix` is "" for the gate's directory, or "/NAME" for a file in it. */
 void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
                      char path[OVNHA_PATH_SIZE]);
-void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
-                             char path[OVNHA_PATH_SIZE]);
 
 /* Creates that directory, which only the server's user can enter. */
 enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,

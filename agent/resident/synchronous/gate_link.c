@@ -28,7 +28,7 @@ struct gate_link *ovnha_gate_link_open(const struct resident *r, size_t i,
                                                 .wait_ms = CALL_MS,
                                                 .callback = callback,
                                                 .aux = aux};
-    ovnha_gate_control_path(r->context, i, path);
+    ovnha_context_db_path(r->context, OVNHA_STATE_GATE_CONTROL, i, path);
     if (ovnha_control_link_open(&link->control, path) != OVNHA_OK) {
         free(link);
         return NULL;

@@ -7,7 +7,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/database/ask.h"
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/listeners/gate_config.h"
 #include "gather.h"
@@ -16,19 +15,6 @@
 
 #define ADD_REMOTE    "ovsdb-server/add-remote"
 #define REMOVE_REMOTE "ovsdb-server/remove-remote"
-
-/* Sends commands that the server refuses if they have nothing to do. */
-static enum ovnha_result send_commands(const struct execution *x,
-                                       const struct ovnha_unixctl_command *commands,
-                                       size_t n, char **first_reply,
-                                       struct ovnha_err *err)
-{
-    const enum ovnha_result result =
-        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands, n, first_reply,
-                         x->deadline, err);
-
-    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
-}
 
 /*
  * Replicas.
@@ -43,13 +29,13 @@ static enum ovnha_result close_replicas(const struct execution *x, struct ovnha_
         {"ovsdb-server/remove-db", {OVNHA_REPLICA_LISTENERS_DB}},
     };
     char *reply;
-    enum ovnha_result result = send_commands(x, commands, 3, &reply, err);
+    enum ovnha_result result = ovnha_execute_send(x, commands, 3, &reply, err);
     char *rest = reply;
 
     for (char *line = strsep(&rest, "\n"); line && result == OVNHA_OK;
          line = strsep(&rest, "\n")) {
         if (strncmp(line, "ptcp:", 5) == 0 || strncmp(line, "pssl:", 5) == 0) {
-            result = send_commands(
+            result = ovnha_execute_send(
                 x, &(struct ovnha_unixctl_command){REMOVE_REMOTE, {line}}, 1, NULL, err);
         }
     }
@@ -113,7 +99,7 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
 
     ovnha_client_listeners_remote(ovnha_execute_database(x), remote);
     enum ovnha_result result =
-        send_commands(x, commands, open == OVNHA_YES ? 1 : 3, NULL, err);
+        ovnha_execute_send(x, commands, open == OVNHA_YES ? 1 : 3, NULL, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.clients = open}, err);

@@ -81,18 +81,25 @@ enum ovnha_result ovnha_execute_verify(const struct execution *x,
         server.trouble[0] ? ": " : "", server.trouble);
 }
 
-/* The same after commands, which may be refused because it is so already: only the look
- * counts. */
+enum ovnha_result ovnha_execute_send(const struct execution *x,
+                                     const struct ovnha_unixctl_command *commands,
+                                     size_t n, char **first_reply, struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands, n, first_reply,
+                         x->deadline, err);
+
+    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+}
+
+/* Commands may be refused because it is so already: only the look counts. */
 static enum ovnha_result control(const struct execution *x,
                                  const struct ovnha_unixctl_command *commands, size_t n,
                                  const struct awaited *awaited, struct ovnha_err *err)
 {
-    const enum ovnha_result result = ovnha_ask_daemon(
-        x->context->paths.control[x->step->db], commands, n, NULL, x->deadline, err);
+    const enum ovnha_result result = ovnha_execute_send(x, commands, n, NULL, err);
 
-    return result == OVNHA_OK || result == OVNHA_ERR_REFUSED
-               ? ovnha_execute_verify(x, awaited, err)
-               : result;
+    return result == OVNHA_OK ? ovnha_execute_verify(x, awaited, err) : result;
 }
 
 /*
@@ -166,11 +173,8 @@ enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *re
         {"ovsdb-server/remove-remote", {remote}},
         {"ovsdb-server/remove-db", {database}},
     };
-    const enum ovnha_result result =
-        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands,
-                         database ? 2 : 1, NULL, x->deadline, err);
 
-    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+    return ovnha_execute_send(x, commands, 2, NULL, err);
 }
 
 /* A server must never replicate with a listener database attached.  One is still there if

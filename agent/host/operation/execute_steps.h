@@ -54,6 +54,12 @@ ovnha_msec ovnha_execute_deadline(const struct execution *x, int percent);
 /* That of the step. */
 const struct ovnha_database *ovnha_execute_database(const struct execution *x);
 
+/* Sends commands that the step's server refuses if they have nothing to do. */
+enum ovnha_result ovnha_execute_send(const struct execution *x,
+                                     const struct ovnha_unixctl_command *commands,
+                                     size_t n, char **first_reply,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Makes the step's server active. */
 enum ovnha_result ovnha_execute_allow_writes(struct execution *x,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
@@ -74,7 +80,7 @@ enum ovnha_result ovnha_execute_attach(struct execution *x, const char *path,
                                        const char *remote,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Removes a remote and, unless NULL, a database.  Neither needs to be there. */
+/* Removes a remote and a database.  Neither needs to be there. */
 enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
                                        const char *database,
                                        struct ovnha_err *err) OVNHA_MUST_USE;

@@ -272,7 +272,7 @@ static void supervise(struct resident_feeder *feeder)
     enum ovnha_feeder_duty duty = ovnha_feeder_duty(&facts);
 
     if (facts.active_serves && ovnha_divergence_needs_reload(r, feeder->i) &&
-        !ovnha_view_is_unmanaged(r)) {
+        ovnha_resident_is_managed(r)) {
         duty = OVNHA_FEEDER_DISCONNECT;
     }
     if (duty == OVNHA_FEEDER_APPLY) {

@@ -137,7 +137,9 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         struct ovnha_witness *replica = &facts->replica[facts->n_replicas];
 
-        if (!ovnha_reports_witness(r, p, port, replica, &error)) {
+        /* Without a carrier, a replica fails whatever the active node does. */
+        if (ovnha_peers_at(r, p)->impediments & OVNHA_LACKS_CARRIER ||
+            !ovnha_reports_witness(r, p, port, replica, &error)) {
             continue;
         }
         facts->n_replicas++;

@@ -126,7 +126,7 @@ const char *ovnha_feeders_relay_state(const struct resident *r);
  * OVNHA_UNKNOWN if there is no such relay. */
 enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
                                                 ovnha_msec since);
-/* The member "relay-keys" of a heartbeat, as a new reference, or NULL. */
+/* The member "relay-keys" of a heartbeat, as a new reference. */
 json_t *ovnha_feeders_relay_keys(const struct resident *r);
 /* Renews the kept hashes for the keys in a group message, if they are due. */
 void ovnha_feeder_hashes_hear(struct resident *r, const json_t *message, uint32_t nodeid,

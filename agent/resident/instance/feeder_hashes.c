@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Has this node's files hashed in advance for the relays' keys (feeder/README.md). */
+/* Has this node's files hashed in advance for the key of each node (feeder/README.md). */
 #include "private.h"
 
 #include <string.h>
+#include <sys/random.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 
+#include <nettle/base64.h>
 #include <qb/qblog.h>
 
 #include <ovnha/text.h>
@@ -43,11 +45,12 @@ static const struct ovnha_task_class keep_task = {
 static void refresh(struct resident *r, struct resident_hashes *hashes)
 {
     const char *path = r->context->paths.file[hashes->i];
+    const bool is_busy =
+        ovnha_feeders_find_relay(r) && strcmp(ovnha_feeders_relay_state(r), "ready") != 0;
     struct stat file;
 
     if (r->instance->hashing || !ovnha_deadline_passed(hashes->due, ovnha_now()) ||
-        strcmp(ovnha_feeders_relay_state(r), "ready") != 0 || stat(path, &file) != 0 ||
-        file.st_size < LARGE_BYTES) {
+        is_busy || stat(path, &file) != 0 || file.st_size < LARGE_BYTES) {
         return;
     }
     const uint64_t stamp = ovnha_file_stamp(path);
@@ -57,6 +60,25 @@ static void refresh(struct resident *r, struct resident_hashes *hashes)
         r->instance->hashing = hashes;
         hashes->stamp = stamp;
     }
+}
+
+/* A relay's feeder chooses its key.  A replica's feeder takes that of slot 0. */
+json_t *ovnha_feeders_relay_keys(const struct resident *r)
+{
+    const struct resident_feeder *relay = ovnha_feeders_find_relay(r);
+    json_t *keys = json_object();
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        const char *key = relay && relay->i == i ? ovnha_feeder_text(relay, "key")
+                          : r->context->params.resync == OVNHA_RESYNC_FULL
+                              ? ""
+                              : r->instance->own_key;
+
+        if (key[0]) {
+            json_object_set_new(keys, db_name(r, i), json_string(key));
+        }
+    }
+    return keys;
 }
 
 /* Slot 0 is for this node.  Returns 0 if the others are taken. */
@@ -116,10 +138,14 @@ void ovnha_feeder_hashes_run(struct resident *r)
 {
     struct ovnha_task_outcome outcome;
     ovnha_msec cpu_ms;
+    uint8_t key[16];
 
+    if (!r->instance->own_key[0] && getrandom(key, sizeof key, 0) == sizeof key) {
+        base64_encode_raw(r->instance->own_key, sizeof key, key);
+    }
     if (ovnha_task_take(&r->instance->hasher, &outcome, &cpu_ms)) {
         if (outcome.result != OVNHA_OK) {
-            qb_log(LOG_INFO, "relays will resume more slowly from this node: %s",
+            qb_log(LOG_INFO, "others will resume more slowly from this node: %s",
                    outcome.err.text);
         }
         r->instance->hashing->due = ovnha_now() + PAUSE_MS + PAUSE_FACTOR * cpu_ms;

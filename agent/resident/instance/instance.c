@@ -221,8 +221,7 @@ void ovnha_instance_judged(struct resident *r,
     ovnha_text_copy(lineage->reason, sizeof lineage->reason, verdict->reason);
 }
 
-/* The feeder of the relay with client_resume=yes, or NULL. */
-static const struct resident_feeder *find_resuming_relay(const struct resident *r)
+const struct resident_feeder *ovnha_feeders_find_relay(const struct resident *r)
 {
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
@@ -237,7 +236,7 @@ static const struct resident_feeder *find_resuming_relay(const struct resident *
 const char *ovnha_feeders_relay_state(const struct resident *r)
 {
     static const int silent_ms = 5000;
-    const struct resident_feeder *feeder = find_resuming_relay(r);
+    const struct resident_feeder *feeder = ovnha_feeders_find_relay(r);
 
     return feeder && ovnha_now() - feeder->heard_at < silent_ms
                ? ovnha_feeder_text(feeder, "relay")
@@ -247,7 +246,7 @@ const char *ovnha_feeders_relay_state(const struct resident *r)
 enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
                                                 ovnha_msec since)
 {
-    const struct resident_feeder *feeder = find_resuming_relay(r);
+    const struct resident_feeder *feeder = ovnha_feeders_find_relay(r);
 
     if (!feeder) {
         return OVNHA_UNKNOWN;
@@ -255,12 +254,4 @@ enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
     return feeder->state == OVNHA_FEEDER_REPLICATING && feeder->replicating_at >= since
                ? OVNHA_YES
                : OVNHA_NO;
-}
-
-json_t *ovnha_feeders_relay_keys(const struct resident *r)
-{
-    const struct resident_feeder *feeder = find_resuming_relay(r);
-    const char *key = feeder ? ovnha_feeder_text(feeder, "key") : "";
-
-    return key[0] ? json_pack("{s:s}", db_name(r, feeder->i), key) : NULL;
 }

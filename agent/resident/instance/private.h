@@ -100,7 +100,7 @@ struct resident_feeder {
     unsigned refusals;  /* such sessions, since a feeder last replicated or failed */
 };
 
-/* The nodes for whose relays this node keeps hashes, including itself. */
+/* The nodes for whose keys this node keeps hashes, including itself. */
 #define HASHES_MAX 5
 
 struct resident_hashes {
@@ -194,6 +194,7 @@ struct resident_instance {
     struct resident_hashes hashes[OVNHA_DB_MAX][HASHES_MAX];
     struct resident_hashes *hashing; /* what `hasher` renews, or NULL */
     struct ovnha_task hasher;
+    char own_key[32]; /* for a database without a relay's key */
 };
 
 /* Call on every turn. */
@@ -202,6 +203,8 @@ void ovnha_feeder_hashes_run(struct resident *r);
 /* Connects to the feeders of database `i` that have started, and repeats their questions.
  */
 void ovnha_feeder_links_run(struct resident *r, size_t i);
+/* The feeder of the relay with client_resume=yes, or NULL. */
+const struct resident_feeder *ovnha_feeders_find_relay(const struct resident *r);
 void ovnha_feeder_link_close(struct resident_feeder *feeder);
 /* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);

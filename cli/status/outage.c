@@ -42,7 +42,9 @@ static bool is_needed(const struct ovnha_overview *o, const struct ovnha_finding
     return !ovnha_has_candidate(o) &&
            (o->n_awaited > 0
                 ? is_unmanaged(node->seen) && ovnha_overview_awaits(o, node->name)
-                : node->in_sync && node->reason_code != OVNHA_REASON_MAY_LACK_WRITES);
+                : (!node->seen->standby && ovnha_cli_score(node->seen->score) > 0) ||
+                      (node->in_sync &&
+                       node->reason_code != OVNHA_REASON_MAY_LACK_WRITES));
 }
 
 /* Pacemaker fences a lost node before anything else.  It also fences one that has left

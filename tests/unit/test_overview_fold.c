@@ -243,6 +243,8 @@ static const struct {
     {ONLY_NODE2 "node1 offline; node2 maintenance", "pcs node unmaintenance node2"},
     {ONLY_NODE2 "node1 offline; node2 standby", "ovnha unstandby node2"},
     {ONLY_NODE2 "node1 offline; node2 banned", "pcs constraint delete ban-1"},
+    {"in-sync node1; node3 no-score; node1 offline; node2 banned",
+     "pcs constraint delete ban-1"},
     {"awaits node1; node1 stopped; node1 maintenance; node2 no-score; node3 no-score",
      "pcs node unmaintenance node1"},
     {"node1 offline; node2 maintenance", "a failover or a start takes some seconds"},

@@ -26,6 +26,7 @@
 #include "saved_file.h"
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
+#define MANIFEST_MAX 1048576 /* bytes; one for four databases has about 5,000 */
 #define FORMAT     1
 #define SHA256_HEX_SIZE (2 * SHA256_DIGEST_SIZE + 1)
 #define NUMBER_SIZE 16 /* of the suffix that makes a name unique */
@@ -385,12 +386,19 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
         return OVNHA_ERR_REFUSED;
     }
     const json_int_t size = json_integer_value(json_object_get(entry, "size"));
+    struct ovnha_db_log_report report;
     struct stat st;
 
-    if (stat(path, &st) == 0 && st.st_size < size) {
+    /* A longer file is hashed only if it is intact: it may have any size. */
+    if (stat(path, &st) == 0 && st.st_size != size &&
+        (st.st_size < size || ovnha_db_log_check(path, &report, NULL) != OVNHA_OK ||
+         report.status != OVNHA_DB_LOG_END)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "%s does not match the manifest: it has only %lld of %lld bytes; "
-                          "copy it again, or use another backup",
+                          st.st_size < size
+                              ? "%s does not match the manifest: it has only %lld of %lld "
+                                "bytes; copy it again, or use another backup"
+                              : "%s does not match the manifest: it has %lld bytes instead "
+                                "of %lld; copy it again, or use another backup",
                           path, (long long)st.st_size, (long long)size);
     }
     char sum[SHA256_HEX_SIZE];
@@ -406,7 +414,6 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
                          "%s does not match the manifest: its sha256 is '%s', expected "
                          "'%s'; use another backup",
                          path, sum, sha256);
-    struct ovnha_db_log_report report;
 
     if (result != OVNHA_OK &&
         ovnha_db_log_check(path, &report, NULL) != OVNHA_ERR_SYSTEM &&
@@ -457,11 +464,17 @@ enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
     static const char mark[] = "\xEF\xBB\xBF"; /* an editor may have put it there */
     char path[FILE_PATH_SIZE];
     json_error_t error;
+    struct stat st;
 
     snprintf(path, sizeof path, "%s/" MANIFEST, directory);
     *manifest = NULL;
     if (ovnha_saved_file_check(path, err) != OVNHA_OK) {
         return OVNHA_ERR_INVALID;
+    }
+    if (stat(path, &st) == 0 && st.st_size > MANIFEST_MAX) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s is not a manifest: it has %lld bytes, and the limit is %d",
+                          path, (long long)st.st_size, MANIFEST_MAX);
     }
     char *text = ovnha_cli_read_text(path);
 

@@ -210,6 +210,17 @@ enum ovnha_db_log_status ovnha_db_log_read(struct ovnha_db_log *log, off_t offse
     return status == OVNHA_DB_LOG_OK ? verify_body(log, record) : status;
 }
 
+/* Returns `offset`, or the end of the hole of a sparse file that it is in. */
+static off_t skip_hole(const struct ovnha_db_log *log, off_t offset)
+{
+    const off_t position = lseek(log->fd, 0, SEEK_CUR);
+    const off_t data = lseek(log->fd, offset, SEEK_DATA);
+    const bool is_last = data < 0 && errno == ENXIO;
+
+    lseek(log->fd, position, SEEK_SET);
+    return is_last ? log->size : data > offset ? data : offset;
+}
+
 off_t ovnha_db_log_find(struct ovnha_db_log *log, off_t begin, off_t end,
                         const void *pattern, size_t n)
 {
@@ -227,6 +238,9 @@ off_t ovnha_db_log_find(struct ovnha_db_log *log, off_t begin, off_t end,
             return at + (found - bytes);
         }
         at += (off_t)(length - n + 1);
+        if (!bytes[length - 1] && *(const char *)pattern) {
+            at = skip_hole(log, at);
+        }
     }
     return -1;
 }
@@ -281,6 +295,7 @@ enum ovnha_result ovnha_db_log_check(const char *path, struct ovnha_db_log_repor
                                      struct ovnha_err *err)
 {
     struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
+    struct ovnha_db_record first;
     struct stat status;
 
     *report = (struct ovnha_db_log_report){.status = OVNHA_DB_LOG_IO_ERROR};
@@ -288,10 +303,20 @@ enum ovnha_result ovnha_db_log_check(const char *path, struct ovnha_db_log_repor
         return ovnha_fail_errno(err, errno, "cannot open %s", path);
     }
     if (fstat(log.fd, &status) == 0) {
-        log.size = status.st_size;
+        report->size = log.size = status.st_size;
+        report->status = ovnha_db_log_read_header(&log, 0, &first);
+    }
+    if (report->status != OVNHA_DB_LOG_BAD_HEADER &&
+        report->status != OVNHA_DB_LOG_IO_ERROR) {
         ovnha_db_log_scan(&log, NULL, NULL, report);
     }
     close(log.fd);
+    if (report->status == OVNHA_DB_LOG_BAD_HEADER && report->n_records == 0) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "%s is damaged at offset 0: invalid record header (a database "
+                          "file has one within its first %d bytes)",
+                          path, OVNHA_DB_LOG_HEADER_MAX);
+    }
     if (report->status == OVNHA_DB_LOG_END && report->n_records == 0) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is empty", path);
     }

@@ -208,6 +208,10 @@ spoiled() {
 }
 ok "a missing file" spoiled "ovnsb_db.db is missing" "rm ovnsb_db.db"
 ok "a truncated file" spoiled "it has only 9 of" "truncate -s 9 ovnsb_db.db"
+ok "a file that continues with zeros" spoiled "it has 1073741824 bytes instead of" "truncate -s 1G ovnsb_db.db"
+ok "a huge manifest" spoiled "the limit is 1048576" "truncate -s 60M manifest.json"
+truncate -s 1G "$work/zeros.db"
+ok "a single file of zeros" says "within its first 127 bytes" ovnha restore "$work/zeros.db"
 ok "a compressed file" spoiled "ovnnb_db.db.gz is compressed with gzip; try" "gzip ovnnb_db.db"
 ok "... under its old name" spoiled "ovnnb_db.db is compressed with gzip; try" \
 	"gzip ovnnb_db.db; mv ovnnb_db.db.gz ovnnb_db.db"

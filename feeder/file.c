@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "libovnha/ovsdb/db_json.h"
+
 #define READ_AHEAD (64 * (size_t)1024)
 
 static void fail_damaged(struct feeder_file *file, off_t offset, const char *cause)
@@ -77,7 +79,7 @@ static void read_schema(struct feeder_file *file, json_t *active,
                         const uint8_t key[FEEDER_KEY_SIZE])
 {
     const struct feeder_text text = feeder_reader_value(&file->reader);
-    json_t *json = json_loadb(text.bytes, text.length, 0, NULL);
+    json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_RECORD, NULL);
 
     if (feeder_schema_init(&file->schema, json, active ? active : json, key)) {
         end_record(file);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "gate/log.h"
+#include "libovnha/ovsdb/db_json.h"
 
 enum column_state {
     UNSEEN,
@@ -72,25 +73,37 @@ static bool has_optional_escape(struct feeder_text text)
     const char *at = text.bytes, *end = at + text.length;
 
     for (; at < end && (at = memchr(at, '\\', (size_t)(end - at))); at += 2) {
-        if (at[1] == 'u' || at[1] == '/') {
+        if (at + 1 < end && (at[1] == 'u' || at[1] == '/')) {
             return true;
         }
     }
     return false;
 }
 
-static struct feeder_mac add_string(const struct aes128_ctx *key, struct feeder_mac mac,
-                                    struct feeder_text text)
+/* The caller frees the result, which is NULL for invalid JSON. */
+static char *respell(struct feeder_text text)
 {
-    json_t *json = has_optional_escape(text)
-                       ? json_loadb(text.bytes, text.length, JSON_DECODE_ANY, NULL)
-                       : NULL;
-    char *normal = json ? json_dumps(json, JSON_ENCODE_ANY) : NULL;
+    json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_ROW, NULL);
+    char *normal = json_dumps(json, JSON_ENCODE_ANY | JSON_COMPACT);
+
+    json_decref(json);
+    return normal;
+}
+
+static struct feeder_mac add_integer(const struct aes128_ctx *key, struct feeder_mac mac,
+                                     struct feeder_text text)
+{
+    size_t digits = 0;
+
+    while (digits < text.length && text.bytes[digits] >= '0' &&
+           text.bytes[digits] <= '9') {
+        digits++;
+    }
+    char *normal = digits < text.length ? respell(text) : NULL;
 
     mac = normal ? feeder_mac_add(key, mac, normal, strlen(normal))
                  : feeder_mac_add(key, mac, text.bytes, text.length);
     free(normal);
-    json_decref(json);
     return mac;
 }
 
@@ -120,9 +133,9 @@ static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_ma
                                       (first == '"') == (type == DATUM_STRING));
     const struct feeder_text text = feeder_reader_value(reader);
 
-    return type == DATUM_STRING ? add_string(key, mac, text)
-           : type == DATUM_REAL ? add_real(key, mac, text)
-                                : feeder_mac_add(key, mac, text.bytes, text.length);
+    return type == DATUM_INTEGER ? add_integer(key, mac, text)
+           : type == DATUM_REAL  ? add_real(key, mac, text)
+                                 : feeder_mac_add(key, mac, text.bytes, text.length);
 }
 
 /*
@@ -281,7 +294,9 @@ void feeder_row_hash_begin(struct feeder_row_hash *hash, const struct feeder_tab
 bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
                          bool is_diff)
 {
-    struct feeder_reader reader = feeder_reader_of_text(row);
+    char *normal = has_optional_escape(row) ? respell(row) : NULL;
+    struct feeder_reader reader = feeder_reader_of_text(
+        normal ? (struct feeder_text){normal, strlen(normal)} : row);
     struct feeder_text name;
 
     for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
@@ -296,6 +311,7 @@ bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
             feeder_reader_value(&reader);
         }
     }
+    free(normal);
     return !reader.failed;
 }
 

@@ -419,6 +419,7 @@ script_tests = \
 	tests/integration/test_report.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	tests/integration/test_spellings.sh \
 	tests/integration/test_undo_cases.sh \
 	tests/integration/test_undo_property.sh \
 	bench/test_load.sh \
@@ -445,7 +446,8 @@ script_tests = \
 	tests/unit/test_timeline.sh
 # What they use.
 script_tools = tests/lib/fake_helper tests/lib/inherit tests/lib/ovsdb_session \
-	tests/lib/read_cib tests/lib/run_plan
+	tests/lib/read_cib tests/lib/read_database tests/lib/run_plan
+tests_lib_read_database_LDADD = $(LDADD) $(feeder_libs)
 
 # What needs a compiler and cmocka, and nothing else.
 pure_tests = $(unit_tests) $(model_tests) $(policy_tests) $(fault_tests) $(simulation_tests) \
@@ -534,6 +536,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/integration/spelling_cases.py \
 	tests/integration/undo_cases.py \
 	tests/integration/undo_lab.py \
 	tests/integration/undo_property.py \

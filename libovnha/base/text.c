@@ -57,7 +57,7 @@ bool ovnha_text_copy_utf8(char *to, size_t size, const char *from)
         if (used + n >= size) {
             break;
         }
-        memcpy(to + used, length > 0 ? from : "?", n);
+        memmove(to + used, length > 0 ? from : "?", n);
         used += n;
         from += n;
     }

@@ -3,31 +3,31 @@
 #include <ovnha/saved_copy.h>
 
 #include <errno.h>
-#include <stdio.h>
-#include <string.h>
+#include <fcntl.h>
+#include <unistd.h>
 
-#include "../ovsdb/db_log.h"
+#include "../ovsdb/row_stream.h"
 
-#define SCHEMA_MAX (8ul * 1024 * 1024)
+#define SCHEMA_MAX ((off_t)8 * 1024 * 1024)
 
 enum ovnha_result ovnha_saved_copy_schema(const char *path, json_t **schema,
                                           struct ovnha_err *err)
 {
-    FILE *file = fopen(path, "re");
-    char line[OVNHA_DB_LOG_HEADER_MAX + 1];
-    struct ovnha_db_header header;
-    json_error_t error;
+    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                               .size = SCHEMA_MAX};
+    struct ovnha_db_record record;
 
     *schema = NULL;
-    if (!file) {
+    if (log.fd < 0) {
         return ovnha_fail_errno(err, errno, "cannot read %s", path);
     }
-    if (fgets(line, sizeof line, file) &&
-        ovnha_db_log_parse_header(line, strlen(line), &header) == OVNHA_DB_LOG_OK &&
-        header.length < SCHEMA_MAX) {
-        *schema = json_loadf(file, JSON_DISABLE_EOF_CHECK, &error);
+    if (ovnha_db_log_read_header(&log, 0, &record) == OVNHA_DB_LOG_OK) {
+        const struct ovnha_record_body body = {log.fd, (uint64_t)record.body,
+                                               (uint64_t)(record.end - record.body)};
+
+        (void)!ovnha_row_stream_record_json(&body, schema, INT64_MAX, NULL);
     }
-    fclose(file);
+    close(log.fd);
     return *schema ? OVNHA_OK
                    : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                                 "%s is not a standalone database file", path);

@@ -8,76 +8,36 @@
 #include <unistd.h>
 
 #include "libovnha/base/hash.h"
+#include "libovnha/ovsdb/row_stream.h"
 
-/* A reset is {"_date": MS, TABLE: {UUID: null, ...}, ...}.  It can hold millions of rows,
- * so it is examined as a stream.  Any other record is rejected at its first row that has
- * columns. */
+static bool read_record(int fd, const struct ovnha_db_record *record,
+                        struct ovnha_record_info *info,
+                        const struct ovnha_row_visitor *visitor)
+{
+    const struct ovnha_record_body body = {fd, (uint64_t)record->body,
+                                           (uint64_t)(record->end - record->body)};
+
+    return ovnha_row_stream_record(&body, info, visitor, INT64_MAX, NULL) == OVNHA_OK;
+}
+
+/* A reset is {"_date": MS, TABLE: {UUID: null, ...}, ...}.  Any other record is rejected
+ * at its first row that has columns. */
 struct deletions {
     const char *root_table;
-    int depth;
-    bool in_string, escaped;
-    char key[64]; /* the last string at the top level, truncated */
-    size_t key_length;
     bool has_root;
     uint64_t rows;
-    uint64_t date;
 };
 
-static void feed_string(struct deletions *d, char c)
+static enum ovnha_result count_deletion(void *aux, const char *table, const char *uuid,
+                                        json_t *row, struct ovnha_err *err)
 {
-    if (c == '"' && !d->escaped) {
-        d->in_string = false;
-    } else if (d->depth == 1 && d->key_length < sizeof d->key - 1) {
-        d->key[d->key_length++] = c;
-        d->key[d->key_length] = '\0';
-    }
-    d->escaped = c == '\\' && !d->escaped;
-}
+    struct deletions *d = aux;
 
-/* Returns false if the record inserts or modifies a row. */
-static bool feed(struct deletions *d, char c)
-{
-    if (d->in_string) {
-        feed_string(d, c);
-    } else if (c == '"') {
-        d->in_string = true;
-        if (d->depth == 1) {
-            d->key_length = 0;
-            d->key[0] = '\0';
-        }
-    } else if (c == '{') {
-        d->depth++;
-    } else if (c == '}') {
-        d->depth--;
-    } else if (c == ':' && d->depth == 2) {
-        d->rows++;
-        d->has_root = d->has_root || strcmp(d->key, d->root_table) == 0;
-    } else if (c >= '0' && c <= '9' && d->depth == 1 && strcmp(d->key, "_date") == 0) {
-        d->date = d->date * 10 + (uint64_t)(c - '0');
-    }
-    return d->depth >= 0 && d->depth <= 2;
-}
-
-static bool is_reset(int fd, const struct ovnha_db_record *record, struct deletions *d)
-{
-    char buffer[4096];
-
-    for (off_t at = record->body; at < record->end;) {
-        const off_t left = record->end - at;
-        const ssize_t n = pread(
-            fd, buffer, left < (off_t)sizeof buffer ? (size_t)left : sizeof buffer, at);
-
-        if (n <= 0) {
-            return false;
-        }
-        for (ssize_t i = 0; i < n; i++) {
-            if (!feed(d, buffer[i])) {
-                return false;
-            }
-        }
-        at += n;
-    }
-    return d->has_root;
+    (void)uuid;
+    (void)err;
+    d->rows++;
+    d->has_root = d->has_root || strcmp(table, d->root_table) == 0;
+    return row ? OVNHA_ERR_REFUSED : OVNHA_OK;
 }
 
 /* Checksums are not verified here: damage in one record must not hide a later resync. */
@@ -100,10 +60,16 @@ bool ovnha_resync_next(struct ovnha_db_log *log, const char *root_table,
 {
     while (next_record(log, last)) {
         struct deletions d = {.root_table = root_table};
+        const struct ovnha_row_visitor visitor = {
+            .row = count_deletion, .aux = &d, .skip_columns = true};
+        struct ovnha_record_info info;
 
-        if (last->offset > 0 && is_reset(log->fd, last, &d)) {
-            *resync = (struct ovnha_resync){
-                .offset = last->offset, .rows = d.rows, .time = (time_t)(d.date / 1000)};
+        if (last->offset > 0 && read_record(log->fd, last, NULL, &visitor) &&
+            d.has_root) {
+            (void)read_record(log->fd, last, &info, NULL);
+            *resync = (struct ovnha_resync){.offset = last->offset,
+                                            .rows = d.rows,
+                                            .time = (time_t)(info.date / 1000)};
             return true;
         }
     }
@@ -115,6 +81,7 @@ struct row_set {
     uint64_t *id;
     bool *is_seen;
     size_t n, n_seen;
+    bool is_sorted; /* all rows have been added */
 };
 
 static int compare_ids(const void *left, const void *right)
@@ -124,46 +91,23 @@ static int compare_ids(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-static void add_row(struct row_set *set, uint64_t id)
+static enum ovnha_result take_row(void *aux, const char *table, const char *uuid,
+                                  json_t *row, struct ovnha_err *err)
 {
-    if (set->n_seen < set->n) {
+    struct row_set *set = aux;
+    const uint64_t id = hash_text(hash_text(HASH_EMPTY, table), uuid);
+    const uint64_t *found =
+        set->is_sorted ? bsearch(&id, set->id, set->n, sizeof id, compare_ids) : NULL;
+
+    (void)row;
+    (void)err;
+    if (!set->is_sorted && set->n_seen < set->n) {
         set->id[set->n_seen++] = id;
-    }
-}
-
-static void see_row(struct row_set *set, uint64_t id)
-{
-    const uint64_t *found = bsearch(&id, set->id, set->n, sizeof id, compare_ids);
-
-    if (found && !set->is_seen[found - set->id]) {
+    } else if (found && !set->is_seen[found - set->id]) {
         set->is_seen[found - set->id] = true;
         set->n_seen++;
     }
-}
-
-/* Visits the ID of each row that the records from 'at' up to 'end' insert, change or
- * delete.  Record headers contain no quotes or braces. */
-static void visit_rows(int fd, off_t at, off_t end, struct row_set *set,
-                       void (*visit)(struct row_set *set, uint64_t id))
-{
-    struct deletions d = {.root_table = ""};
-    uint64_t id = HASH_EMPTY;
-    char buffer[16384];
-
-    for (ssize_t n; at < end && (n = pread(fd, buffer, sizeof buffer, at)) > 0;) {
-        for (ssize_t i = 0; i < n && at < end; i++, at++) {
-            const uint64_t rows = d.rows;
-
-            if (d.in_string && d.depth == 2) {
-                id = hash_text(id, (const char[]){buffer[i], '\0'});
-            }
-            (void)feed(&d, buffer[i]);
-            if (d.rows != rows) {
-                visit(set, id);
-                id = HASH_EMPTY;
-            }
-        }
-    }
+    return OVNHA_OK;
 }
 
 /* Whether each row that 'resync' deleted was written after 'from'.  A client's deletion
@@ -174,14 +118,19 @@ static bool has_all_rows(struct ovnha_db_log *log, off_t from,
     struct row_set set = {.id = calloc(resync->rows, sizeof *set.id),
                           .is_seen = calloc(resync->rows, sizeof *set.is_seen),
                           .n = resync->rows};
-    struct ovnha_db_record reset;
+    const struct ovnha_row_visitor visitor = {
+        .row = take_row, .aux = &set, .skip_columns = true};
+    struct ovnha_db_record reset, record = {.offset = from, .end = from};
 
     if (set.id && set.is_seen &&
         ovnha_db_log_read_header(log, resync->offset, &reset) == OVNHA_DB_LOG_OK) {
-        visit_rows(log->fd, reset.body, reset.end, &set, add_row);
+        (void)read_record(log->fd, &reset, NULL, &visitor);
         qsort(set.id, set.n, sizeof *set.id, compare_ids);
         set.n_seen = 0;
-        visit_rows(log->fd, from, resync->offset, &set, see_row);
+        set.is_sorted = true;
+        while (next_record(log, &record) && record.offset < resync->offset) {
+            (void)read_record(log->fd, &record, NULL, &visitor);
+        }
     }
     free(set.id);
     free(set.is_seen);

@@ -2,22 +2,20 @@
 /* Reads the two sides of a comparison: the server's rows and the preserved log. */
 #include "salvage_model.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <ovnha/ovsdb.h>
 
-#include "../ovsdb/db_log.h"
 #include "../ovsdb/ownership.h"
+#include "../ovsdb/row_replay.h"
 #include "../base/patience.h"
 #include "libovnha/base/no_memory.h"
 
 struct reader {
     struct salvage *s;
     struct ovnha_record_info info;
+    struct ovnha_record_body reset; /* that awaits the next record */
     json_t *markers; /* {KEY: VALUE} on the server, until the log mentions them */
     uint32_t time;
     size_t n_allocated; /* records */
@@ -208,15 +206,20 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
 {
     struct reader *r = aux;
     struct salvage_table *table = salvage_table(r->s, name);
+    struct salvage_row *row = NULL;
+    enum ovnha_result result =
+        table ? salvage_logged_row(r->s, table, uuid, &row, err) : OVNHA_OK;
 
-    if (!table) {
-        return OVNHA_OK;
+    if (result == OVNHA_OK) {
+        result = ovnha_row_normalize(r->s->file_schema, name, uuid, values,
+                                     r->info.is_diff && (!row || row->in_file), err);
     }
-    struct salvage_row *row;
-    const enum ovnha_result result = salvage_logged_row(r->s, table, uuid, &row, err);
-
-    if (result != OVNHA_OK) {
+    if (result != OVNHA_OK || !row) {
         return result;
+    }
+    if (!values && !row->in_file) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "deleted row %s does not exist in table %s", uuid, name);
     }
     const struct salvage_fragment kind = {.time = r->time,
                                           .is_diff = r->info.is_diff,
@@ -301,21 +304,22 @@ static bool begin_record(struct reader *r, bool after_reset)
 
 /* A resync is a record that deletes every row and one that loads the new content.  The
  * two count as one.  A reset at the end of the file is no deletion by a user, and is
- * ignored.  `reset` holds it meanwhile. */
-static enum ovnha_result read_record(struct reader *r,
+ * ignored. */
+static enum ovnha_result read_record(void *aux, size_t index,
                                      const struct ovnha_record_body *body,
-                                     struct ovnha_record_body *reset,
                                      struct ovnha_err *err)
 {
+    struct reader *r = aux;
+    struct ovnha_record_body *reset = &r->reset;
     struct reset_search search = {.table = r->s->database->root_table};
     const struct ovnha_row_visitor look = {
         .row = find_reset, .aux = &search, .skip_columns = true};
     const struct ovnha_row_visitor take = {.row = take_file_row, .aux = r};
     const ovnha_msec deadline = r->s->request->deadline;
     enum ovnha_result result =
-        ovnha_row_stream_record(body, &r->info, &look, deadline, err);
+        index ? ovnha_row_stream_record(body, &r->info, &look, deadline, err) : OVNHA_OK;
 
-    if (result != OVNHA_OK) {
+    if (result != OVNHA_OK || index == 0) {
         return result;
     }
     if (search.deleted && !search.written) {
@@ -332,56 +336,16 @@ static enum ovnha_result read_record(struct reader *r,
     return result ? result : ovnha_row_stream_record(body, NULL, &take, deadline, err);
 }
 
-static enum ovnha_result read_records(struct reader *r, struct ovnha_db_log *log,
-                                      struct ovnha_err *err)
-{
-    struct ovnha_record_body reset = {.length = 0};
-    struct ovnha_db_record record = {.end = 0};
-    enum ovnha_result result = OVNHA_OK;
-
-    while (result == OVNHA_OK && record.end < log->size) {
-        if (ovnha_db_log_read_header(log, record.end, &record) != OVNHA_DB_LOG_OK) {
-            return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                              "cannot read the record at offset %lld",
-                              (long long)record.offset);
-        }
-        const struct ovnha_record_body body = {.fd = log->fd,
-                                               .offset = (uint64_t)record.body,
-                                               .length =
-                                                   (uint64_t)(record.end - record.body)};
-
-        if (record.offset > 0) {
-            result = read_record(r, &body, &reset, err);
-        }
-    }
-    return result;
-}
-
 /* Damage is an error: the records after it may be the ones that were lost. */
 enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err)
 {
-    const char *path = s->request->entry->path;
-    struct ovnha_db_log_report report;
-    enum ovnha_result result = ovnha_db_log_check(path, &report, err);
-
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC),
-                               .size = report.end};
-
-    if (log.fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot read %s", path);
-    }
     s->markers = s->markers ? s->markers : server_markers(s);
     struct reader r = {.s = s, .markers = json_copy(s->markers)};
+    struct ovnha_db_log_report report;
+    const enum ovnha_result result =
+        ovnha_row_stream_file(s->request->entry->path, read_record, &r, &report, err);
 
     s->file_size = (uint64_t)report.size;
-    result = read_records(&r, &log, err);
-    if (result != OVNHA_OK) {
-        ovnha_err_wrap(err, "%s", path);
-    }
     json_decref(r.markers);
-    close(log.fd);
     return result;
 }

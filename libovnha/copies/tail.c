@@ -11,6 +11,7 @@
 
 #include <ovnha/salvage.h>
 
+#include "../ovsdb/db_json.h"
 #include "../ovsdb/db_log.h"
 #include "../ovsdb/row_sum.h"
 
@@ -23,21 +24,16 @@ json_t *ovnha_salvage_select(const char *table)
  * Records.
  */
 
-/* JSON as OVSDB writes it has no line break but its last. */
+/* A header ends with a line break, which JSON escapes in a string. */
 static const char *begin_of_record(const char *bytes, const char *inside)
 {
-    const char *const end = inside;
+    struct ovnha_db_header header;
 
-    while (inside > bytes) {
-        const char *line = memrchr(bytes, '\n', (size_t)(inside - bytes));
-        const char *begin = line ? line + 1 : bytes;
-        struct ovnha_db_header header;
-
-        if (ovnha_db_log_parse_header(begin, (size_t)(end - begin), &header) ==
+    for (const char *at = inside; (at = memrchr(bytes, 'O', (size_t)(at - bytes)));) {
+        if (ovnha_db_log_parse_header(at, (size_t)(inside - at), &header) ==
             OVNHA_DB_LOG_OK) {
-            return begin;
+            return at;
         }
-        inside = line ? line : bytes;
     }
     return NULL;
 }
@@ -52,7 +48,8 @@ static json_t *next_record(const char **at, const char *end)
         header.length > left - header.size) {
         return NULL;
     }
-    json_t *record = json_loadb(*at + header.size, header.length, 0, NULL);
+    json_t *record =
+        ovnha_db_json_parse(*at + header.size, header.length, OVNHA_DB_RECORD, NULL);
 
     if (!json_is_object(record)) {
         json_decref(record);

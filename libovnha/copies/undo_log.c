@@ -131,8 +131,11 @@ static enum ovnha_result take_row(void *aux, const char *table, const char *uuid
                                   json_t *values, struct ovnha_err *err)
 {
     struct reader *r = aux;
-    const enum ovnha_result result = note_row(r, table, uuid, values, err);
+    enum ovnha_result result = ovnha_row_normalize(
+        r->s->server_schema, table, uuid, values,
+        r->info.is_diff && ovnha_row_store_has(r->rows, table, uuid), err);
 
+    result = result ? result : note_row(r, table, uuid, values, err);
     return result ? result
                   : ovnha_row_store_apply(r->rows, table, uuid, values, r->info.is_diff,
                                           err);
@@ -316,6 +319,11 @@ static enum ovnha_result read_source(struct reader *r, const struct undo_source 
             }
         }
         result = record.offset > 0 ? read_record(r, log.fd, &record, err) : OVNHA_OK;
+    }
+    if (result == OVNHA_ERR_PROTOCOL) {
+        ovnha_err_wrap(err, "%s%s, record at offset %lld",
+                       is_last ? "" : "a predecessor of ", r->request->file,
+                       (long long)record.offset);
     }
     if (result == OVNHA_OK && is_last && status != OVNHA_DB_LOG_END &&
         status != OVNHA_DB_LOG_INCOMPLETE) {

@@ -7,6 +7,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/database.c \
 	libovnha/ovsdb/datum.c \
 	libovnha/ovsdb/datum.h \
+	libovnha/ovsdb/db_json.c \
+	libovnha/ovsdb/db_json.h \
 	libovnha/ovsdb/db_log.c \
 	libovnha/ovsdb/db_log.h \
 	libovnha/ovsdb/default_sets.c \

@@ -105,6 +105,9 @@ static enum ovnha_result read_records(struct ovnha_db_log *log, struct check *c,
             result = ovnha_row_stream_record(&body, &c->info, &visitor, INT64_MAX, err);
         }
     }
+    if (result) {
+        ovnha_err_wrap(err, "record at offset %lld", (long long)record.offset);
+    }
     return result;
 }
 

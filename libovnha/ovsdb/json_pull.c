@@ -162,6 +162,19 @@ json_t *json_pull_value(struct json_pull *pull)
     return scan(pull, true) ? parse(pull) : NULL;
 }
 
+json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part)
+{
+    json_error_t error = {0};
+    json_t *value = scan(pull, true)
+                        ? ovnha_db_json_parse(pull->text, pull->text_used, part, &error)
+                        : NULL;
+
+    if (!value) {
+        json_pull_invalid(pull, error.text);
+    }
+    return value;
+}
+
 /* Whether the string in `text` is printable ASCII without escapes, as names and UUIDs
  * are.  There is one key per row, so these bypass the parser. */
 static bool is_plain(const struct json_pull *pull)

@@ -8,6 +8,8 @@
 #include <jansson.h>
 #include <ovnha/err.h>
 
+#include "db_json.h"
+
 /* Internal: walks through a JSON text of any size.  The caller steps into the outer
  * objects and arrays, and parses or skips the values inside them one at a time.
  *
@@ -52,6 +54,9 @@ bool json_pull_element(struct json_pull *pull, size_t *n);
 
 /* Parses the next value; a new reference. */
 json_t *json_pull_value(struct json_pull *pull);
+
+/* The same for a part of a record of a database file. */
+json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part);
 
 /* Skips the next value in constant memory.  Only its nesting is checked. */
 bool json_pull_skip(struct json_pull *pull);

@@ -2,20 +2,56 @@
 /* Replays the records of a database file into a row store. */
 #include "row_replay.h"
 
+#include <stdlib.h>
+
 #include "../base/json_member.h"
+#include "../base/no_memory.h"
+#include "datum.h"
 #include "weak_refs.h"
 
-/* A row that the schema lacks is reported when its record is applied. */
-static enum ovnha_result note_gone(struct ovnha_row_replay *replay, const char *table,
-                                   const char *uuid, struct ovnha_err *err)
+enum ovnha_result ovnha_row_normalize(json_t *schema, const char *table, const char *uuid,
+                                      json_t *row, bool is_diff, struct ovnha_err *err)
 {
-    json_t *empty = json_object();
-    const enum ovnha_result result =
-        empty ? ovnha_row_store_apply(replay->gone, table, uuid, empty, false, err)
-              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    json_t *definition = json_object_get(json_object_get(schema, "tables"), table),
+           *value;
+    unsigned char key[DATUM_UUID_SIZE];
+    const char *name;
 
-    json_decref(empty);
-    return result == OVNHA_ERR_PROTOCOL ? OVNHA_OK : result;
+    if (!definition || !datum_uuid_parse(uuid, key)) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "invalid row '%s' in table %s", uuid,
+                          table);
+    }
+    json_object_del(row, "_uuid");
+    json_object_del(row, "_version");
+    json_object_foreach(row, name, value)
+    {
+        json_t *column = json_object_get(json_object_get(definition, "columns"), name);
+        struct datum_buffer packed = {0};
+        struct datum_type type;
+        const bool is_packed = datum_type_parse(json_object_get(column, "type"), &type) &&
+                               datum_pack(&type, value, &packed) && !packed.out_of_memory;
+        const struct datum datum = {packed.bytes, packed.size};
+        const bool is_valid =
+            is_packed && ((is_diff && type.max > 1) || datum_fits(&type, datum));
+
+        packed.out_of_memory |=
+            is_valid && json_object_set_new(row, name, datum_unpack(&type, datum)) != 0;
+        free(packed.bytes);
+        if (packed.out_of_memory) {
+            return ovnha_fail_memory(err);
+        }
+        if (!is_valid) {
+            return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                              "column %s of table %s does not match the schema", name,
+                              table);
+        }
+    }
+    return OVNHA_OK;
+}
+
+static enum ovnha_result note_uuid(json_t *set, const char *uuid, struct ovnha_err *err)
+{
+    return json_object_set(set, uuid, json_null()) ? ovnha_fail_memory(err) : OVNHA_OK;
 }
 
 /* A column that must not be empty keeps its reference. */
@@ -36,13 +72,14 @@ static enum ovnha_result drop_entry(struct ovnha_row_replay *replay,
     for (size_t i = 0; i < json_array_size(targets) && result == OVNHA_OK; i++) {
         json_t *target = json_array_get(targets, i);
 
-        result = note_gone(replay, json_string_value(json_array_get(target, 0)),
-                           json_string_value(json_array_get(target, 1)), err);
+        result =
+            note_uuid(replay->dropped, json_string_value(json_array_get(target, 1)), err);
     }
     json_decref(change);
     return result;
 }
 
+/* Afterwards, the other deleted rows can return without another search. */
 static enum ovnha_result drop_dangling(struct ovnha_row_replay *replay,
                                        struct ovnha_row_store *rows,
                                        struct ovnha_err *err)
@@ -54,11 +91,14 @@ static enum ovnha_result drop_dangling(struct ovnha_row_replay *replay,
         result = drop_entry(replay, rows, json_array_get(dangling, i), err);
     }
     json_decref(dangling);
+    json_object_clear(replay->deleted);
     return result;
 }
 
 struct preview {
     struct ovnha_row_replay *replay;
+    const struct ovnha_row_store *rows;
+    json_t *deleted; /* by the record */
     bool has_return; /* the record inserts a row that was gone */
 };
 
@@ -66,15 +106,16 @@ static enum ovnha_result preview_row(void *aux, const char *table, const char *u
                                      json_t *row, struct ovnha_err *err)
 {
     struct preview *preview = aux;
+    const struct ovnha_row_replay *replay = preview->replay;
 
-    if (!row) {
-        return note_gone(preview->replay, table, uuid, err);
-    }
-    if (!ovnha_row_store_has(preview->replay->gone, table, uuid)) {
+    if (!json_object_get(json_object_get(replay->weak, "tables"), table)) {
         return OVNHA_OK;
     }
-    preview->has_return = true;
-    return ovnha_row_store_apply(preview->replay->gone, table, uuid, NULL, false, err);
+    preview->has_return |= row &&
+                           (json_object_get(replay->deleted, uuid) ||
+                            json_object_get(replay->dropped, uuid)) &&
+                           !ovnha_row_store_has(preview->rows, table, uuid);
+    return row ? OVNHA_OK : note_uuid(preview->deleted, uuid, err);
 }
 
 /* The first record may be a snapshot, with references to rows that no record deletes. */
@@ -83,20 +124,28 @@ enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
                                            const struct ovnha_record_body *body,
                                            ovnha_msec deadline, struct ovnha_err *err)
 {
-    struct preview preview = {.replay = replay};
+    struct preview preview = {.replay = replay, .rows = rows};
     const struct ovnha_row_visitor visitor = {
         .row = preview_row, .aux = &preview, .skip_columns = true};
 
     if (replay->n_records++ == 0) {
-        return ovnha_row_store_new(ovnha_row_store_schema(rows), &replay->gone, err);
+        replay->weak = ovnha_weak_refs_schema(ovnha_row_store_schema(rows));
+        replay->deleted = json_object();
+        replay->dropped = json_object();
+        return replay->weak && replay->deleted ? OVNHA_OK : ovnha_fail_memory(err);
     }
+    preview.deleted = json_object();
     enum ovnha_result result =
         replay->n_records == 2 ? drop_dangling(replay, rows, err) : OVNHA_OK;
 
     if (result == OVNHA_OK && !replay->is_literal) {
         result = ovnha_row_stream_record(body, NULL, &visitor, deadline, err);
     }
-    return result || !preview.has_return ? result : drop_dangling(replay, rows, err);
+    result = result || !preview.has_return ? result : drop_dangling(replay, rows, err);
+    if (json_object_update_new(replay->deleted, preview.deleted) != 0 && !result) {
+        result = ovnha_fail_memory(err);
+    }
+    return result;
 }
 
 enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
@@ -112,7 +161,9 @@ enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
 
 void ovnha_row_replay_clear(struct ovnha_row_replay *replay)
 {
-    ovnha_row_store_free(replay->gone);
+    json_decref(replay->weak);
+    json_decref(replay->deleted);
+    json_decref(replay->dropped);
     *replay = (struct ovnha_row_replay){0};
 }
 
@@ -162,7 +213,7 @@ static enum ovnha_result load_file(struct load *load, const char *path,
     enum ovnha_result result =
         ovnha_row_stream_file(path, load_record, load, report, err);
 
-    if (result == OVNHA_OK && load->replay.gone) {
+    if (result == OVNHA_OK && load->replay.n_records > 0) {
         result = drop_dangling(&load->replay, load->store, err);
     }
     if (result) {

@@ -13,7 +13,11 @@
 
 /* Initialize to zero.  It serves one store. */
 struct ovnha_row_replay {
-    struct ovnha_row_store *gone; /* the rows that a dangling reference may refer to */
+    json_t *weak; /* ovnha_weak_refs_schema() */
+    /* The rows that a dangling reference may refer to, as {UUID: null}: those that were
+     * deleted since the last search, and the targets of the references that were dropped,
+     * which a writer's removal adds again. */
+    json_t *deleted, *dropped;
     size_t n_records;
     bool is_literal; /* keeps a reference whose target returns, as a server does */
 };
@@ -34,6 +38,12 @@ enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
 
 /* Leaves `replay` ready for another store. */
 void ovnha_row_replay_clear(struct ovnha_row_replay *replay);
+
+/* Checks a row of a record against `schema` without applying it, and rewrites its values
+ * in the form that a server writes.  `row` is NULL for a deletion. */
+enum ovnha_result ovnha_row_normalize(json_t *schema, const char *table, const char *uuid,
+                                      json_t *row, bool is_diff,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* A new store with the contents of a file, which is read by ovnha_row_stream_file().
  * `schema` is NULL for the file's own. */

@@ -5,11 +5,35 @@
  *   OVNHA_FUZZ_ROUNDS=N, OVNHA_FUZZ_SEED=N   as for test_fuzz */
 #include "damaged_rows.h"
 
+#include <ctype.h>
+
+#include "libovnha/ovsdb/db_json.h"
+
+/* The stream delivers UUIDs in lowercase. */
+static bool has_same_rows(json_t *table, json_t *delivered)
+{
+    bool same = json_object_size(table) == json_object_size(delivered);
+    const char *uuid;
+    json_t *row;
+
+    json_object_foreach(table, uuid, row)
+    {
+        char lower[256] = "";
+
+        for (size_t i = 0; uuid[i] && i < sizeof lower - 1; i++) {
+            lower[i] = (char)tolower((unsigned char)uuid[i]);
+        }
+        same = same && json_equal(row, json_object_get(delivered, lower));
+    }
+    return same;
+}
+
 /* Whatever the stream accepts is JSON, and has the rows that jansson sees. */
 static bool agrees_with_jansson(const struct ovnha_record_body *body, const char *text)
 {
     const struct ovnha_row_visitor visitor = {.row = rebuild, .aux = json_object()};
-    json_t *whole = json_loadb(text, body->length, 0, NULL), *table;
+    json_t *whole = ovnha_db_json_parse(text, body->length, OVNHA_DB_RECORD, NULL),
+           *table;
     struct ovnha_record_info info;
     struct ovnha_err err = {""};
     const bool accepted =
@@ -20,7 +44,7 @@ static bool agrees_with_jansson(const struct ovnha_record_body *body, const char
     json_object_foreach(accepted ? whole : NULL, name, table)
     {
         if (name[0] != '_' && json_object_size(table) > 0) {
-            agrees = agrees && json_equal(table, json_object_get(visitor.aux, name));
+            agrees = agrees && has_same_rows(table, json_object_get(visitor.aux, name));
         }
     }
     json_decref(visitor.aux);

@@ -4,10 +4,13 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 
 #include <cmocka.h>
 
+#include "libovnha/ovsdb/row_replay.h"
 #include "libovnha/ovsdb/weak_refs.h"
+#include "row_text.h"
 
 #define PRESENT "00000000-0000-4000-8000-000000000001"
 #define MISSING "00000000-0000-4000-8000-000000000002"
@@ -49,10 +52,49 @@ static void a_value_of_a_map_can_dangle(void **state)
     ovnha_row_store_free(rows);
 }
 
+static size_t n_allocations;
+
+static void *count_allocation(size_t size)
+{
+    n_allocations++;
+    return malloc(size);
+}
+
+/* Inserts, deletes and inserts `n` rows, each in a record of its own. */
+static size_t allocations_to_replay(int n)
+{
+    struct ovnha_row_store *rows = make_rows();
+    struct ovnha_row_replay replay = {0};
+    char text[128];
+
+    n_allocations = 0;
+    json_set_alloc_funcs(count_allocation, free);
+    for (int i = 0; i < 3 * n; i++) {
+        snprintf(text, sizeof text, "{'Item':{'10000000-0000-4000-8000-%012d':%s}}",
+                 i % n, i / n == 1 ? "null" : "{}");
+        const struct ovnha_record_body body = body_of(quoted(text), strlen(text));
+
+        assert_int_equal(ovnha_row_replay_apply(&replay, rows, &body, NO_DEADLINE, NULL),
+                         OVNHA_OK);
+        close(body.fd);
+    }
+    json_set_alloc_funcs(malloc, free);
+    ovnha_row_replay_clear(&replay);
+    ovnha_row_store_free(rows);
+    return n_allocations;
+}
+
+static void returning_rows_take_linear_work(void **state)
+{
+    (void)state;
+    assert_true(allocations_to_replay(200) < 11 * allocations_to_replay(20));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_value_of_a_map_can_dangle),
+        cmocka_unit_test(returning_rows_take_linear_work),
     };
 
     return cmocka_run_group_tests_name("weak refs", tests, NULL, NULL);

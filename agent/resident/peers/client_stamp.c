@@ -13,6 +13,7 @@
 #include <ovnha/record.h>
 
 #include "agent/host/database/file_stamp.h"
+#include "libovnha/ovsdb/db_json.h"
 #include "libovnha/ovsdb/db_log.h"
 
 /* ovnha appends less than this between two calls. */
@@ -64,7 +65,8 @@ static bool are_own_records(const char *bytes, size_t n,
             header.length > n - header.size) {
             return false;
         }
-        json_t *record = json_loadb(bytes + header.size, header.length, 0, NULL);
+        json_t *record = ovnha_db_json_parse(bytes + header.size, header.length,
+                                             OVNHA_DB_RECORD, NULL);
         const bool is_own = is_own_record(record, database, resource);
 
         json_decref(record);

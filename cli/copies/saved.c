@@ -389,10 +389,11 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
     struct ovnha_db_log_report report;
     struct stat st;
 
-    /* A longer file is hashed only if it is intact: it may have any size. */
-    if (stat(path, &st) == 0 && st.st_size != size &&
-        (st.st_size < size || ovnha_db_log_check(path, &report, NULL) != OVNHA_OK ||
-         report.status != OVNHA_DB_LOG_END)) {
+    /* A much longer file is hashed only if it is intact: it may have any size. */
+    if (stat(path, &st) == 0 &&
+        (st.st_size < size ||
+         (st.st_size / 2 > size && (ovnha_db_log_check(path, &report, NULL) != OVNHA_OK ||
+                                    report.status != OVNHA_DB_LOG_END)))) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           st.st_size < size
                               ? "%s does not match the manifest: it has only %lld of %lld "

@@ -55,7 +55,7 @@ agent_libcluster_a_SOURCES += \
 
 module_LTLIBRARIES += agent/ovnha_cluster.la
 agent_ovnha_cluster_la_SOURCES = $(agent_libcluster_a_SOURCES) \
-	libovnha/ovsdb/endpoint.c libovnha/base/err.c libovnha/base/text.c
+	libovnha/ovsdb/endpoint.c libovnha/base/err.c libovnha/base/printable.c libovnha/base/text.c
 # This gives its objects other names than those of the archive.
 agent_ovnha_cluster_la_CFLAGS = $(AM_CFLAGS)
 agent_ovnha_cluster_la_LIBADD = $(LIBQB_LIBS) $(COROSYNC_LIBS)

@@ -5,6 +5,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "libovnha/base/printable.h"
+
 /* libqb's own (QB_LOG_MAX_LEN): what is longer is cut. */
 #define LINE_SIZE 512
 
@@ -29,5 +31,6 @@ void ovnha_log_line(int priority, const char *function, const char *file, unsign
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+    ovnha_make_printable(text);
     write_line(priority, function, file, line, text);
 }

@@ -13,6 +13,7 @@
 #include "agent/cluster/publish.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/earlier.h"
+#include "libovnha/base/printable.h"
 #include "metadata.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_PARAMETERS)
@@ -285,11 +286,7 @@ static void describe(const struct ovnha_fallback *fallback, const json_t *reject
         }
     }
     /* A value may have been cut within a character, which XML does not allow. */
-    for (char *c = report; *c; c++) {
-        if (*c < ' ' || *c > '~') {
-            *c = '?';
-        }
-    }
+    ovnha_make_printable(report);
 }
 
 static bool publish(const struct ovnha_fallback *fallback, const json_t *rejected,

@@ -15,6 +15,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/env.h"
+#include "libovnha/base/printable.h"
 
 #define TIMEOUT_MS 10000
 #define JUDGE_MS   1000
@@ -183,7 +184,7 @@ json_t *ovnha_cli_json_begin(enum ovnha_cli_schema schema)
 
 void ovnha_cli_json_print(FILE *out, json_t *answer)
 {
-    json_dumpf(answer, out, JSON_INDENT(2));
+    json_dump_callback(answer, ovnha_write_printable_json, out, JSON_INDENT(2));
     fputc('\n', out);
     json_decref(answer);
 }

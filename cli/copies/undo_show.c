@@ -7,6 +7,7 @@
 
 #include "cli/base/stamp.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/printable.h"
 #include "libovnha/base/shell_word.h"
 
 /* The limits for one transaction in the text.  The list of changes and the JSON output
@@ -40,6 +41,7 @@ static void print_quoted(json_t *text)
     char *quoted = json_dumps(text, JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
 
     if (quoted) {
+        ovnha_make_printable(quoted); /* DEL */
         printf(" %.*s%s", COMMENT_SHOWN, quoted,
                strlen(quoted) > COMMENT_SHOWN ? "..." : "");
     }

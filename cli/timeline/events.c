@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "agent/cib/xml.h"
+#include "libovnha/base/printable.h"
 
 /* Two reports are of the same operation when they begin within so long of each other. */
 #define SAME_MS 1500
@@ -394,8 +395,14 @@ void ovnha_events_settle(struct ovnha_events *events)
         }
     }
     for (size_t i = 0; i < events->n; i++) {
-        if (events->event[i].loss == OVNHA_LOSS_TOKEN) {
-            name_lost(events, &events->event[i]);
+        struct ovnha_event *event = &events->event[i];
+
+        ovnha_make_printable(event->host);
+        ovnha_make_printable(event->text);
+        ovnha_make_printable(event->active);
+        ovnha_make_printable(event->attempt);
+        if (event->loss == OVNHA_LOSS_TOKEN) {
+            name_lost(events, event);
         }
     }
 }

@@ -8,6 +8,8 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/printable.h"
+
 const struct ovnha_severity_words ovnha_severities[] = {
     [OVNHA_FINE] = {0, "OK", "fine", "info"},
     [OVNHA_WARNING] = {1, "WARNING", "doubt", "warning"},
@@ -74,6 +76,7 @@ void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity sev
     va_start(args, format);
     vsnprintf(finding.text, sizeof finding.text, format, args);
     va_end(args);
+    ovnha_make_printable(finding.text);
     add(findings, finding);
 }
 

@@ -12,6 +12,7 @@
 #include "bundle.h"
 #include "cli/base/text_codes.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/printable.h"
 #include "relay.h"
 #include "vip.h"
 
@@ -232,6 +233,7 @@ void ovnha_overview_take_cluster(struct ovnha_overview *o,
 static void word(json_t *object, const char *key, char *text, size_t size)
 {
     ovnha_text_copy(text, size, ovnha_json_string_or_empty(object, key));
+    ovnha_make_printable(text);
 }
 
 static int64_t number(json_t *object, const char *key)

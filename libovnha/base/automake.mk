@@ -18,6 +18,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/hash.h \
 	libovnha/base/json_member.h \
 	libovnha/base/log_line.c \
+	libovnha/base/printable.c \
+	libovnha/base/printable.h \
 	libovnha/base/process_handle.c \
 	libovnha/base/process_stat.c \
 	libovnha/base/patience.c \

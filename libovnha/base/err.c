@@ -8,6 +8,8 @@
 
 #include <ovnha/text.h>
 
+#include "printable.h"
+
 /* A text becomes an exit reason: one line of readable UTF-8.  Servers answer
  * with texts of several lines, and a cut may fall into a character; both are
  * put right here, in the one place where every text is born. */
@@ -28,6 +30,7 @@ static void print(char text[OVNHA_ERR_SIZE], const char *format, va_list args)
         text[i] = (unsigned char)longer[i] < ' ' || longer[i] == 0x7f ? ' ' : longer[i];
     }
     text[length] = '\0';
+    ovnha_make_printable(text);
 }
 
 enum ovnha_result ovnha_fail(struct ovnha_err *err, enum ovnha_result result,

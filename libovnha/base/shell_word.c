@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "printable.h"
+
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+.,:/@%="
 
 void ovnha_shell_print_quoted(FILE *out, const char *text)
@@ -20,20 +22,12 @@ void ovnha_shell_print_quoted(FILE *out, const char *text)
     putc('\'', out);
 }
 
-static bool is_printable(const char *text)
-{
-    while ((unsigned char)*text >= ' ' && *text != '\177') {
-        text++;
-    }
-    return *text == '\0';
-}
-
 const char *ovnha_shell_word(const char *text, char word[PATH_MAX])
 {
     if (text[0] && !text[strspn(text, PLAIN)]) {
         return text;
     }
-    FILE *out = is_printable(text) ? fmemopen(word, PATH_MAX, "w") : NULL;
+    FILE *out = ovnha_is_printable(text) ? fmemopen(word, PATH_MAX, "w") : NULL;
     bool fits = false;
 
     if (out) {

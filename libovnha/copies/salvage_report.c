@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/printable.h"
+
 /* The limit for a value in a line of text.  The JSON output has the whole value. */
 #define SHOWN_MAX 200
 
@@ -101,7 +103,7 @@ static void print_entry(struct list *list, const struct salvage_change *change,
                         json_pack("s?", conflicts[change->conflict].code));
     json_object_set_new(entry, "skipped", json_boolean(change->skipped));
     fputs(list->n++ ? ",\n    " : "\n    ", list->out);
-    json_dumpf(entry, list->out, 0);
+    json_dump_callback(entry, ovnha_write_printable_json, list->out, 0);
     json_decref(entry);
     json_decref(details);
 }
@@ -174,7 +176,7 @@ void ovnha_salvage_print_json(struct salvage *s, json_t *head, FILE *out)
     json_object_foreach(head, key, value)
     {
         fprintf(out, "  \"%s\": ", key);
-        json_dumpf(value, out, JSON_ENCODE_ANY);
+        json_dump_callback(value, ovnha_write_printable_json, out, JSON_ENCODE_ANY);
         fputs(",\n", out);
     }
     fprintf(out, "  \"base_known\": %s,\n  \"undecided\": %zu,\n  \"conflicts\": %zu",
@@ -205,6 +207,7 @@ static void print_value(json_t *value, FILE *out)
     char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
 
     if (text) {
+        ovnha_make_printable(text); /* DEL */
         fprintf(out, "%.*s%s", SHOWN_MAX, text, strlen(text) > SHOWN_MAX ? "..." : "");
     }
     free(text);

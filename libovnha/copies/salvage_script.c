@@ -13,6 +13,7 @@
 
 #include "../base/json_member.h"
 #include "../ovsdb/weak_refs.h"
+#include "libovnha/base/printable.h"
 #include "libovnha/base/shell_word.h"
 
 /* execve(2) allows 128 kB for one argument, and at least that for all of them. */
@@ -63,7 +64,7 @@ static void format_atom(json_t *atom, FILE *out)
     if (json_is_array(atom)) {
         fputs(json_string_value(json_array_get(atom, 1)), out);
     } else {
-        json_dumpf(atom, out, JSON_ENCODE_ANY);
+        json_dump_callback(atom, ovnha_write_printable_json, out, JSON_ENCODE_ANY);
     }
 }
 

@@ -61,6 +61,19 @@ def append_record(lab, record):
 
 
 @case
+def control_characters_are_escaped_and_restored(lab):
+    controls = "\x1b\x7f\x85\x9b\u061c\u200f\u2028\u202e\u2066"
+    text = json.dumps("\u00e9\U0001f600'" + controls)
+    lab.fork()
+    lab.former.nbctl("create", "Logical_Switch", "name=" + text, "--", *set_type("p2", text), "--",
+                     "set", "Logical_Switch", "sw", "other_config:%s=%s" % (text, text))
+    lab.preserve()
+    for output in lab.salvage(), lab.salvage("--json"):
+        assert "\u00e9" in output and not set(controls) & set(output), ascii(output)
+    restores_everything(lab)
+
+
+@case
 def changes_after_a_promotion_are_no_loss(lab):
     lab.former.nbctl("lsp-del", "p1", "--", "ls-add", "last", "--", *set_type("p2", "localnet"))
     lab.fork()

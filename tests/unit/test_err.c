@@ -32,6 +32,8 @@ static void test_fail_writes_and_hands_back(void **state)
     assert_int_equal(ovnha_fail(&err, OVNHA_ERR_LOST, "%s is %d", "x", 7),
                      OVNHA_ERR_LOST);
     assert_string_equal(err.text, "x is 7");
+    (void)ovnha_fail(&err, OVNHA_ERR_LOST, "\xc2\x9b \xe2\x80\x8f \xe2\x82 \u20ac");
+    assert_string_equal(err.text, "? ? ?? \u20ac");
 }
 
 static void test_nobody_needs_to_read(void **state)

@@ -400,6 +400,11 @@ if command -v xmllint >/dev/null; then
 	ok "--svg is XML" xmllint --noout "$work/kill.svg"
 fi
 # A log may have anything in it.
+sed 's/ in 1237 ms/& <\x1b]0;t\x07\xc2\x9b\xe2\x80\xae\x7f\xe9 \xc3\xa9>/' "$data/power-off-node1-corosync.txt" >"$work/odd.txt"
+for option in --all --json; do
+	told=$(timeline $option --cib "$work/cib.xml" "$data/power-off-node1.txt" "$work/odd.txt")
+	says "$option prints no control characters" '1237 ms <\?]0;t\?{5} é>'
+done
 sed 's/ in 1237 ms/& <\xff\x01\&/' "$data/power-off-node1-corosync.txt" >"$work/odd.txt"
 ok "--svg of odd words" timeline --cib "$work/cib.xml" --svg "$work/odd.svg" "$data/power-off-node1.txt" "$work/odd.txt"
 ok "... is XML" python3 -c 'import sys, xml.dom.minidom

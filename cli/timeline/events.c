@@ -142,9 +142,10 @@ static bool tells_something(const char *action)
 static void describe(const struct ovnha_events *events, struct ovnha_event *event)
 {
     snprintf(event->text, sizeof event->text, "%s %s%s", event->action, event->resource,
-             event->failed ? " FAILED"
-             : event->open ? " (end time unknown)"
-                           : "");
+             event->failed   ? " FAILED"
+             : !event->open  ? ""
+             : event->of_cib ? " (pending)"
+                             : " (end time unknown)");
     event->cause = takes_away(event->action);
     event->detail = strcmp(event->action, "notify") == 0 && !event->failed;
     event->ends_service =
@@ -264,7 +265,8 @@ static void add_history(struct ovnha_events *events, const char *host,
 
     event->earliest = second;
     event->to = event->from + strtoll(ovnha_xml_get(operation, "exec-time"), NULL, 10);
-    event->failed = !ovnha_xml_attribute_is(operation, "rc-code", "0");
+    event->open = ovnha_xml_attribute_is(operation, "op-status", "-1");
+    event->failed = !event->open && !ovnha_xml_attribute_is(operation, "rc-code", "0");
     event->of_cib = true;
     describe(events, event);
 }

@@ -399,6 +399,10 @@ is "--json" "$told" "2 ovndb node2 node1 1384
 if command -v xmllint >/dev/null; then
 	ok "--svg is XML" xmllint --noout "$work/kill.svg"
 fi
+sed '/operation="stop"/s/rc-code="0" op-status="0"/rc-code="193" op-status="-1"/' "$data/move-cib.xml" >"$work/pending.xml"
+told=$(timeline --cib "$work/pending.xml")
+says "a pending operation" "stop vip .pending."
+says_not "... has not failed" FAILED
 # A log may have anything in it.
 sed 's/ in 1237 ms/& <\x1b]0;t\x07\xc2\x9b\xe2\x80\xae\x7f\xe9 \xc3\xa9>/' "$data/power-off-node1-corosync.txt" >"$work/odd.txt"
 for option in --all --json; do

@@ -163,23 +163,42 @@ static struct ovnha_event *add_operation(struct ovnha_events *events, const char
     return event;
 }
 
+/* Returns the link to the latest such event, or the one at the end of the list. */
+static size_t *find_latest(struct ovnha_events *events, const char *host,
+                           const char *resource, const char *action)
+{
+    size_t *link = &events->latest;
+
+    for (; *link; link = &events->event[*link - 1].next_latest) {
+        const struct ovnha_event *event = &events->event[*link - 1];
+
+        if (strcmp(event->host, host) == 0 && strcmp(event->resource, resource) == 0 &&
+            strcmp(event->action, action) == 0) {
+            break;
+        }
+    }
+    return link;
+}
+
+static void make_latest(struct ovnha_events *events, struct ovnha_event *event)
+{
+    size_t *link = find_latest(events, event->host, event->resource, event->action);
+
+    event->next_latest = *link ? events->event[*link - 1].next_latest : 0;
+    *link = (size_t)(event - events->event) + 1;
+}
+
 /* Returns the host's last such operation if `entry` can continue it, or NULL. */
 static struct ovnha_event *find_open(struct ovnha_events *events,
                                      const struct ovnha_log_entry *entry,
                                      const char *resource, const char *action)
 {
-    for (size_t i = events->n; i > 0; i--) {
-        struct ovnha_event *event = &events->event[i - 1];
+    const size_t link = *find_latest(events, entry->host, resource, action);
+    struct ovnha_event *event = link ? &events->event[link - 1] : NULL;
 
-        if (strcmp(event->host, entry->host) == 0 &&
-            strcmp(event->resource, resource) == 0 &&
-            strcmp(event->action, action) == 0) {
-            return event->open && llabs(entry->stamp.at - event->from) < OPERATION_MS
-                       ? event
-                       : NULL;
-        }
-    }
-    return NULL;
+    return event && event->open && llabs(entry->stamp.at - event->from) < OPERATION_MS
+               ? event
+               : NULL;
 }
 
 /* The controller logs its request, and then the executor logs the start. */
@@ -197,6 +216,7 @@ void ovnha_events_begin(struct ovnha_events *events, const struct ovnha_log_entr
         event = add_operation(events, entry->host, resource, action, entry->stamp.at);
         event->open = true;
         describe(events, event);
+        make_latest(events, event);
     }
     event->executed = event->executed || executes;
 }
@@ -352,17 +372,19 @@ static bool is_told_by(const struct ovnha_event *event, const struct ovnha_event
 static bool is_repeated(const struct ovnha_events *events, size_t index)
 {
     const struct ovnha_event *event = &events->event[index];
-    const size_t end = event->of_cib ? events->n : index;
+    const int64_t within = event->of_cib ? SAME_MS : 1;
     size_t i = index;
 
-    while (i > 0 && event->from - events->event[i - 1].from < SAME_MS) {
-        i--;
-    }
-    while (i < end && events->event[i].from - event->from < SAME_MS &&
-           !is_told_by(event, &events->event[i])) {
+    while (event->of_cib && i < events->n &&
+           events->event[i].from - event->from < within) {
         i++;
     }
-    return i < end && events->event[i].from - event->from < SAME_MS;
+    for (; i > 0 && event->from - events->event[i - 1].from < within; i--) {
+        if (is_told_by(event, &events->event[i - 1])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Whom the token was missing of, by the membership that the same host told of next.
@@ -390,7 +412,7 @@ void ovnha_events_settle(struct ovnha_events *events)
     for (size_t i = 0; i < n; i++) {
         events->event[i].repeated = is_repeated(events, i);
     }
-    events->n = 0;
+    events->n = events->latest = 0;
     for (size_t i = 0; i < n; i++) {
         if (!events->event[i].repeated) {
             events->event[events->n++] = events->event[i];
@@ -403,6 +425,9 @@ void ovnha_events_settle(struct ovnha_events *events)
         ovnha_make_printable(event->text);
         ovnha_make_printable(event->active);
         ovnha_make_printable(event->attempt);
+        if (!event->of_cib) {
+            make_latest(events, event);
+        }
         if (event->loss == OVNHA_LOSS_TOKEN) {
             name_lost(events, event);
         }

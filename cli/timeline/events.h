@@ -60,6 +60,7 @@ struct ovnha_event {
     bool of_cib; /* from the CIB: whole seconds */
     bool open;   /* its end is not known */
     bool executed; /* the executor has logged its start */
+    size_t next_latest; /* see `latest` */
 };
 
 /* Begins as {0}, with the resource's name; free(event). */
@@ -76,6 +77,9 @@ struct ovnha_events {
     size_t n;
     size_t size;
     struct ovnha_event *event;
+    /* A list of the last logged event of each host, resource and action.  A link is an
+     * index plus 1, or 0 at the end. */
+    size_t latest;
 };
 
 /* First of all: the name of a resource that brings up a virtual address. */

@@ -97,13 +97,12 @@ static void print_event(FILE *out, const struct ovnha_event *event, int64_t zero
 static void print_missing(FILE *out, const struct ovnha_events *events, const char *host,
                           const char *what)
 {
-    size_t i = 0;
+    size_t link = events->latest;
 
-    while (i < events->n &&
-           (strcmp(events->event[i].host, host) != 0 || events->event[i].of_cib)) {
-        i++;
+    while (link && strcmp(events->event[link - 1].host, host) != 0) {
+        link = events->event[link - 1].next_latest;
     }
-    if (host[0] && i == events->n) {
+    if (host[0] && !link) {
         fprintf(out, "missing   the log of %s, which shows %s (--log FILE)\n", host,
                 what);
     }

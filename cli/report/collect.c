@@ -56,8 +56,7 @@ struct report {
 static void list(struct report *r, const char *name, const char *remark)
 {
     fprintf(r->index, "%s%s", name, remark[0] ? ": " : "");
-    ovnha_redact_line(r->index, r->secrets, remark);
-    fputc('\n', r->index);
+    ovnha_redact_line(r->index, r->secrets, remark, SIZE_MAX);
     fflush(r->index);
 }
 
@@ -87,8 +86,7 @@ static void copy_lines(struct report *r, FILE *from, FILE *to)
 
     while (ftello(to) < OUTPUT_LIMIT && getline(&line, &size, from) > 0) {
         line[strcspn(line, "\n")] = '\0';
-        ovnha_redact_line(to, r->secrets, line);
-        fputc('\n', to);
+        ovnha_redact_line(to, r->secrets, line, SIZE_MAX);
     }
     free(line);
 }

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/printable.h"
+
 #define LENGTH(rows) (sizeof(rows) / sizeof(rows)[0])
 
 /* A shorter password is removed only where it is a whole word. */
@@ -46,8 +48,8 @@ static const char *const introductions[] = {
     /* Changes of the CIB, which include earlier passwords. */
     "value=", "options=", "run-command=", "description=",
     /* The output of other agents, and their command lines. */
-    "output [", "stdout [", "stderr [", "stdout: [", "stderr: [", " -P ", "PRIVATE KEY",
-    " alert via ",
+    "output [", "stdout [", "stderr [", "stdout:", "stderr:", "list output", " -P ",
+    "PRIVATE KEY", " alert via ",
     /* Errors of OVSDB, whose details quote rows, and ovnha's messages that pass them on.
      */
     "constraint violation", "integrity violation", "syntax error", "syntax \"",
@@ -84,10 +86,8 @@ static const char *find_secret_value(const char *name, size_t length)
     return !is_timeout && ovnha_is_secret_name(name, length) ? value : NULL;
 }
 
-static const char *find_cut(const char *line)
+static const char *find_cut(const char *line, const char *cut)
 {
-    const char *cut = line + strlen(line);
-
     for (size_t i = 0; i < LENGTH(introductions); i++) {
         const char *found = strstr(line, introductions[i]);
 
@@ -126,6 +126,19 @@ static size_t match_password(const json_t *secrets, const char *at, bool starts_
     return longest;
 }
 
+/* Returns the first place where match_password() can succeed, or the end of `text`. */
+static const char *find_password(const json_t *secrets, const char *text)
+{
+    const char *first = text + strlen(text);
+
+    for (size_t i = 0; i < json_array_size(secrets); i++) {
+        const char *found = strstr(text, json_string_value(json_array_get(secrets, i)));
+
+        first = found && found < first ? found : first;
+    }
+    return first;
+}
+
 static size_t match_digest(const char *at)
 {
     return strspn(at, "0123456789abcdef") == DIGEST_LENGTH ? DIGEST_LENGTH : 0;
@@ -142,15 +155,18 @@ static size_t match_user(const char *line, const char *at)
     return host ? (size_t)(host - at) : 0;
 }
 
-void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line)
+static void redact(FILE *out, const json_t *secrets, const char *line, size_t limit)
 {
-    const char *cut = find_cut(line), *at = line;
+    const char *cut = find_cut(line, line + strnlen(line, limit)), *at = line;
+    const char *password = find_password(secrets, line);
 
     while (at < cut) {
         const bool starts_word = at == line || !isalnum((unsigned char)at[-1]);
         size_t length = match_user(line, at);
 
-        length = length ? length : match_password(secrets, at, starts_word);
+        password = password < at ? find_password(secrets, at) : password;
+        length =
+            length || at < password ? length : match_password(secrets, at, starts_word);
         length = length || !starts_word ? length : match_digest(at);
         if (length) {
             fputs(OVNHA_REDACTED, out);
@@ -165,7 +181,7 @@ void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line)
     }
 }
 
-char *ovnha_redact_string(const json_t *secrets, const char *line)
+char *ovnha_redact_string(const json_t *secrets, const char *line, size_t length)
 {
     char *text = NULL;
     size_t size;
@@ -174,11 +190,20 @@ char *ovnha_redact_string(const json_t *secrets, const char *line)
     if (!out) {
         abort();
     }
-    ovnha_redact_line(out, secrets, line);
+    redact(out, secrets, line, length);
     if (fclose(out) != 0) {
         abort();
     }
     return text;
+}
+
+void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line, size_t length)
+{
+    char *text = ovnha_redact_string(secrets, line, length);
+
+    ovnha_make_printable(text);
+    fprintf(out, "%s\n", text);
+    free(text);
 }
 
 void ovnha_redact_json(const json_t *secrets, json_t *json)
@@ -188,7 +213,7 @@ void ovnha_redact_json(const json_t *secrets, json_t *json)
     size_t i;
 
     if (json_is_string(json)) {
-        char *text = ovnha_redact_string(secrets, json_string_value(json));
+        char *text = ovnha_redact_string(secrets, json_string_value(json), SIZE_MAX);
 
         if (json_string_set(json, text) != 0) {
             json_string_set(json, OVNHA_REDACTED);

@@ -3,6 +3,7 @@
 #define OVNHA_CLI_REPORT_REDACT_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <time.h>
 
@@ -10,24 +11,27 @@
 
 /* Removes passwords, keys and database contents from what a report contains.  Where the
  * input has a structure, only what is known to be harmless is kept.  Free text is then
- * searched for `secrets`, a JSON array of the passwords in the CIB, and for phrases that
- * introduce a secret or a row. */
+ * searched for `secrets`, a JSON array of the values removed from the CIB, and for
+ * phrases that introduce a secret or a row. */
 
 #define OVNHA_REDACTED "(removed)"
 
 /* Whether a parameter or an option with this name may hold a secret. */
 bool ovnha_is_secret_name(const char *name, size_t length);
 
-/* Writes one line, without a newline. */
-void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line);
+/* Returns a new string; free() it.  Everything after `length` bytes is removed, too. */
+char *ovnha_redact_string(const json_t *secrets, const char *line, size_t length);
 
-/* The same into a new string; free() it. */
-char *ovnha_redact_string(const json_t *secrets, const char *line);
+/* Writes the same as one printable line. */
+void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line, size_t length);
 
 /* Changes each string in `json`. */
 void ovnha_redact_json(const json_t *secrets, json_t *json);
 
-/* Adds the passwords of a CIB to `secrets` (redact_cib.c). */
+/* Whether the value of such a parameter or node attribute is kept (redact_cib.c). */
+bool ovnha_is_harmless_name(const char *name);
+
+/* Adds the values that ovnha_redact_cib() removes to `secrets`. */
 void ovnha_cib_find_secrets(json_t *secrets, const char *cib);
 
 /* Writes nothing and returns false if `cib` is not XML. */

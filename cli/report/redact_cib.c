@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "agent/cib/xml.h"
 
@@ -16,7 +17,7 @@ static const char *const harmless_names[] = {
     "maintenance", "master-*",  "ovnha-*",      "fail-count-*", "last-failure-*",
     "shutdown",    "terminate", "#feature-set"};
 
-static bool is_harmless_name(const char *name)
+bool ovnha_is_harmless_name(const char *name)
 {
     for (size_t i = 0; i < sizeof harmless_names / sizeof harmless_names[0]; i++) {
         if (fnmatch(harmless_names[i], name, 0) == 0) {
@@ -70,40 +71,94 @@ static bool is_secret(const xmlNode *node, const char *attribute)
                : is_secret_name(attribute);
 }
 
-static bool may_be_secret(const xmlNode *node, const char *attribute)
-{
-    if (is_secret(node, attribute) || strcmp(attribute, "description") == 0) {
-        return true;
-    }
-    if (strcmp(attribute, "value") != 0) {
-        return false;
-    }
-    return ovnha_xml_is(node, "nvpair") &&
-           ovnha_xml_is(node->parent, "instance_attributes") &&
-           !is_harmless_name(ovnha_xml_get(node, "name")) && !belongs_to_ovn(node);
-}
-
 /* A switch, such as "auth=true", would take every "true" out of the report. */
 static bool is_switch(const char *value)
 {
-    static const char *const words[] = {"", "0", "1", "true", "false", "yes", "no"};
+    return fnmatch("?([01]|true|false|yes|no|on|off|reboot)", value,
+                   FNM_EXTMATCH | FNM_CASEFOLD) == 0;
+}
 
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (strcmp(value, words[i]) == 0) {
+/* Whether `value` is the name of a node, or the ID of a resource or another element. */
+static bool is_name(const xmlNode *node, const char *value)
+{
+    for (; node; node = node->next) {
+        if (node->type == XML_ELEMENT_NODE &&
+            (ovnha_xml_attribute_is(node, "uname", value) ||
+             ovnha_xml_attribute_is(node, "id", value) ||
+             is_name(node->children, value))) {
             return true;
         }
     }
     return false;
 }
 
-static void add_secret(json_t *secrets, const char *value)
+/* The other files are useless without these words, so they are kept everywhere. */
+static bool is_common(const xmlNode *node, const char *value)
 {
-    for (size_t i = 0; i < json_array_size(secrets); i++) {
-        if (strcmp(json_string_value(json_array_get(secrets, i)), value) == 0) {
-            return;
-        }
+    return is_switch(value) ||
+           (strlen(value) <= 3 && !value[strspn(value, "0123456789")]) ||
+           is_name(node->doc->children, value);
+}
+
+static bool may_be_secret(const xmlNode *node, const char *attribute)
+{
+    const bool is_unknown =
+        strcmp(attribute, "value") == 0 && ovnha_xml_is(node, "nvpair") &&
+        ovnha_xml_is(node->parent, "instance_attributes") &&
+        !ovnha_is_harmless_name(ovnha_xml_get(node, "name")) && !belongs_to_ovn(node);
+
+    return is_secret(node, attribute) ||
+           ((is_unknown || strcmp(attribute, "description") == 0) &&
+            !is_common(node, ovnha_xml_get(node, attribute)));
+}
+
+/* A container's environment is set with options such as "-e NAME=VALUE".  Returns the
+ * first of them, or the end of `options`. */
+static const char *find_environment(const char *options)
+{
+    const char *at = options;
+
+    while (*at && !((at == options || at[-1] == ' ') &&
+                    (strncmp(at, "-e", 2) == 0 || strncmp(at, "--env", 5) == 0))) {
+        at++;
     }
-    json_array_append_new(secrets, json_string(value));
+    return at;
+}
+
+static void add_secret(json_t *secrets, const char *text, size_t length)
+{
+    json_t *secret = json_stringn(text, length);
+    bool is_new = secret && !is_switch(json_string_value(secret));
+
+    for (size_t i = 0; is_new && i < json_array_size(secrets); i++) {
+        is_new = !json_equal(json_array_get(secrets, i), secret);
+    }
+    if (is_new) {
+        json_array_append(secrets, secret);
+    }
+    json_decref(secret);
+}
+
+/* Files are searched line by line. */
+static void add_lines(json_t *secrets, const char *value)
+{
+    for (size_t length; *value; value += length + strspn(value + length, "\r\n\t ")) {
+        length = strcspn(value, "\r\n");
+        add_secret(secrets, value, length);
+    }
+}
+
+static void add_environment(json_t *secrets, const xmlNode *node, const char *options)
+{
+    for (const char *at = find_environment(options); (at = strchr(at, '='));) {
+        const bool is_quoted = *++at == '"' || *at == '\'';
+        char value[256];
+
+        snprintf(value, sizeof value, "%.*s",
+                 (int)strcspn(at + is_quoted, is_quoted ? "\"'" : "\"' "),
+                 at + is_quoted);
+        add_lines(secrets, is_common(node, value) ? "" : value);
+    }
 }
 
 static void find_secrets(json_t *secrets, const xmlNode *first)
@@ -115,8 +170,10 @@ static void find_secrets(json_t *secrets, const xmlNode *first)
         for (const xmlAttr *one = node->properties; one; one = one->next) {
             const char *value = ovnha_xml_get(node, (const char *)one->name);
 
-            if (is_secret(node, (const char *)one->name) && !is_switch(value)) {
-                add_secret(secrets, value);
+            if (may_be_secret(node, (const char *)one->name)) {
+                add_lines(secrets, value);
+            } else if (strcmp((const char *)one->name, "options") == 0) {
+                add_environment(secrets, node, value);
             }
         }
         find_secrets(secrets, node->children);
@@ -133,33 +190,17 @@ void ovnha_cib_find_secrets(json_t *secrets, const char *cib)
     xmlFreeDoc(doc);
 }
 
-/* A container's environment is set with options such as "-e NAME=VALUE". */
-static char *redact_options(const json_t *secrets, const char *options)
-{
-    char *text = ovnha_redact_string(secrets, options);
-
-    for (char *at = strchr(text, '-'); at; at = strchr(at + 1, '-')) {
-        if ((at == text || at[-1] == ' ') && (at[1] == 'e' || !strncmp(at, "--env", 5))) {
-            char *cut = NULL;
-
-            if (asprintf(&cut, "%.*s" OVNHA_REDACTED, (int)(at - text), text) < 0) {
-                abort();
-            }
-            free(text);
-            return cut;
-        }
-    }
-    return text;
-}
-
 /* The decisions depend on the attributes, so the copy is changed and not the original. */
 static void redact_attributes(const json_t *secrets, const xmlNode *node, xmlNode *copy)
 {
     for (const xmlAttr *one = node->properties; one; one = one->next) {
         const char *name = (const char *)one->name, *value = ovnha_xml_get(node, name);
-        char *text = may_be_secret(node, name)      ? NULL
-                     : strcmp(name, "options") == 0 ? redact_options(secrets, value)
-                                                    : ovnha_redact_string(secrets, value);
+        const size_t length = strcmp(name, "options") == 0
+                                  ? (size_t)(find_environment(value) - value)
+                                  : SIZE_MAX;
+        char *text = may_be_secret(node, name)
+                         ? NULL
+                         : ovnha_redact_string(secrets, value, length);
 
         xmlSetProp(copy, one->name, (const xmlChar *)(text ? text : OVNHA_REDACTED));
         free(text);

@@ -74,9 +74,32 @@ static bool redact_ovn_line(FILE *out, const json_t *secrets, const char *line)
     const bool is_harmless = strcmp(level, "DBG") != 0 && MATCHES(message, ovn_messages);
 
     fprintf(out, "%.*s", start, line);
-    ovnha_redact_line(out, secrets, is_harmless ? line + start : OVNHA_REDACTED);
-    fputc('\n', out);
+    ovnha_redact_line(out, secrets, is_harmless ? line + start : OVNHA_REDACTED,
+                      SIZE_MAX);
     return true;
+}
+
+/* Pacemaker logs the former values of node attributes, which the CIB no longer has, and
+ * each line of an agent's output as "DEVICE[PID] [ LINE ]". */
+static size_t harmless_length(const char *line)
+{
+    static const char *const changes[] = {": Setting ", " doing create ",
+                                          " doing modify "};
+    const char *cut = strstr(line, " [ ");
+    char name[128];
+
+    cut = cut ? cut + strlen(" [") : line + strlen(line);
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        const char *at = strstr(line, changes[i]);
+        int end = 0;
+
+        at = at ? at + strlen(changes[i]) : "";
+        if (sscanf(at, "%127[^ =[]%*1[=[]%n", name, &end) == 1 && end > 0 &&
+            at + end < cut && !ovnha_is_harmless_name(name)) {
+            cut = at + end;
+        }
+    }
+    return (size_t)(cut - line);
 }
 
 void ovnha_redact_log_line(FILE *out, const json_t *secrets, const char *line, time_t now)
@@ -89,7 +112,6 @@ void ovnha_redact_log_line(FILE *out, const json_t *secrets, const char *line, t
     }
     /* A shell agent's lines in the detail log have no host. */
     if (MATCHES(entry.program, programs) || fnmatch("IPaddr2(*", entry.host, 0) == 0) {
-        ovnha_redact_line(out, secrets, line);
-        fputc('\n', out);
+        ovnha_redact_line(out, secrets, line, harmless_length(line));
     }
 }

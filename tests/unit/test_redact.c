@@ -108,11 +108,31 @@ static void test_text(void **state)
 
     (void)state;
     for (size_t i = 0; i < LENGTH(cases); i++) {
-        char *text = ovnha_redact_string(secrets, cases[i][0]);
+        char *text = ovnha_redact_string(secrets, cases[i][0], SIZE_MAX);
 
         assert_string_equal(text, cases[i][cases[i][1] ? 1 : 0]);
         free(text);
     }
+}
+
+static void test_removed_values_appear_nowhere(void **state)
+{
+    json_t *found = json_array();
+
+    (void)state;
+    ovnha_cib_find_secrets(
+        found, "<cib><node uname='node1' description='rack 7'><instance_attributes>"
+               "<nvpair name='site' value='east'/><nvpair name='plug' value='node1'/>"
+               "<nvpair name='delay' value='10'/><nvpair name='n' value='one&#10;two'/>"
+               "</instance_attributes></node>"
+               "<podman options='--net=host -e A=env1 --env=B=\"env 2\"'/></cib>");
+    char *text = ovnha_redact_string(
+        found, "node1 10 host least: east, rack 7, two, env1, env 2", SIZE_MAX);
+
+    assert_string_equal(text, "node1 10 host least: (removed), (removed), (removed), "
+                              "(removed), (removed)");
+    free(text);
+    json_decref(found);
 }
 
 static void test_json_stays_valid(void **state)
@@ -145,6 +165,14 @@ static void test_logs(void **state)
         {PCMK "ovn1 ovndb-servers(ovndb)[2] (f) info: quorum: yes", NULL},
         {"Nov 21 16:53:53  IPaddr2(vip)[3]:    INFO: Bringing device eth0 up", NULL},
         {"Nov 21 16:53:53  galera(db)[3]:    INFO: mysql -pold", ""},
+        {PCMK "ovn1 pacemaker-fenced[4]: bmc[5] [ login u old ]",
+         PCMK "ovn1 pacemaker-fenced[4]: bmc[5] [ (removed)\n"},
+        {PCMK "ovn1 pacemaker-attrd[4]: Setting site[ovn1]: old -> (unset)",
+         PCMK "ovn1 pacemaker-attrd[4]: Setting site[ (removed)\n"},
+        {PCMK "ovn1 pacemaker-controld[4]: aborted by s doing modify site=old: change",
+         PCMK "ovn1 pacemaker-controld[4]: aborted by s doing modify site=(removed)\n"},
+        {PCMK "ovn1 pacemaker-attrd[4]: Setting master-ovndb[ovn1]: 5 -> 100", NULL},
+        {PCMK "ovn1 pacemakerd[4]: \033[2J", PCMK "ovn1 pacemakerd[4]: ?[2J\n"},
         {PCMK "ovn1 /usr/sbin/fence_x[4]: login u old", ""},
     };
 
@@ -167,6 +195,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_cib),
         cmocka_unit_test(test_text),
+        cmocka_unit_test(test_removed_values_appear_nowhere),
         cmocka_unit_test(test_json_stays_valid),
         cmocka_unit_test(test_logs),
     };

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "param_types.h"
+
 #define AT(FIELD) offsetof(struct ovnha_northd_params, FIELD)
 
 const char *const ovnha_northd_shared_params[] = {
@@ -61,8 +63,7 @@ struct getter {
     void *aux;
 };
 
-/* Hides the parameters that only the databases' agent has, and turns off the one default
- * that would require another of them. */
+/* Hides the parameters that only the databases' agent has. */
 static const char *get_shared(const char *name, void *aux)
 {
     const struct getter *getter = aux;
@@ -72,7 +73,7 @@ static const char *get_shared(const char *name, void *aux)
             return getter->get(name, getter->aux);
         }
     }
-    return strcmp(name, "listen_on_master_ip_only") == 0 ? "no" : NULL;
+    return NULL;
 }
 
 /* Requires all three files or none, and clears `tls` unless all are valid. */
@@ -93,11 +94,9 @@ static enum ovnha_result settle_tls(struct ovnha_tls_files *tls, struct ovnha_er
                               "and cacert",
                               names[i]);
         }
-        if (ovnha_option_is_unsafe_path(paths[i])) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s: '%s' has a space or a wildcard, which ovn-ctl would "
-                              "interpret: expected a path without them",
-                              names[i], paths[i]);
+        if (ovnha_param_check_unsplit(names[i], paths[i], OVNHA_SPLITS_PATH, err) !=
+            OVNHA_OK) {
+            return OVNHA_ERR_INVALID;
         }
     }
     *tls = given;
@@ -120,11 +119,17 @@ enum ovnha_result ovnha_northd_params_parse(ovnha_params_get *get, void *aux,
                                             struct ovnha_err *err)
 {
     struct getter getter = {get, aux};
-    struct ovnha_params shared;
-    const enum ovnha_result result =
-        ovnha_params_parse(get_shared, &getter, &shared, err);
+    struct ovnha_params shared = {0};
 
-    return result == OVNHA_OK ? read_own(false, get, aux, params, err) : result;
+    if (ovnha_params_read(ovnha_params_table, ovnha_n_params, false, get_shared, &getter,
+                          &shared, err) != OVNHA_OK ||
+        read_own(false, get, aux, params, err) != OVNHA_OK) {
+        return OVNHA_ERR_INVALID;
+    }
+    /* The default addresses are in ovn_rundir. */
+    return ovnha_param_check_unsplit(
+        "ovn_rundir", shared.ovn_rundir,
+        params->nb_db[0] && params->sb_db[0] ? "" : OVNHA_SPLITS_ADDRESS, err);
 }
 
 void ovnha_northd_params_parse_leniently(ovnha_params_get *get, void *aux,

@@ -497,3 +497,16 @@ enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char 
 
     return wrong ? reject(param, text, wrong, types[param->type].expects, err) : OVNHA_OK;
 }
+
+enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,
+                                            const char *splitters, struct ovnha_err *err)
+{
+    const char *found = strpbrk(path, splitters);
+
+    return found ? ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "%s: '%s' has %s, at which OVN would split it: choose a "
+                              "path without one",
+                              name, path,
+                              *found == ',' ? "a comma" : "a space, tab or newline")
+                 : OVNHA_OK;
+}

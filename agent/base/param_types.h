@@ -19,4 +19,18 @@ enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char 
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
                                     void *value);
 
+/* The characters at which ovn-ctl splits a path, and those at which OVN splits a list of
+ * database addresses. */
+#define OVNHA_SPLITS_PATH    " \t\n"
+#define OVNHA_SPLITS_ADDRESS OVNHA_SPLITS_PATH ","
+
+/* Fails if the parameter `name` has one of `splitters`. */
+enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,
+                                            const char *splitters,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The path in `param` if that is a TLS file in use, and otherwise "" (params_host.c). */
+const char *ovnha_params_tls_file(const struct ovnha_params *params,
+                                  const struct ovnha_param *param);
+
 #endif

@@ -159,6 +159,26 @@ static enum ovnha_result check_synchronous(const struct ovnha_params *params,
     return OVNHA_OK;
 }
 
+/* ovn-ctl does not quote these in the options of ovsdb-server.  ovn-northd finds the
+ * databases at addresses in ovn_rundir. */
+static enum ovnha_result check_paths(const struct ovnha_params *params,
+                                     struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_param_check_unsplit(
+        "ovn_rundir", params->ovn_rundir,
+        params->wants_northd ? OVNHA_SPLITS_ADDRESS : OVNHA_SPLITS_PATH, err);
+
+    for (size_t i = 0; i < ovnha_n_params && result == OVNHA_OK; i++) {
+        const struct ovnha_param *param = &ovnha_params_table[i];
+        const char *path = strcmp(param->name, "ovn_logdir") == 0
+                               ? params->ovn_logdir
+                               : ovnha_params_tls_file(params, param);
+
+        result = ovnha_param_check_unsplit(param->name, path, OVNHA_SPLITS_PATH, err);
+    }
+    return result;
+}
+
 static enum ovnha_result check_together(const struct ovnha_params *params,
                                         struct ovnha_err *err)
 {
@@ -172,7 +192,7 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
                           ovnha_param_type_expects(OVNHA_PARAM_ADDRESS));
     }
     if (check_ports(params, err) != OVNHA_OK || check_rbac(params, err) != OVNHA_OK ||
-        check_synchronous(params, err) != OVNHA_OK) {
+        check_synchronous(params, err) != OVNHA_OK || check_paths(params, err) != OVNHA_OK) {
         return OVNHA_ERR_INVALID;
     }
     return params->wants_northd && missing

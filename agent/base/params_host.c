@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "param_types.h"
+
 static enum ovnha_ocf code_of_errno(int errnum, enum ovnha_ocf absent)
 {
     switch (errnum) {
@@ -57,12 +59,18 @@ static enum ovnha_ocf check_file(const struct ovnha_param *param, const char *pa
 }
 
 /* All paths that are about one database are of its TLS. */
-static bool is_used(const struct ovnha_params *params, const struct ovnha_param *param)
+const char *ovnha_params_tls_file(const struct ovnha_params *params,
+                                  const struct ovnha_param *param)
 {
     const size_t row = param->database - 1;
+    const char *path;
 
-    return param->database && param->type == OVNHA_PARAM_PATH &&
-           params->databases & 1U << row && params->given[row].protocol == OVNHA_SSL;
+    if (!param->database || param->type != OVNHA_PARAM_PATH ||
+        !(params->databases & 1U << row) || params->given[row].protocol != OVNHA_SSL) {
+        return "";
+    }
+    memcpy(&path, (const char *)params + param->offset, sizeof path);
+    return path;
 }
 
 enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
@@ -72,12 +80,9 @@ enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
 
     for (size_t i = 0; i < ovnha_n_params && code == OVNHA_OCF_SUCCESS; i++) {
         const struct ovnha_param *param = &ovnha_params_table[i];
-        const char *path;
+        const char *path = ovnha_params_tls_file(params, param);
 
-        if (is_used(params, param)) {
-            memcpy(&path, (const char *)params + param->offset, sizeof path);
-            code = check_file(param, path, err);
-        }
+        code = path[0] ? check_file(param, path, err) : code;
     }
     return code;
 }

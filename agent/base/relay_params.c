@@ -265,7 +265,10 @@ static enum ovnha_result check_source(const struct ovnha_relay_params *params,
                           "expected only the virtual IP and the port",
                           params->database->name, params->source);
     }
-    return OVNHA_OK;
+    /* The feeder's address is in ovn_rundir. */
+    return ovnha_param_check_unsplit("ovn_rundir", params->ovn_rundir,
+                                     params->resync == OVNHA_RELAY_RESUMES ? " ," : "",
+                                     err);
 }
 
 static enum ovnha_result check_client_resume(const struct ovnha_relay_params *params,

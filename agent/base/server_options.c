@@ -286,8 +286,3 @@ const char *ovnha_option_parse_args(const char *text, char args[OVNHA_OPTION_SIZ
 {
     return parse_words(text, check_argument, "", args);
 }
-
-bool ovnha_option_is_unsafe_path(const char *path)
-{
-    return strpbrk(path, BLANKS "*?[\\") != NULL;
-}

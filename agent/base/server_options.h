@@ -41,9 +41,6 @@ const char *ovnha_option_parse_args(const char *text, char args[OVNHA_OPTION_SIZ
 /* Whether parsed log levels keep errors of 'module' out of the log file. */
 bool ovnha_option_levels_hide_errors(const char *levels, const char *module);
 
-/* Whether ovn-ctl would split a path, or take it for a pattern. */
-bool ovnha_option_is_unsafe_path(const char *path);
-
 /*
  * Rows for a table of parameters (params.h).  BASE is the offset of the struct
  * ovnha_server_options in the table's struct.

@@ -62,7 +62,7 @@ static int ban(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clus
     }
     return ovnha_cli_guest_ban_xml(cluster, node, xml)
                ? ovnha_cli_tell_pacemaker(work, of_bundle)
-               : ovnha_cli_complain(work, "not done: invalid node name '%s'", node);
+               : ovnha_cli_complain(work, "not done: invalid node name '%s': rename the node without spaces, quotes, <, > and &", node);
 }
 
 static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

@@ -119,8 +119,10 @@ static int ban(const struct reinit *reinit)
     snprintf(rule, sizeof rule, "%s-rule", reinit->ban);
     if (!ovnha_cli_stop_xml(reinit->before, reinit->ban, rule, reinit->node, until,
                             one)) {
-        return ovnha_cli_complain(reinit->work, "not done: invalid node name '%s'",
-                                  reinit->node);
+        return ovnha_cli_complain(
+            reinit->work,
+            "not done: invalid node name '%s': rename the node without spaces, quotes, <, > and &",
+            reinit->node);
     }
     snprintf(xml, sizeof xml, "<constraints>%s</constraints>", one);
     return ovnha_cli_tell_pacemaker(reinit->work, argv);

@@ -13,6 +13,7 @@
 #include "agent/host/checks/tls_check.h"
 #include "cli/view/bundle.h"
 #include "cli/view/relay.h"
+#include "libovnha/base/printable.h"
 
 static const struct ovnha_param *find_in(const struct ovnha_param *table, size_t n,
                                          const char *name, size_t length)
@@ -67,6 +68,19 @@ static enum ovnha_result take(const struct ovnha_cli *cli, size_t i,
                           "unknown parameter '%.*s': 'man ovnha_%s' lists the "
                           "parameters, and --resource selects another resource",
                           (int)length, text, resource->type);
+    }
+    /* XML can hold tabs and line ends, and the agents take them for spaces. */
+    for (const char *at = text; *at; at += strspn(at, "\t\r\n")) {
+        char line[OVNHA_PARAMS_TEXT_SIZE];
+
+        snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\t\r\n"), at);
+        at += strlen(line);
+        if (!ovnha_is_printable(line)) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "--set '%s' has a control character or is not UTF-8: type "
+                              "the value again",
+                              text);
+        }
     }
     if (ovnha_cli_param_must_agree(param->name)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,

@@ -295,6 +295,13 @@ enum ovnha_result ovnha_cli_pacemaker(struct ovnha_cli_work *work,
 
 int ovnha_cli_tell_pacemaker(struct ovnha_cli_work *work, const char *const *argv)
 {
+    for (size_t i = 1; argv[i]; i++) {
+        if (strcmp(argv[i - 1], "--node") == 0 && argv[i][0] == '-') {
+            return ovnha_cli_complain(
+                work, "not done: %s takes the node name '%s' for options; rename the node",
+                argv[0], argv[i]);
+        }
+    }
     struct ovnha_err err = {""};
     const enum ovnha_result result = ovnha_cli_pacemaker(work, argv, &err);
 

@@ -39,7 +39,7 @@ expect 1 stop 0 "${typo[@]}"
 
 for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexistent \
 	ovn_dbdir=/var/lib/ovnn "ovn_dbdir=$work/bin" ovn_user=nobody-here server_args=--no-such-option \
-	ovn_ctl=/bin/false ovn_ctl=/bin/true; do
+	"ovn_logdir=$work/ovn logs" "ovn_logdir=$work/b*" ovn_ctl=/bin/false ovn_ctl=/bin/true; do
 	expecting=$wrong
 	typo=("${good[@]}" "OCF_RESKEY_$wrong" OCF_RESKEY_inactive_probe_interval=8000)
 	failure='^$'
@@ -49,7 +49,7 @@ for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexi
 	expect 1 monitor 8 "${as_promoted[@]}" "${typo[@]}"
 	is "$wrong: the listeners are the same" "$(listening)" "$ports"
 	is "$wrong: the valid change is in force" "$(probe_interval)" 8000
-	ok "$wrong: it is reported" grep -q "^${wrong%%=*}='${wrong#*=}' (in use: '[^']*')$" "$work/reported"
+	ok "$wrong: it is reported" grep -qF "${wrong%%=*}='${wrong#*=}' (in use: '" "$work/reported"
 	expect 1 demote 0 "${typo[@]}"
 	expect 1 stop 0 "${typo[@]}"
 	is "$wrong: nothing runs" "$(processes)" ""

@@ -61,6 +61,8 @@ northd start 6 "northd_threads: 'many'" OCF_RESKEY_northd_threads=many
 northd stop 0 OCF_RESKEY_northd_threads=many
 
 northd validate-all 6 "^nb_db: 'tcp:$vip:6641 --dry-run'" OCF_RESKEY_nb_db="tcp:$vip:6641 --dry-run"
+northd validate-all 6 "^ovn_rundir: '/a,b' has a comma" OCF_RESKEY_ovn_rundir=/a,b OCF_RESKEY_nb_db=
+northd validate-all 0 OCF_RESKEY_ovn_logdir="/a b"
 northd validate-all 6 "^cert is not set" OCF_RESKEY_{privkey,cacert}=/a.pem
 northd validate-all 6 "^privkey: '/a b.pem' has a space" OCF_RESKEY_{privkey,cert,cacert}="/a b.pem"
 northd start 2 "^privkey: '/a.pem' cannot be read" OCF_RESKEY_{privkey,cert,cacert}=/a.pem

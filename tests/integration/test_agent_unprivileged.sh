@@ -63,8 +63,8 @@ chown "$account" "$work/ovn.key"
 expecting="a directory with other contents"
 expect 1 validate-all 2 "^ovn_logdir: '$work' would give $(state_dir 1) to user $account" \
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_ovn_logdir="$work" "${as_user[@]}"
-expect 1 validate-all 2 "^ovn_logdir: '$work/a b' has a space" \
-	OCF_CHECK_LEVEL=10 OCF_RESKEY_ovn_logdir="$work/a b" "${as_user[@]}"
+expect 1 validate-all 2 "^ovn_dbdir: '$work/a b' has a space" \
+	OCF_CHECK_LEVEL=10 OCF_RESKEY_ovn_dbdir="$work/a b" "${as_user[@]}"
 is "nothing has changed its owner" "$(owners /var/lib/ovn /run/ovn $nb_file)" root:root
 
 expecting="from root to the user"

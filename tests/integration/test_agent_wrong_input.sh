@@ -193,4 +193,27 @@ expect 1 stop 0 "${broken[@]}"
 is "nothing runs" "$(processes)" ""
 expect 1 stop 0 "${broken[@]}"
 
+expecting="values that ovn-ctl or Pacemaker would split"
+for name in ovn_rundir ovn_logdir ovn_nb_db_cert; do
+	for value in "/a b" $'/a\tb' $'/a\nb'; do
+		refuses validate-all 6 "^$name: '/a b' has a space, tab or newline" "${ssl[@]}" "OCF_RESKEY_$name=$value"
+	done
+done
+refuses start 6 "^ovn_rundir: '/a,b' has a comma" OCF_RESKEY_ovn_rundir=/a,b OCF_RESKEY_manage_northd=yes
+for value in "$work/a $work" "$work/pe[m]"; do
+	refuses start 2 "^ovn_dbdir: .* would make ovn-ctl change the owner of $work" "OCF_RESKEY_ovn_dbdir=$value"
+done
+for name in -n "a b"; do
+	refuses start 2 "^the node name '$name' begins with" "OCF_RESKEY_CRM_meta_on_node=$name"
+done
+
+expecting="other special characters"
+odd=$work/-\'\"\$x\`,\;\&=é"[1]*"\\
+odd=("OCF_RESKEY_ovn_rundir=$odd.run" "OCF_RESKEY_ovn_logdir=$odd.log" "OCF_RESKEY_ovn_dbdir=$odd d.b")
+expect 1 start 0 "${odd[@]}"
+expect 1 promote 0 "${odd[@]}"
+expect 1 monitor 8 "${as_promoted[@]}" "${odd[@]}"
+expect 1 stop 0 "${odd[@]}"
+is "nothing runs" "$(processes)" ""
+
 finish

@@ -3,6 +3,7 @@
 #include "option_check.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,7 +56,7 @@ static enum ovnha_result check_directory(const struct ovnha_option_check *check,
                                 "/var/log",
                                 "/var/tmp"};
 
-    if (ovnha_option_is_unsafe_path(directory->path)) {
+    if (strpbrk(directory->path, OVNHA_SPLITS_PATH "*?[\\")) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s: '%s' has a space or a wildcard, and cannot be given to "
                           "user %s: choose another directory",
@@ -70,6 +71,35 @@ static enum ovnha_result check_directory(const struct ovnha_option_check *check,
         }
     }
     return OVNHA_OK;
+}
+
+/* ovn-ctl runs "chown -R" in "/" on what the shell expands the unquoted path to. */
+static enum ovnha_result check_expansion(const struct ovnha_named_path *directory,
+                                         struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+    char word[OVNHA_PATH_SIZE + 1];
+
+    for (const char *at = directory->path; *at; at += strspn(at, OVNHA_SPLITS_PATH)) {
+        const size_t length = strcspn(at, OVNHA_SPLITS_PATH);
+        glob_t found = {0};
+
+        snprintf(word, sizeof word, "%s%.*s", *at == '/' ? "" : "/", (int)length, at);
+        if (strpbrk(directory->path, OVNHA_SPLITS_PATH "*?[")) {
+            (void)glob(word, 0, NULL, &found);
+        }
+        for (size_t i = 0; i < found.gl_pathc; i++) {
+            if (strcmp(found.gl_pathv[i], directory->path) != 0) {
+                result = ovnha_fail(err, OVNHA_ERR_INVALID,
+                                    "%s: '%s' would make ovn-ctl change the owner of %s: "
+                                    "choose a path without spaces and wildcards",
+                                    directory->name, directory->path, found.gl_pathv[i]);
+            }
+        }
+        globfree(&found);
+        at += length;
+    }
+    return result;
 }
 
 static enum ovnha_result try_read(const void *path, struct ovnha_err *err)
@@ -113,9 +143,12 @@ static enum ovnha_ocf check_user(const struct ovnha_option_check *check,
             check->options->user, check->owner_of, &user, err) != OVNHA_OK) {
         return OVNHA_OCF_ERR_ARGS;
     }
-    for (const struct ovnha_named_path *directory = check->directories;
-         directory->name && ovnha_server_user_is_unprivileged(&user); directory++) {
-        if (check_directory(check, directory, &user, err) != OVNHA_OK) {
+    for (const struct ovnha_named_path *directory = check->directories; directory->name;
+         directory++) {
+        /* A relay has no `owner_of`, and does not use ovn-ctl. */
+        if (ovnha_server_user_is_unprivileged(&user)
+                ? check_directory(check, directory, &user, err) != OVNHA_OK
+                : check->owner_of && check_expansion(directory, err) != OVNHA_OK) {
             return OVNHA_OCF_ERR_ARGS;
         }
     }

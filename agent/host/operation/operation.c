@@ -75,8 +75,19 @@ static bool others_serve(const struct ovnha_context *context)
 static enum ovnha_ocf check_start(const struct ovnha_context *context,
                                   struct ovnha_err *err)
 {
+    const char *node = context->invocation->node;
     enum ovnha_ocf code = OVNHA_OCF_SUCCESS;
 
+    /* Pacemaker's tools would take the name for options, its lists of nodes are separated
+     * by spaces, and the daemon puts the name in XPath strings. */
+    if (node[0] == '-' ||
+        strpbrk(node, context->params.settings.guard ? " \t\n'" : " \t\n")) {
+        ovnha_fail(err, OVNHA_ERR_INVALID,
+                   "the node name '%s' begins with '-', or has a space or an apostrophe: "
+                   "rename the node",
+                   node);
+        return OVNHA_OCF_ERR_ARGS;
+    }
     if (others_serve(context)) {
         return code;
     }

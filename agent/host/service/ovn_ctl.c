@@ -274,6 +274,10 @@ void ovnha_ovn_ctl_northd_remote(const struct ovnha_context *context, size_t db,
 
     if (given) {
         snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "%s", given);
+        /* ovn-ctl would pass on only the first word of a list. */
+        for (char *at = remote; (at = strpbrk(at, OVNHA_SPLITS_PATH));) {
+            *at = ',';
+        }
     } else {
         snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "unix:%s/%s.sock",
                  context->params.ovn_rundir, ovnha_databases[db].basename);
@@ -293,9 +297,10 @@ static void begin_northd(const struct ovnha_context *context, struct ovnha_words
     ovnha_words_add(args, "%s", context->params.ovn_ctl);
     ovnha_words_add(args, "--ovn-manage-ovsdb=no");
     for (size_t i = 0; i < 2; i++) {
-        const char *remote = find_northd_remote(context, i);
+        char remote[OVNHA_NORTHD_REMOTE_SIZE];
 
-        if (remote) {
+        if (find_northd_remote(context, i)) {
+            ovnha_ovn_ctl_northd_remote(context, i, remote);
             ovnha_words_add(args, "--ovn-northd-%s-db=%s", i == 0 ? "nb" : "sb", remote);
         }
     }

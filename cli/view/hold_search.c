@@ -110,18 +110,21 @@ void ovnha_cli_search_holds(struct ovnha_cli_cluster *cluster, ovnha_msec deadli
     const struct ovnha_cli_resource *vip = ovnha_cli_vip(cluster);
     const struct ovnha_cli_location *move = ovnha_cli_move_of(cluster);
 
-    if (!active || !cluster->quorate ||
-        ovnha_cli_impediments(cluster, active) & (OVNHA_IS_ABSENT | OVNHA_IS_UNMANAGED) ||
+    if (!active || !cluster->quorate || cluster->maintenance_mode ||
+        active->maintenance || ovnha_cli_impediments(cluster, active) & OVNHA_IS_ABSENT ||
         (move && !move->inactive)) {
         return;
     }
     const bool is_away = vip && (vip->n_on == 0 || strcmp(vip->on[0], active->name) != 0);
+    const bool is_managed =
+        !(ovnha_cli_impediments(cluster, active) & OVNHA_IS_UNMANAGED);
 
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         struct ovnha_cli_node *node = &cluster->node[i];
 
-        if (node == active ? is_away
-                           : !is_away && ovnha_cli_could_take_over(cluster, node)) {
+        if (node == active
+                ? is_away
+                : !is_away && is_managed && ovnha_cli_could_take_over(cluster, node)) {
             search_for(cluster, active, node, deadline);
         }
     }

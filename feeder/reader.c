@@ -87,7 +87,7 @@ static bool fill(struct feeder_reader *reader, size_t size)
 static int skip_space(struct feeder_reader *reader)
 {
     while (!reader->failed && (reader->head < reader->length || fill(reader, 1))) {
-        if (!gate_is_json_space(reader->window[reader->head])) {
+        if (!is_json_space(reader->window[reader->head])) {
             return (unsigned char)reader->window[reader->head];
         }
         reader->head++;
@@ -239,7 +239,7 @@ bool feeder_reader_member(struct feeder_reader *reader, size_t *n,
     for (size_t i = length; reader->head + i < reader->length || fill(reader, 1); i++) {
         const char c = reader->window[reader->head + i];
 
-        if (!gate_is_json_space(c)) {
+        if (!is_json_space(c)) {
             *key = (struct feeder_text){reader->window + reader->head + 1, length - 2};
             reader->head += i + 1;
             return feeder_reader_require(reader, c == ':');

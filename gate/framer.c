@@ -66,12 +66,12 @@ static void start_value(struct gate_framer *framer)
 static enum gate_frame step_between_messages(struct gate_framer *framer, char c)
 {
     if (c != '{') {
-        return gate_is_json_space(c) ? GATE_FRAME_PARTIAL : GATE_FRAME_INVALID;
+        return is_json_space(c) ? GATE_FRAME_PARTIAL : GATE_FRAME_INVALID;
     }
     for (size_t i = 0; i < GATE_N_MEMBERS; i++) {
         framer->members[i].length = 0;
     }
-    framer->depth = 1;
+    framer->nesting.depth = 1;
     start_key(framer);
     return GATE_FRAME_PARTIAL;
 }
@@ -79,24 +79,18 @@ static enum gate_frame step_between_messages(struct gate_framer *framer, char c)
 static enum gate_frame step_in_string(struct gate_framer *framer, char c)
 {
     capture(framer, c);
-    framer->in_string = framer->escaped || c != '"';
-    framer->escaped = !framer->escaped && c == '\\';
+    json_nesting_step(&framer->nesting, c);
     return GATE_FRAME_PARTIAL;
 }
 
 static enum gate_frame step_in_value(struct gate_framer *framer, char c)
 {
-    if (c == '"') {
-        framer->in_string = true;
-    } else if (c == '{' || c == '[') {
-        framer->depth++;
-    } else if (c == '}' || c == ']') {
-        framer->depth--;
-    }
-    if (!gate_is_json_space(c)) {
+    json_nesting_step(&framer->nesting, c);
+    if (!is_json_space(c)) {
         capture(framer, c);
     }
-    return c == '\\' || framer->depth == 0 || framer->depth > GATE_MAX_DEPTH
+    return c == '\\' || framer->nesting.depth == 0 ||
+                   framer->nesting.depth > GATE_MAX_DEPTH
                ? GATE_FRAME_INVALID
                : GATE_FRAME_PARTIAL;
 }
@@ -111,7 +105,7 @@ static enum gate_frame step_at_top_level(struct gate_framer *framer, char c)
         start_key(framer);
         return GATE_FRAME_PARTIAL;
     case '}':
-        framer->depth = 0;
+        framer->nesting.depth = 0;
         return GATE_FRAME_COMPLETE;
     default:
         return step_in_value(framer, c);
@@ -120,14 +114,14 @@ static enum gate_frame step_at_top_level(struct gate_framer *framer, char c)
 
 static enum gate_frame step(struct gate_framer *framer, char c)
 {
-    if (framer->in_string) {
+    if (framer->nesting.in_string) {
         return step_in_string(framer, c);
     }
-    if (framer->depth > 1) {
+    if (framer->nesting.depth > 1) {
         return step_in_value(framer, c);
     }
-    return framer->depth == 1 ? step_at_top_level(framer, c)
-                              : step_between_messages(framer, c);
+    return framer->nesting.depth == 1 ? step_at_top_level(framer, c)
+                                      : step_between_messages(framer, c);
 }
 
 /* The number of leading bytes that cannot change the state. */
@@ -138,7 +132,7 @@ static size_t count_plain(const struct gate_framer *framer, const char *bytes,
                                       ['}'] = true, ['['] = true,  [']'] = true};
     size_t n = 0;
 
-    if (!framer->capture && !framer->escaped && framer->depth > 1) {
+    if (!framer->capture && !framer->nesting.escaped && framer->nesting.depth > 1) {
         while (n < size && !special[(unsigned char)bytes[n]]) {
             n++;
         }

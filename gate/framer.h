@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "libovnha/ovsdb/json_nesting.h"
+
 /* Finds the messages in a JSON-RPC stream, in constant memory, and keeps the start of the
  * top-level members that identify a message.  It checks only the structure that framing
  * depends on; the receiver of the message validates the rest. */
@@ -26,8 +28,8 @@ enum gate_frame { GATE_FRAME_PARTIAL, GATE_FRAME_COMPLETE, GATE_FRAME_INVALID };
 
 /* All zeros is the start of a stream.  Must not be copied. */
 struct gate_framer {
-    unsigned depth; /* 0 between messages */
-    bool in_string, escaped, invalid;
+    struct json_nesting nesting;
+    bool invalid;
     struct gate_token *capture; /* receives the current text, if not NULL */
     struct gate_token key;
     struct gate_token members[GATE_N_MEMBERS];
@@ -47,10 +49,5 @@ bool gate_token_is_null(const struct gate_token *token);
 
 /* Whether the message with these members is a reply without an error. */
 bool gate_is_success(const struct gate_token *members);
-
-static inline bool gate_is_json_space(char c)
-{
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
 
 #endif

@@ -165,7 +165,7 @@ static bool filter(struct gate_round *round, struct gate_direction *direction,
                    message_handler *handle, const char *bytes, size_t size)
 {
     for (size_t used; size > 0; bytes += used, size -= used) {
-        if (direction->framer.depth == 0 && gate_is_json_space(bytes[0])) {
+        if (direction->framer.nesting.depth == 0 && is_json_space(bytes[0])) {
             used = 1;
             gate_buffer_append(direction->output, bytes, used);
             continue;

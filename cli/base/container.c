@@ -4,12 +4,11 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
-#include <ovnha/unix_connect.h>
+#include <ovnha/unixctl.h>
 
 #include "agent/base/env.h"
 #include "common.h"
@@ -34,19 +33,15 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 
 pid_t ovnha_cli_listener_pid(const char *path)
 {
-    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    struct ucred peer = {.pid = 0};
-    socklen_t size = sizeof peer;
+    struct ovnha_unixctl *ctl;
 
-    if (fd < 0) {
+    if (ovnha_unixctl_open(path, ovnha_now(), &ctl, NULL) != OVNHA_OK) {
         return 0;
     }
-    if (ovnha_unix_connect(fd, path) != 0 ||
-        getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) {
-        peer.pid = 0;
-    }
-    close(fd);
-    return peer.pid;
+    const pid_t pid = ovnha_unixctl_peer(ctl);
+
+    ovnha_unixctl_close(ctl);
+    return pid;
 }
 
 pid_t ovnha_cli_daemon_pid(const char *resource)

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "agent/state/record_file.h"
 #include "libovnha/base/patience.h"
 #include "progress.h"
 
@@ -17,16 +18,11 @@
 /* Returns 0 if it has none. */
 static pid_t first_child(pid_t pid)
 {
-    char path[64], text[16] = "";
+    char path[64], text[16];
 
     snprintf(path, sizeof path, "/proc/%d/task/%d/children", (int)pid, (int)pid);
-    FILE *file = fopen(path, "re");
-    const bool is_read = file && fgets(text, sizeof text, file);
-
-    if (file) {
-        fclose(file);
-    }
-    return is_read ? (pid_t)strtol(text, NULL, 10) : 0;
+    (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+    return (pid_t)strtol(text, NULL, 10);
 }
 
 /* A program in a container is a descendant of its launcher. */

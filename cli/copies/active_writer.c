@@ -272,11 +272,8 @@ static enum ovnha_result open_writer(struct ovnha_active_writer *writer,
 
 static void close_writer(struct ovnha_active_writer *writer)
 {
-    if (writer->relay.pid > 0) {
-        kill(writer->relay.pid, SIGKILL);
-        ovnha_child_end(&writer->relay);
-    }
-    ovnha_child_release(&writer->relay);
+    ovnha_child_kill(&writer->relay);
+    ovnha_child_end(&writer->relay);
     ovnha_cli_scratch_close(&writer->scratch);
 }
 

@@ -26,6 +26,7 @@
 #include "cli/view/listeners.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/subprocess.h"
+#include "libovnha/base/wait.h"
 
 #define ATTEMPT_MS 300
 #define TLS_MS     1000 /* a program's start, and the handshake */
@@ -311,9 +312,7 @@ void ovnha_cli_outage_end(struct ovnha_cli_outage *outage, int patience_ms, int 
 
     *result = (struct ovnha_cli_outage_result){.longest_ms = -1};
     if (write(outage->fd, &patience_ms, sizeof patience_ms) == sizeof patience_ms) {
-        while (poll(fds, 2, ovnha_deadline_left(deadline, ovnha_now())) < 0) {
-            /* By a signal that has nothing to say, or stop_fd says it. */
-        }
+        (void)wait_for_fds(fds, 2, deadline);
         if (!(fds[0].revents & POLLIN) ||
             read(outage->fd, result, sizeof *result) != sizeof *result) {
             *result = (struct ovnha_cli_outage_result){

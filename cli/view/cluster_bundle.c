@@ -105,11 +105,8 @@ void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster
 {
     const xmlNode *resources =
         ovnha_xml_child(ovnha_xml_find(cib, "configuration"), "resources");
-    const xmlNode *node = ovnha_xml_child(resources, "bundle");
+    const xmlNode *node = ovnha_xml_child_by_id(resources, "bundle", cluster->db->top);
 
-    while (node && !ovnha_xml_attribute_is(node, "id", cluster->db->top)) {
-        node = ovnha_xml_next(node);
-    }
     if (!node) {
         return;
     }

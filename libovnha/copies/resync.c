@@ -10,14 +10,12 @@
 #include "libovnha/base/hash.h"
 #include "libovnha/ovsdb/row_stream.h"
 
-static bool read_record(int fd, const struct ovnha_db_record *record,
+static bool read_record(const struct ovnha_db_record *record,
                         struct ovnha_record_info *info,
                         const struct ovnha_row_visitor *visitor)
 {
-    const struct ovnha_record_body body = {fd, (uint64_t)record->body,
-                                           (uint64_t)(record->end - record->body)};
-
-    return ovnha_row_stream_record(&body, info, visitor, INT64_MAX, NULL) == OVNHA_OK;
+    return ovnha_row_stream_record(&record->json, info, visitor, INT64_MAX, NULL) ==
+           OVNHA_OK;
 }
 
 /* A reset is {"_date": MS, TABLE: {UUID: null, ...}, ...}.  Any other record is rejected
@@ -64,9 +62,8 @@ bool ovnha_resync_next(struct ovnha_db_log *log, const char *root_table,
             .row = count_deletion, .aux = &d, .skip_columns = true};
         struct ovnha_record_info info;
 
-        if (last->offset > 0 && read_record(log->fd, last, NULL, &visitor) &&
-            d.has_root) {
-            (void)read_record(log->fd, last, &info, NULL);
+        if (last->offset > 0 && read_record(last, NULL, &visitor) && d.has_root) {
+            (void)read_record(last, &info, NULL);
             *resync = (struct ovnha_resync){.offset = last->offset,
                                             .rows = d.rows,
                                             .time = (time_t)(info.date / 1000)};
@@ -124,12 +121,12 @@ static bool has_all_rows(struct ovnha_db_log *log, off_t from,
 
     if (set.id && set.is_seen &&
         ovnha_db_log_read_header(log, resync->offset, &reset) == OVNHA_DB_LOG_OK) {
-        (void)read_record(log->fd, &reset, NULL, &visitor);
+        (void)read_record(&reset, NULL, &visitor);
         qsort(set.id, set.n, sizeof *set.id, compare_ids);
         set.n_seen = 0;
         set.is_sorted = true;
         while (next_record(log, &record) && record.offset < resync->offset) {
-            (void)read_record(log->fd, &record, NULL, &visitor);
+            (void)read_record(&record, NULL, &visitor);
         }
     }
     free(set.id);

@@ -257,26 +257,26 @@ static enum ovnha_result end_record(struct reader *r,
     return result;
 }
 
-static enum ovnha_result read_record(struct reader *r, int fd,
-                                     const struct ovnha_db_record *record,
-                                     struct ovnha_err *err)
+static enum ovnha_result
+read_record(struct reader *r, const struct ovnha_db_record *record, struct ovnha_err *err)
 {
-    const struct ovnha_record_body body = undo_record_body(fd, record);
     const ovnha_msec deadline = r->request->deadline;
     const bool was_loaded = is_loaded(r);
     struct ovnha_row_visitor visitor = {.row = store_row, .aux = r};
     enum ovnha_result result =
-        ovnha_row_stream_record(&body, &r->info, NULL, deadline, err);
+        ovnha_row_stream_record(&record->json, &r->info, NULL, deadline, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_row_replay_prepare(&r->replay, r->rows, &body, deadline, err);
+        result =
+            ovnha_row_replay_prepare(&r->replay, r->rows, &record->json, deadline, err);
     }
     if (result == OVNHA_OK && was_loaded && is_wanted(r)) {
         visitor.row = take_row;
         result = begin_transaction(r, record, false, err);
     }
-    result =
-        result ? result : ovnha_row_stream_record(&body, NULL, &visitor, deadline, err);
+    result = result
+                 ? result
+                 : ovnha_row_stream_record(&record->json, NULL, &visitor, deadline, err);
     return result || !is_loaded(r) ? result : end_record(r, record, was_loaded, err);
 }
 
@@ -318,7 +318,7 @@ static enum ovnha_result read_source(struct reader *r, const struct undo_source 
                 continue;
             }
         }
-        result = record.offset > 0 ? read_record(r, log.fd, &record, err) : OVNHA_OK;
+        result = record.offset > 0 ? read_record(r, &record, err) : OVNHA_OK;
     }
     if (result == OVNHA_ERR_PROTOCOL) {
         ovnha_err_wrap(err, "%s%s, record at offset %lld",

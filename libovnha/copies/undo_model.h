@@ -27,8 +27,6 @@ struct undo_sources {
     struct undo_source *source; /* oldest first; the last one is the server's file */
 };
 
-struct ovnha_record_body undo_record_body(int fd, const struct ovnha_db_record *record);
-
 /* Opens the files of the history that have the server's `schema`, from the last one that
  * begins before the window.  Close them whatever the result. */
 enum ovnha_result undo_sources_open(const struct ovnha_undo_request *request,

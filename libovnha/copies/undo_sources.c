@@ -32,13 +32,6 @@ struct search {
     bool is_done;
 };
 
-struct ovnha_record_body undo_record_body(int fd, const struct ovnha_db_record *record)
-{
-    return (struct ovnha_record_body){.fd = fd,
-                                      .offset = (uint64_t)record->body,
-                                      .length = (uint64_t)(record->end - record->body)};
-}
-
 static bool is_same_member(json_t *a, json_t *b, const char *key)
 {
     return strcmp(ovnha_json_string_or_empty(a, key),
@@ -59,10 +52,8 @@ static enum ovnha_result read_head(const struct search *search,
         ovnha_db_log_read(&log, first.end, &second) != OVNHA_DB_LOG_OK) {
         return OVNHA_ERR_PROTOCOL;
     }
-    const struct ovnha_record_body bodies[] = {undo_record_body(log.fd, &first),
-                                               undo_record_body(log.fd, &second)};
     enum ovnha_result result =
-        ovnha_row_stream_record_json(&bodies[0], &schema, deadline, NULL);
+        ovnha_row_stream_record_json(&first.json, &schema, deadline, NULL);
 
     if (result == OVNHA_OK && (!is_same_member(schema, search->schema, "version") ||
                                !is_same_member(schema, search->schema, "cksum"))) {
@@ -70,7 +61,7 @@ static enum ovnha_result read_head(const struct search *search,
     }
     json_decref(schema);
     result = result ? result
-                    : ovnha_row_stream_record(&bodies[1], &info, NULL, deadline, NULL);
+                    : ovnha_row_stream_record(&second.json, &info, NULL, deadline, NULL);
     if (result == OVNHA_OK) {
         source->begins = info.date;
         memcpy(source->sha1, second.sha1, sizeof source->sha1);

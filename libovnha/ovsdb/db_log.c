@@ -155,6 +155,8 @@ enum ovnha_db_log_status ovnha_db_log_read_header(struct ovnha_db_log *log, off_
         return OVNHA_DB_LOG_INCOMPLETE;
     }
     record->end = record->body + (off_t)header.length;
+    record->json =
+        (struct ovnha_record_body){log->fd, (uint64_t)record->body, header.length};
     return OVNHA_DB_LOG_OK;
 }
 

@@ -3,6 +3,7 @@
 #define OVNHA_OVSDB_DB_LOG_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <sys/types.h>
 
 #include <jansson.h>
@@ -46,11 +47,18 @@ enum ovnha_db_log_status ovnha_db_log_parse_header(const char *bytes, size_t n,
 /* Whether the file at 'path' can be read and starts like a Raft database. */
 bool ovnha_db_log_is_clustered(const char *path);
 
+/* The JSON text of a record.  Read with pread(2). */
+struct ovnha_record_body {
+    int fd;
+    uint64_t offset, length;
+};
+
 struct ovnha_db_record {
     off_t offset;                      /* of the header */
     off_t body;                        /* offset of the JSON */
     off_t end;                         /* offset of the next record */
     char sha1[OVNHA_DB_LOG_SHA1_SIZE]; /* in lowercase hexadecimal */
+    struct ovnha_record_body json;     /* for row_stream.h */
 };
 
 struct ovnha_db_log {

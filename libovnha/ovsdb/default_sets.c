@@ -98,11 +98,9 @@ static enum ovnha_result read_records(struct ovnha_db_log *log, struct check *c,
 
     while (result == OVNHA_OK &&
            ovnha_db_log_read_header(log, record.end, &record) == OVNHA_DB_LOG_OK) {
-        const struct ovnha_record_body body = {log->fd, (uint64_t)record.body,
-                                               (uint64_t)(record.end - record.body)};
-
         if (record.offset > 0 && mentions(log, &record, c->table)) {
-            result = ovnha_row_stream_record(&body, &c->info, &visitor, INT64_MAX, err);
+            result =
+                ovnha_row_stream_record(&record.json, &c->info, &visitor, INT64_MAX, err);
         }
     }
     if (result) {

@@ -33,12 +33,6 @@ struct ovnha_row_visitor {
  * From a record of a standalone database file (ovsdb(5)); row_stream_record.c.
  */
 
-/* The JSON text of a record, as db_log.h finds and verifies it.  Read with pread(2). */
-struct ovnha_record_body {
-    int fd;
-    uint64_t offset, length;
-};
-
 struct ovnha_record_info {
     bool is_diff;
     int64_t date;      /* milliseconds since the epoch; 0 if absent */

@@ -258,10 +258,7 @@ enum ovnha_result ovnha_row_stream_file(const char *path, ovnha_record_fn *visit
     }
     for (size_t i = 0; !result && record.end < log.size; i++) {
         if (ovnha_db_log_read(&log, record.end, &record) == OVNHA_DB_LOG_OK) {
-            const struct ovnha_record_body body = {log.fd, (uint64_t)record.body,
-                                                   (uint64_t)(record.end - record.body)};
-
-            result = visit(aux, i, &body, err);
+            result = visit(aux, i, &record.json, err);
         } else {
             result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
                                 "the file changed while it was being read");

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../base/no_memory.h"
 #include "json_nesting.h"
 
 void json_pull_init(struct json_pull *pull, json_pull_read_fn *read, void *aux,
@@ -19,8 +20,8 @@ void json_pull_init(struct json_pull *pull, json_pull_read_fn *read, void *aux,
 
 enum ovnha_result json_pull_finish(struct json_pull *pull)
 {
-    free(pull->text);
-    pull->text = NULL;
+    free(pull->text.bytes);
+    pull->text.bytes = NULL;
     return pull->result;
 }
 
@@ -73,23 +74,6 @@ static bool expect(struct json_pull *pull, char c)
     return json_pull_invalid(pull, what);
 }
 
-static void append(struct json_pull *pull, const char *bytes, size_t n)
-{
-    if (pull->text_size - pull->text_used <= n) {
-        const size_t size = (pull->text_used + n) / 2 * 3 + 1024;
-        char *text = realloc(pull->text, size);
-
-        if (!text) {
-            pull->result = ovnha_fail(pull->err, OVNHA_ERR_SYSTEM, "out of memory");
-            return;
-        }
-        pull->text = text;
-        pull->text_size = size;
-    }
-    memcpy(pull->text + pull->text_used, bytes, n);
-    pull->text_used += n;
-}
-
 /* Each of these advances to the end of the value or buffer; true at the value's end. */
 static bool scan_nested(struct json_pull *pull, struct json_nesting *state)
 {
@@ -129,13 +113,16 @@ static bool scan(struct json_pull *pull, bool keep)
     if (first <= 0 || (!nested && !strchr("-0123456789tfn", first))) {
         return json_pull_invalid(pull, "value expected");
     }
-    pull->text_used = 0;
+    pull->text.size = 0;
     while (!ended && fill(pull)) {
         const size_t start = pull->head;
 
         ended = nested ? scan_nested(pull, &nesting) : scan_literal(pull);
         if (keep) {
-            append(pull, pull->buffer + start, pull->head - start);
+            datum_buffer_put(&pull->text, pull->buffer + start, pull->head - start);
+        }
+        if (pull->text.out_of_memory) {
+            pull->result = ovnha_fail_memory(pull->err);
         }
     }
     return ended ? !pull->result : json_pull_invalid(pull, "unexpected end of input");
@@ -149,7 +136,8 @@ bool json_pull_skip(struct json_pull *pull)
 static json_t *parse(struct json_pull *pull)
 {
     json_error_t error;
-    json_t *value = json_loadb(pull->text, pull->text_used, JSON_DECODE_ANY, &error);
+    json_t *value =
+        json_loadb(pull->text.bytes, pull->text.size, JSON_DECODE_ANY, &error);
 
     if (!value) {
         json_pull_invalid(pull, error.text);
@@ -165,9 +153,9 @@ json_t *json_pull_value(struct json_pull *pull)
 json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part)
 {
     json_error_t error = {0};
-    json_t *value = scan(pull, true)
-                        ? ovnha_db_json_parse(pull->text, pull->text_used, part, &error)
-                        : NULL;
+    json_t *value = scan(pull, true) ? ovnha_db_json_parse(pull->text.bytes,
+                                                           pull->text.size, part, &error)
+                                     : NULL;
 
     if (!value) {
         json_pull_invalid(pull, error.text);
@@ -179,8 +167,8 @@ json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part)
  * are.  There is one key per row, so these bypass the parser. */
 static bool is_plain(const struct json_pull *pull)
 {
-    for (size_t i = 0; i < pull->text_used; i++) {
-        const unsigned char c = (unsigned char)pull->text[i];
+    for (size_t i = 0; i < pull->text.size; i++) {
+        const unsigned char c = (unsigned char)pull->text.bytes[i];
 
         if (c < ' ' || c > '~' || c == '\\') {
             return false;
@@ -194,12 +182,12 @@ static bool read_key(struct json_pull *pull, char key[JSON_PULL_KEY_SIZE])
     if (json_pull_peek(pull) != '"' || !scan(pull, true)) {
         return json_pull_invalid(pull, "member name expected");
     }
-    if (pull->text_used > JSON_PULL_KEY_SIZE) {
+    if (pull->text.size > JSON_PULL_KEY_SIZE) {
         return json_pull_invalid(pull, "member name too long");
     }
     if (is_plain(pull)) {
-        memcpy(key, pull->text + 1, pull->text_used - 2);
-        key[pull->text_used - 2] = '\0';
+        memcpy(key, pull->text.bytes + 1, pull->text.size - 2);
+        key[pull->text.size - 2] = '\0';
         return true;
     }
     json_t *name = parse(pull);

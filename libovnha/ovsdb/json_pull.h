@@ -8,6 +8,7 @@
 #include <jansson.h>
 #include <ovnha/err.h>
 
+#include "datum.h"
 #include "db_json.h"
 
 /* Internal: walks through a JSON text of any size.  The caller steps into the outer
@@ -29,9 +30,8 @@ struct json_pull {
     void *aux;
     struct ovnha_err *err;
     enum ovnha_result result;
-    size_t head, used; /* the unread part of `buffer` */
-    char *text;        /* the value that is being parsed */
-    size_t text_used, text_size;
+    size_t head, used;        /* the unread part of `buffer` */
+    struct datum_buffer text; /* the value that is being parsed */
     char buffer[32768];
 };
 

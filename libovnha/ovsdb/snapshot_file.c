@@ -118,7 +118,7 @@ static bool write_record(FILE *body, FILE *out)
 }
 
 struct records {
-    FILE *schema, *rows;
+    const struct ovnha_snapshot *snapshot;
     const char *path;
 };
 
@@ -128,8 +128,8 @@ static bool write_records(int fd, const void *aux)
     const int copy = dup(fd);
     FILE *out = copy >= 0 ? fdopen(copy, "w") : NULL;
     const bool written = out && ovnha_file_access_inherit(fd, records->path) == 0 &&
-                         write_record(records->schema, out) &&
-                         write_record(records->rows, out);
+                         ovnha_db_log_write(fd, records->snapshot->schema) &&
+                         write_record(records->snapshot->rows, out);
     const int errnum = errno;
 
     if (out) {
@@ -145,22 +145,14 @@ enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, const ch
                                        struct ovnha_err *err)
 {
     const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_ALL};
-    struct records records = {.rows = snapshot->rows, .path = path};
-    enum ovnha_result result = ovnha_spool_open(&records.schema, err);
+    const struct records records = {snapshot, path};
 
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    json_dumpf(snapshot->schema, records.schema, JSON_COMPACT);
-    fputc('\n', records.schema);
-    fprintf(records.rows, "%s\"_date\":%" PRId64 ",\"_comment\":\"%s\"}\n",
+    fprintf(snapshot->rows, "%s\"_date\":%" PRId64 ",\"_comment\":\"%s\"}\n",
             snapshot->table[0] ? "}," : "{", ovnha_wall_clock_ms(), snapshot->comment);
-    result = ovnha_spool_rewind(records.schema, err);
-    result = result ? result : ovnha_spool_rewind(records.rows, err);
+    const enum ovnha_result result = ovnha_spool_rewind(snapshot->rows, err);
     const int errnum =
         result ? 0 : ovnha_atomic_file_replace(&file, write_records, &records);
 
-    fclose(records.schema);
     return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path) : result;
 }
 

@@ -243,8 +243,8 @@ enum ovnha_result ovnha_salvage_apply(struct salvage *s, const char *method,
                  ? ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory")
                  : ovnha_weak_refs_remove(method, s->server_schema, NULL, deadline, err);
     if (result == OVNHA_OK) {
-        result = ovnha_row_stream_transact_spool(method, s->database->schema, t.spool,
-                                                 t.n, &visitor, deadline, err);
+        result = ovnha_row_stream_transact_after(method, s->database->schema, NULL,
+                                                 t.spool, t.n, &visitor, deadline, err);
     }
     fclose(t.spool);
     return result == OVNHA_ERR_REFUSED && err && is_concurrent_change(err->text)

@@ -30,15 +30,6 @@ static enum ovnha_result connect_with(connector *attempt, const char *target,
     return result;
 }
 
-static enum ovnha_result jsonrpc_connect_patiently(const char *method,
-                                                   const struct ovnha_patience *patience,
-                                                   ovnha_msec deadline,
-                                                   struct jsonrpc_socket *sock,
-                                                   struct ovnha_err *err)
-{
-    return connect_with(jsonrpc_connect, method, patience, deadline, sock, err);
-}
-
 enum ovnha_result ovnha_ovsdb_open_patiently(const char *method,
                                              const struct ovnha_patience *patience,
                                              ovnha_msec deadline, struct ovnha_ovsdb **db,
@@ -46,7 +37,7 @@ enum ovnha_result ovnha_ovsdb_open_patiently(const char *method,
 {
     *db = calloc(1, sizeof **db);
     const enum ovnha_result result =
-        *db ? jsonrpc_connect_patiently(method, patience, deadline, &(*db)->sock, err)
+        *db ? connect_with(jsonrpc_connect, method, patience, deadline, &(*db)->sock, err)
             : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 
     if (result != OVNHA_OK) {

@@ -77,16 +77,9 @@ enum ovnha_result ovnha_row_stream_transact(const char *method, const char *data
                                             ovnha_msec deadline,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Runs a transaction of any size without selects.  `operations` is a spool (spool.h) to
- * which `n` operations were written, each preceded by a comma. */
-enum ovnha_result ovnha_row_stream_transact_spool(const char *method,
-                                                  const char *database, FILE *operations,
-                                                  size_t n,
-                                                  const struct ovnha_row_visitor *visitor,
-                                                  ovnha_msec deadline,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The same, preceded by `first` (a borrowed array, or NULL), which may have selects. */
+/* Runs a transaction of any size.  It begins with `first` (a borrowed array, or NULL),
+ * which may have selects.  `operations` is a spool (spool.h), or NULL, to which `n`
+ * further operations without selects were written, each preceded by a comma. */
 enum ovnha_result ovnha_row_stream_transact_after(const char *method,
                                                   const char *database, json_t *first,
                                                   FILE *operations, size_t n,

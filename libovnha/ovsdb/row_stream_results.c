@@ -204,54 +204,6 @@ static pid_t peer_pid(int fd)
     return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
 }
 
-static enum ovnha_result transact(struct exchange *x, const char *method,
-                                  const char *database, FILE *spool,
-                                  struct ovnha_err *err)
-{
-    enum ovnha_result result =
-        jsonrpc_connect(method, ovnha_wait_deadline(x->deadline), &x->sock, err);
-
-    if (result) {
-        return result;
-    }
-    if (x->deadline == OVNHA_NO_DEADLINE) {
-        x->sock.patience.pid = peer_pid(x->sock.fd);
-    }
-    json_t *params = make_params(database, x->operations);
-
-    result = send_request(x, params, spool, err);
-    json_decref(params);
-    if (!result) {
-        json_pull_init(&x->pull, read_input, x, err);
-        while (!read_message(x) && !x->pull.result) {
-        }
-        result = finish(x, err);
-    }
-    jsonrpc_close(&x->sock);
-    return result;
-}
-
-enum ovnha_result ovnha_row_stream_transact(const char *method, const char *database,
-                                            json_t *operations,
-                                            const struct ovnha_row_visitor *visitor,
-                                            ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct exchange x = {.operations = operations,
-                         .n_operations = json_array_size(operations),
-                         .visitor = visitor,
-                         .deadline = deadline};
-
-    return transact(&x, method, database, NULL, err);
-}
-
-enum ovnha_result ovnha_row_stream_transact_spool(
-    const char *method, const char *database, FILE *operations, size_t n,
-    const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err)
-{
-    return ovnha_row_stream_transact_after(method, database, NULL, operations, n, visitor,
-                                           deadline, err);
-}
-
 enum ovnha_result ovnha_row_stream_transact_after(
     const char *method, const char *database, json_t *first, FILE *operations, size_t n,
     const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err)
@@ -260,9 +212,38 @@ enum ovnha_result ovnha_row_stream_transact_after(
                          .n_operations = json_array_size(first) + n,
                          .visitor = visitor,
                          .deadline = deadline};
-    const enum ovnha_result result = ovnha_spool_rewind(operations, err);
+    enum ovnha_result result =
+        operations ? ovnha_spool_rewind(operations, err) : OVNHA_OK;
 
-    return result ? result : transact(&x, method, database, operations, err);
+    result = result
+                 ? result
+                 : jsonrpc_connect(method, ovnha_wait_deadline(deadline), &x.sock, err);
+    if (result) {
+        return result;
+    }
+    if (deadline == OVNHA_NO_DEADLINE) {
+        x.sock.patience.pid = peer_pid(x.sock.fd);
+    }
+    json_t *params = make_params(database, first);
+    result = send_request(&x, params, operations, err);
+    json_decref(params);
+    if (!result) {
+        json_pull_init(&x.pull, read_input, &x, err);
+        while (!read_message(&x) && !x.pull.result) {
+        }
+        result = finish(&x, err);
+    }
+    jsonrpc_close(&x.sock);
+    return result;
+}
+
+enum ovnha_result ovnha_row_stream_transact(const char *method, const char *database,
+                                            json_t *operations,
+                                            const struct ovnha_row_visitor *visitor,
+                                            ovnha_msec deadline, struct ovnha_err *err)
+{
+    return ovnha_row_stream_transact_after(method, database, operations, NULL, 0, visitor,
+                                           deadline, err);
 }
 
 #define QUERY_WORDS_MAX 16

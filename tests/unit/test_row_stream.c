@@ -228,8 +228,8 @@ static void a_transaction_is_sent_from_a_spool(void **state)
     assert_int_equal(fstat(fileno(spool), &status), 0);
     assert_int_equal(status.st_nlink, 0); /* a killed process leaves nothing behind */
     fputs(quoted("," OPERATIONS), spool);
-    assert_int_equal(ovnha_row_stream_transact_spool(method_of(*state), "D", spool, 2,
-                                                     &visitor, generous(), &err),
+    assert_int_equal(ovnha_row_stream_transact_after(method_of(*state), "D", NULL, spool,
+                                                     2, &visitor, generous(), &err),
                      OVNHA_OK);
     assert_json(visitor.aux, "[{},{'count':1}]");
     fclose(spool);
@@ -242,8 +242,8 @@ static void a_spool_that_could_not_be_written_is_not_sent(void **state)
 
     assert_non_null(spool);
     fputs(quoted("," OPERATIONS), spool);
-    assert_int_equal(ovnha_row_stream_transact_spool(method_of(*state), "D", spool, 2,
-                                                     NULL, shortly(), &err),
+    assert_int_equal(ovnha_row_stream_transact_after(method_of(*state), "D", NULL, spool,
+                                                     2, NULL, shortly(), &err),
                      OVNHA_ERR_SYSTEM);
     fclose(spool);
 }

@@ -3,6 +3,7 @@
 #define LIBOVNHA_BASE_JSON_MEMBER_H
 
 #include <stdbool.h>
+#include <string.h>
 
 #include <jansson.h>
 
@@ -20,6 +21,23 @@ static inline const char *ovnha_json_string_or_empty(const json_t *object,
     const char *text = ovnha_json_string(object, key);
 
     return text ? text : "";
+}
+
+/* The value of `key` in an OVSDB map of strings (RFC 7047, 5.1), or NULL. */
+static inline const char *ovnha_json_map_value(const json_t *map, const char *key)
+{
+    json_t *pair;
+    size_t i;
+
+    json_array_foreach(json_array_get(map, 1), i, pair)
+    {
+        const char *name = json_string_value(json_array_get(pair, 0));
+
+        if (name && strcmp(name, key) == 0) {
+            return json_string_value(json_array_get(pair, 1));
+        }
+    }
+    return NULL;
 }
 
 static inline bool ovnha_json_contains(const json_t *array, const json_t *value)

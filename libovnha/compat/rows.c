@@ -10,6 +10,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "../base/json_member.h"
 #include "../rules/row_owner.h"
 
 static void want(struct ovnha_row_wanted *wanted, const struct ovnha_facts *facts,
@@ -107,7 +108,7 @@ static bool covered_by_other(json_t *connections, const struct ovnha_row_wanted 
 
 static bool has_dscp(json_t *row, const char *dscp)
 {
-    const char *has = ovnha_rows_map_value(json_object_get(row, "other_config"), "dscp");
+    const char *has = ovnha_json_map_value(json_object_get(row, "other_config"), "dscp");
 
     return !dscp || (has && strcmp(has, dscp) == 0);
 }

@@ -105,10 +105,7 @@ static void write_atom(const struct writer *w, FILE *out, json_t *atom)
     } else if (json_is_array(atom)) {
         fputs(json_string_value(json_array_get(atom, 1)), out);
     } else {
-        char *text = json_dumps(atom, JSON_ENCODE_ANY | JSON_COMPACT);
-
-        fputs(text ? text : "", out);
-        free(text);
+        json_dumpf(atom, out, JSON_ENCODE_ANY | JSON_COMPACT);
     }
 }
 

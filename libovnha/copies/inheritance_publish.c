@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "libovnha/base/hash.h"
+#include "libovnha/base/json_member.h"
 #include "salvage_model.h"
 
 #define KEY_SIZE (OVNHA_NODE_SIZE + 32)
@@ -43,18 +44,9 @@ static enum ovnha_result transact(const struct ovnha_inheritance_request *reques
 static const char *find_value(json_t *results, const char *column, const char *key)
 {
     json_t *row = json_array_get(json_object_get(json_array_get(results, 0), "rows"), 0);
-    json_t *pair;
-    size_t i;
+    const char *value = ovnha_json_map_value(json_object_get(row, column), key);
 
-    json_array_foreach(json_array_get(json_object_get(row, column), 1), i, pair)
-    {
-        const char *name = json_string_value(json_array_get(pair, 0));
-
-        if (name && strcmp(name, key) == 0 && json_is_string(json_array_get(pair, 1))) {
-            return json_string_value(json_array_get(pair, 1));
-        }
-    }
-    return "";
+    return value ? value : "";
 }
 
 /* A node's name can be long, and can contain the list's separators. */

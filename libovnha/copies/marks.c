@@ -9,6 +9,7 @@
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
+#include "../base/json_member.h"
 #include "content.h"
 
 #define KEY_SIZE (2 * OVNHA_NODE_SIZE + 32)
@@ -31,22 +32,14 @@ static void read_key(const struct ovnha_database *database, const char *resource
                      const char *what, const char *node, json_t *results, char *value,
                      size_t size)
 {
-    json_t *rows = json_object_get(json_array_get(results, 0), "rows"), *pair;
+    json_t *rows = json_object_get(json_array_get(results, 0), "rows");
     json_t *map = json_object_get(json_array_get(rows, 0), database->marker_column);
     char key[KEY_SIZE];
-    size_t i;
 
-    value[0] = '\0';
     name_key(resource, what, node, key);
-    json_array_foreach(json_array_get(map, 1), i, pair)
-    {
-        const char *name = json_string_value(json_array_get(pair, 0));
-        const char *text = json_string_value(json_array_get(pair, 1));
-
-        if (name && text && strcmp(name, key) == 0 &&
-            !ovnha_text_copy(value, size, text)) {
-            value[0] = '\0';
-        }
+    const char *text = ovnha_json_map_value(map, key);
+    if (!text || !ovnha_text_copy(value, size, text)) {
+        value[0] = '\0';
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../base/json_member.h"
 #include "../base/spool.h"
 #include "../ovsdb/weak_refs.h"
 
@@ -130,19 +131,12 @@ static json_t *replacement(struct salvage *s, const struct salvage_change *first
                            json_t *removed, json_t *added)
 {
     json_t *cells = salvage_server_cells(s, salvage_present(first->row));
-    json_t *elements = json_copy(added), *element, *gone;
+    json_t *elements = json_copy(added), *element;
     const char *key;
-    size_t i;
 
     json_object_foreach(json_object_get(cells, first->column->name), key, element)
     {
-        bool stays = true;
-
-        json_array_foreach(removed, i, gone)
-        {
-            stays = stays && !json_equal(element, gone);
-        }
-        if (stays) {
+        if (!ovnha_json_contains(removed, element)) {
             json_array_append(elements, element);
         }
     }

@@ -23,7 +23,7 @@ static const char *or_empty(const char *text)
 
 const char *ovnha_connection_key(json_t *row, const char *column, const char *key)
 {
-    return or_empty(ovnha_rows_map_value(json_object_get(row, column), key));
+    return or_empty(ovnha_json_map_value(json_object_get(row, column), key));
 }
 
 static const char *external_id(json_t *row, const char *key)

@@ -4,25 +4,11 @@
 
 #include <string.h>
 
-const char *ovnha_rows_map_value(json_t *map, const char *key)
-{
-    json_t *pair;
-    size_t i;
-
-    json_array_foreach(json_array_get(map, 1), i, pair)
-    {
-        const char *name = json_string_value(json_array_get(pair, 0));
-
-        if (name && strcmp(name, key) == 0) {
-            return json_string_value(json_array_get(pair, 1));
-        }
-    }
-    return NULL;
-}
+#include "../base/json_member.h"
 
 const char *ovnha_rows_owner(json_t *row)
 {
-    return ovnha_rows_map_value(json_object_get(row, "external_ids"),
+    return ovnha_json_map_value(json_object_get(row, "external_ids"),
                                 OVNHA_ROWS_OWNER_KEY);
 }
 

@@ -4,9 +4,6 @@
 
 #include <ovnha/rows.h>
 
-/* The value of `key` in an OVSDB map of strings, or NULL. */
-const char *ovnha_rows_map_value(json_t *map, const char *key);
-
 /* The value of OVNHA_ROWS_OWNER_KEY in the row's external_ids, or NULL. */
 const char *ovnha_rows_owner(json_t *row);
 

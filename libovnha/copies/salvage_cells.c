@@ -81,6 +81,25 @@ void salvage_drop_fragments(struct salvage_row *row)
     row->first = row->last = NULL;
 }
 
+json_t *salvage_stored_values(struct salvage *s, const struct ovnha_row_store *store,
+                              const struct salvage_row *row)
+{
+    json_t *values;
+
+    s->out_of_memory |= ovnha_row_store_get(store, row->table->name, row->uuid, &values,
+                                            NULL) != OVNHA_OK;
+    return values;
+}
+
+json_t *salvage_member(struct salvage *s, json_t *parent, const char *key)
+{
+    if (!json_object_get(parent, key) &&
+        json_object_set_new_nocheck(parent, key, json_object()) != 0) {
+        s->out_of_memory = true;
+    }
+    return json_object_get(parent, key);
+}
+
 struct salvage_row *salvage_present(struct salvage_row *row)
 {
     return !row->on_server && row->twin ? row->twin : row;
@@ -198,13 +217,10 @@ static json_t *split_server_value(struct salvage *s, const struct salvage_column
 
 json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
 {
-    json_t *cells = json_object(), *values = NULL;
+    json_t *cells = json_object();
+    json_t *values =
+        row->on_server && has_time(s) ? salvage_stored_values(s, s->server, row) : NULL;
 
-    if (row->on_server && has_time(s) &&
-        ovnha_row_store_get(s->server, row->table->name, row->uuid, &values, NULL) !=
-            OVNHA_OK) {
-        s->out_of_memory = true;
-    }
     SALVAGE_FOREACH_COLUMN(column, row->table)
     {
         if (values && !column->ignored) {
@@ -244,28 +260,15 @@ static void set_cell(struct replay *r, const struct salvage_column *column, json
     }
 }
 
-static bool is_only(json_t *cells, json_t *element)
-{
-    if (!element) {
-        return json_object_size(cells) == 0;
-    }
-    return json_object_size(cells) == 1 &&
-           json_equal(json_object_iter_value(json_object_iter(cells)), element);
-}
-
 /* ovsdb(5): in a diff, an element that is already there removes it. */
 static void apply_value(struct replay *r, const struct salvage_column *column,
                         json_t *value, bool is_diff)
 {
-    json_t *cells = json_object_get(r->cells, column->name), *element;
+    json_t *cells = salvage_member(r->s, r->cells, column->name), *element;
     json_t *given = split(r->s, column, value);
     const char *key;
     void *next;
 
-    if (!cells) {
-        json_object_set_new_nocheck(r->cells, column->name, json_object());
-        cells = json_object_get(r->cells, column->name);
-    }
     is_diff = is_diff && !column->diff_is_value;
     json_object_foreach_safe(is_diff ? NULL : cells, next, key, element)
     {
@@ -404,7 +407,9 @@ bool salvage_is_default(const struct salvage_column *column, json_t *cells)
 {
     json_t *own = json_object_get(cells, column->name);
 
-    return json_object_size(own) == 0 || is_only(own, column->omitted);
+    return json_object_size(own) == 0 ||
+           (json_object_size(own) == 1 &&
+            json_equal(json_object_iter_value(json_object_iter(own)), column->omitted));
 }
 
 json_t *salvage_row_value(const struct salvage_table *table, json_t *cells,

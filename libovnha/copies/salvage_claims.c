@@ -211,12 +211,8 @@ static json_t *find_server_keys(const struct scope *scope, const struct salvage_
                                 json_t *cells)
 {
     const char *column = scope->rule->allocated;
-    json_t *values = NULL;
-
-    if (column && ovnha_row_store_get(scope->s->server, row->table->name, row->uuid,
-                                      &values, NULL) != OVNHA_OK) {
-        scope->s->out_of_memory = true;
-    }
+    json_t *values =
+        column ? salvage_stored_values(scope->s, scope->s->server, row) : NULL;
     json_t *keys = find_keys(scope->rule, cells, ovnha_json_string(values, column));
 
     json_decref(values);

@@ -10,11 +10,6 @@ struct history {
     json_t *now, *cells;
 };
 
-static bool is_same(json_t *a, json_t *b)
-{
-    return a == b || json_equal(a, b);
-}
-
 static void observe(void *aux, const struct salvage_column *column, const char *key,
                     json_t *before, json_t *after, uint32_t time)
 {
@@ -23,17 +18,14 @@ static void observe(void *aux, const struct salvage_column *column, const char *
     if (time <= h->s->bounds.base) {
         return;
     }
-    if (!json_object_get(h->cells, column->name)) {
-        json_object_set_new(h->cells, column->name, json_object());
-    }
-    json_t *cells = json_object_get(h->cells, column->name);
+    json_t *cells = salvage_member(h->s, h->cells, column->name);
     json_t *now = json_object_get(json_object_get(h->now, column->name), key);
     json_t *entry = json_object_get(cells, key);
     json_int_t seen = entry ? json_integer_value(json_array_get(entry, 1)) : -1;
 
-    if (!entry && time > h->row->born && is_same(before, now)) {
+    if (!entry && time > h->row->born && is_same_value(before, now)) {
         seen = h->s->bounds.base;
-    } else if (seen < 0 && is_same(after, now)) {
+    } else if (seen < 0 && is_same_value(after, now)) {
         seen = time;
     }
     if (json_object_set_new_nocheck(cells, key,

@@ -207,6 +207,13 @@ bool salvage_add_fragment(struct salvage *s, struct salvage_row *row, json_t *va
                           const struct salvage_fragment *kind);
 void salvage_drop_fragments(struct salvage_row *row);
 
+/* The row's values in `store`, or NULL. */
+json_t *salvage_stored_values(struct salvage *s, const struct ovnha_row_store *store,
+                              const struct salvage_row *row);
+
+/* The object `key` of `parent`, which is added if it is missing; borrowed. */
+json_t *salvage_member(struct salvage *s, json_t *parent, const char *key);
+
 /* The row itself, or the one that stands for it on the server. */
 struct salvage_row *salvage_present(struct salvage_row *row);
 
@@ -365,6 +372,13 @@ json_t *salvage_name(const struct salvage_table *table, json_t *cells);
 void salvage_describe(struct salvage *s, const char *prefix, FILE *out);
 
 #pragma GCC visibility pop
+
+/* Like json_equal(), but two absent values are the same. */
+static inline bool is_same_value(json_t *a, json_t *b)
+{
+    return a == b || json_equal(a, b);
+}
+
 static inline json_t *cell_of(json_t *cells, const struct salvage_column *column,
                               const char *key)
 {

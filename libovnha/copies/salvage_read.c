@@ -116,17 +116,14 @@ static bool is_unique_marker(const char *key)
 
 static json_t *server_markers(struct salvage *s)
 {
-    json_t *markers = json_object(), *values = NULL, *pair;
+    json_t *markers = json_object(), *pair;
     const struct salvage_row *row = s->rows;
     size_t i;
 
     while (row && !row->table->is_global) {
         row = row->next;
     }
-    if (row && ovnha_row_store_get(s->server, row->table->name, row->uuid, &values,
-                                   NULL) != OVNHA_OK) {
-        s->out_of_memory = true;
-    }
+    json_t *values = row ? salvage_stored_values(s, s->server, row) : NULL;
     json_array_foreach(marker_pairs(s, values), i, pair)
     {
         const char *key = json_string_value(json_array_get(pair, 0));

@@ -40,21 +40,6 @@ static json_t *element_of(json_t *pair, size_t i)
     return json_is_null(json_array_get(pair, i)) ? NULL : json_array_get(pair, i);
 }
 
-static bool is_same(json_t *a, json_t *b)
-{
-    return a == b || json_equal(a, b);
-}
-
-/* The object `key` of `parent`, which is added if it is missing. */
-static json_t *member(struct walk *w, json_t *parent, const char *key)
-{
-    if (!json_object_get(parent, key) &&
-        json_object_set_new_nocheck(parent, key, json_object()) != 0) {
-        w->s->out_of_memory = true;
-    }
-    return json_object_get(parent, key);
-}
-
 /*
  * Runs.
  */
@@ -82,7 +67,8 @@ static struct existence find_existence(const struct walk *w)
 static void extend_run(struct walk *w, json_t *run, const char *key, json_t *before,
                        json_t *after)
 {
-    json_t *cells = member(w, run, "cells"), *pair = json_object_get(cells, key);
+    json_t *cells = salvage_member(w->s, run, "cells"),
+           *pair = json_object_get(cells, key);
 
     pair = json_pack("[O?,O?]", pair ? element_of(pair, 0) : before, after);
     w->s->out_of_memory |= json_object_set_new_nocheck(cells, key, pair) != 0;
@@ -114,8 +100,9 @@ static void observe(void *aux, const struct salvage_column *column, const char *
         if (json_object_get(run, "overwritten")) {
             json_object_clear(run);
         }
-        extend_run(w, member(w, member(w, w->runs, column->name), value), key, before,
-                   after);
+        extend_run(
+            w, salvage_member(w->s, salvage_member(w->s, w->runs, column->name), value),
+            key, before, after);
         return;
     }
     if (salvage_is_derived(column, w->last)) {
@@ -137,7 +124,7 @@ static bool has_effect(json_t *run)
 
     json_object_foreach(json_object_get(run, "cells"), key, pair)
     {
-        if (!is_same(element_of(pair, 0), element_of(pair, 1))) {
+        if (!is_same_value(element_of(pair, 0), element_of(pair, 1))) {
             return true;
         }
     }
@@ -151,7 +138,7 @@ static bool has_effect(json_t *run)
 static void set_target(struct walk *w, const struct salvage_column *column,
                        const char *key, json_t *element)
 {
-    json_t *cells = member(w, w->target, column->name);
+    json_t *cells = salvage_member(w->s, w->target, column->name);
 
     if (element) {
         w->s->out_of_memory |= json_object_set_nocheck(cells, key, element) != 0;
@@ -165,11 +152,11 @@ static enum salvage_conflict find_conflict(const struct walk *w,
                                            const struct salvage_column *column,
                                            const char *value, json_t *run)
 {
-    const bool is_current =
-        column->is_whole
-            ? is_same(json_object_get(w->now, column->name),
-                      json_object_get(w->last, column->name))
-            : is_same(cell_of(w->now, column, value), cell_of(w->last, column, value));
+    const bool is_current = column->is_whole
+                                ? is_same_value(json_object_get(w->now, column->name),
+                                                json_object_get(w->last, column->name))
+                                : is_same_value(cell_of(w->now, column, value),
+                                                cell_of(w->last, column, value));
 
     return is_current && !json_object_get(run, "overwritten") ? SALVAGE_NO_CONFLICT
                                                               : SALVAGE_CHANGED;
@@ -196,7 +183,7 @@ static void revert_run(struct walk *w, const struct salvage_column *column,
         if (!conflict || (w->s->request->force && !is_restored)) {
             set_target(w, column, key, c.saved);
         }
-        if (!is_restored && !is_same(c.saved, c.now)) {
+        if (!is_restored && !is_same_value(c.saved, c.now)) {
             c.to = salvage_target(w->s, column, c.saved);
             c.from = salvage_target(w->s, column, c.now);
             salvage_add_update(w->s, &c);

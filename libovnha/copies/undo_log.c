@@ -73,13 +73,7 @@ static enum ovnha_result begin_transaction(struct reader *r,
 /* The row as it was before the current transaction; a new reference, or NULL. */
 static json_t *old_values(struct reader *r, const struct salvage_row *row)
 {
-    json_t *values = NULL;
-
-    if (ovnha_row_store_get(r->before ? r->before : r->rows, row->table->name, row->uuid,
-                            &values, NULL) != OVNHA_OK) {
-        r->s->out_of_memory = true;
-    }
-    return values;
+    return salvage_stored_values(r->s, r->before ? r->before : r->rows, row);
 }
 
 static void add_origin(struct reader *r, struct salvage_row *row)

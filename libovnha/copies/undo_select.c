@@ -17,21 +17,15 @@ struct survey {
     uint32_t last_time; /* the last of those */
 };
 
-static enum ovnha_owner key_owner(const struct salvage *s, const struct salvage_row *row,
-                                  const struct salvage_column *column, const char *key)
-{
-    return column->is_map
-               ? ovnha_key_owner(s->database, row->table->name, column->name, key)
-               : OVNHA_OWNER_USER;
-}
-
 /* A key that ovn-northd generates when it is missing is never removed again. */
 bool undo_is_daemons_change(const struct salvage *s, const struct salvage_row *row,
                             const struct salvage_column *column, const char *key,
                             json_t *before, json_t *after)
 {
     return salvage_is_daemons_cell(s, row, column, key, before ? before : after) ||
-           (!before && key_owner(s, row, column, key) == OVNHA_OWNER_EITHER);
+           (!before && column->is_map &&
+            ovnha_key_owner(s->database, row->table->name, column->name, key) ==
+                OVNHA_OWNER_EITHER);
 }
 
 static void observe(void *aux, const struct salvage_column *column, const char *key,

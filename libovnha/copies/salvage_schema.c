@@ -5,15 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../ovsdb/datum.h"
 #include "../ovsdb/ownership.h"
 #include "../base/json_member.h"
-
-/* A column type (RFC 7047, 3.2), with its abbreviations expanded. */
-struct type {
-    const char *key, *value; /* atomic types; `value` is NULL except for maps */
-    const char *ref_table;
-    bool is_weak, is_required, is_single;
-};
 
 void *salvage_alloc(struct salvage *s, size_t size)
 {
@@ -23,83 +17,58 @@ void *salvage_alloc(struct salvage *s, size_t size)
     return memory;
 }
 
-static const char *read_base_type(json_t *base, struct type *type)
+/* An invalid type has no default element.  A row with such a column is refused. */
+static struct datum_type read_type(json_t *column)
 {
-    const char *table = ovnha_json_string(base, "refTable");
-    const char *strength = ovnha_json_string(base, "refType");
+    struct datum_type type;
 
-    if (table) {
-        type->ref_table = table;
-        type->is_weak = strength && strcmp(strength, "weak") == 0;
+    if (!datum_type_parse(json_object_get(column, "type"), &type)) {
+        type.min = 0;
     }
-    return json_string_value(json_is_object(base) ? json_object_get(base, "type") : base);
-}
-
-static struct type read_type(json_t *column)
-{
-    json_t *json = json_object_get(column, "type");
-    json_t *min = json_object_get(json, "min"), *max = json_object_get(json, "max");
-    struct type type = {.is_required = !min || json_integer_value(min) > 0,
-                        .is_single = !max || json_integer_value(max) == 1};
-
-    type.value = read_base_type(json_object_get(json, "value"), &type);
-    type.key =
-        read_base_type(json_is_object(json) ? json_object_get(json, "key") : json, &type);
-    type.key = type.key ? type.key : "";
     return type;
 }
 
-static json_t *default_atom(const char *type)
+/* The base type (RFC 7047, 3.2) of the column's key or value that refers to a table. */
+static json_t *find_reference(json_t *column)
 {
-    return strcmp(type, "integer") == 0   ? json_integer(0)
-           : strcmp(type, "real") == 0    ? json_real(0)
-           : strcmp(type, "boolean") == 0 ? json_false()
-           : strcmp(type, "uuid") == 0
-               ? json_pack("[s,s]", "uuid", "00000000-0000-0000-0000-000000000000")
-               : json_string("");
-}
+    json_t *type = json_object_get(column, "type"), *key = json_object_get(type, "key");
 
-static json_t *default_element(const struct type *type)
-{
-    if (!type->is_required) {
-        return NULL;
-    }
-    return type->value
-               ? json_pack("[o,o]", default_atom(type->key), default_atom(type->value))
-               : default_atom(type->key);
+    return ovnha_json_string(key, "refTable") ? key : json_object_get(type, "value");
 }
 
 static void read_column(struct salvage *s, struct salvage_table *table, const char *name,
                         json_t *in_file, json_t *on_server)
 {
     struct salvage_column *column = &table->columns[table->n_columns];
-    const struct type file = read_type(in_file);
-    const struct type server = on_server ? read_type(on_server) : file;
-    struct salvage_table *target =
-        server.ref_table ? salvage_table(s, server.ref_table) : NULL;
+    const struct datum_type file = read_type(in_file);
+    const struct datum_type server = on_server ? read_type(on_server) : file;
+    json_t *reference = find_reference(on_server ? on_server : in_file);
+    const char *ref_table = ovnha_json_string(reference, "refTable");
+    struct salvage_table *target = ref_table ? salvage_table(s, ref_table) : NULL;
 
     *column = (struct salvage_column){
         .name = name,
         .index = table->n_columns++,
-        .initial = default_element(&file),
-        .omitted = default_element(&server),
+        .initial = datum_default_element(&file),
+        .omitted = datum_default_element(&server),
         .derived_from = ovnha_column_derived_from(table->name, name),
         .known = on_server != NULL,
         .ignored = ovnha_column_is_derived(s->database, table->name, name) ||
                    json_is_true(json_object_get(in_file, "ephemeral")) ||
                    json_is_true(json_object_get(on_server, "ephemeral")),
-        .is_map = file.value != NULL,
-        .is_scalar = !file.value && file.is_single && server.is_single,
-        .diff_is_value = file.is_single,
-        .has_real_key = strcmp(file.key, "real") == 0,
-        .has_real_value = file.value && strcmp(file.value, "real") == 0,
+        .is_map = file.value != DATUM_NONE,
+        .is_scalar = file.value == DATUM_NONE && file.max == 1 && server.max == 1,
+        .diff_is_value = file.max == 1,
+        .has_real_key = file.key == DATUM_REAL,
+        .has_real_value = file.value == DATUM_REAL,
         .is_reference = target != NULL,
-        .is_weak = server.is_weak,
+        .is_weak = ref_table &&
+                   strcmp(ovnha_json_string_or_empty(reference, "refType"), "weak") == 0,
         .target = target,
     };
     column->is_whole = !column->is_map && !column->is_scalar && !column->is_reference &&
                        !table->merges_sets;
-    if (target && !server.is_weak) {
+    if (target && !column->is_weak) {
         target->is_referenced = true;
     }
     /* In a database that daemons fill, users own only the global row's references. */

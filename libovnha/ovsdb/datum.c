@@ -418,6 +418,11 @@ static json_t *unpack_element(const struct datum_type *type, const char *bytes)
                            unpack_atom(type->value, bytes + atom_size(type->key, bytes)));
 }
 
+json_t *datum_default_element(const struct datum_type *type)
+{
+    return type->min > 0 ? unpack_element(type, datum_default(type).bytes) : NULL;
+}
+
 json_t *datum_unpack(const struct datum_type *type, struct datum datum)
 {
     if (type->value == DATUM_NONE && count(type, datum) == 1) {

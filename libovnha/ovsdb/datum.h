@@ -66,6 +66,9 @@ bool datum_pack(const struct datum_type *type, json_t *json, struct datum_buffer
 void datum_apply_diff(const struct datum_type *type, struct datum old, struct datum diff,
                       struct datum_buffer *out);
 
+/* The atom or pair in the default value, as a new reference; NULL if that is empty. */
+json_t *datum_default_element(const struct datum_type *type);
+
 /* A new reference; NULL if out of memory. */
 json_t *datum_unpack(const struct datum_type *type, struct datum datum);
 

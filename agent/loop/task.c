@@ -67,11 +67,16 @@ static int32_t on_hangup(int32_t fd, int32_t events, void *aux)
     return 0;
 }
 
-enum ovnha_result ovnha_task_watch(struct ovnha_task *task, qb_loop_t *loop,
-                                   enum qb_loop_priority priority,
-                                   void (*ended)(void *aux), void *aux,
-                                   struct ovnha_err *err)
+enum ovnha_result
+ovnha_task_start_watched(struct ovnha_task *task, const struct ovnha_task_class *class,
+                         void *aux, qb_loop_t *loop, enum qb_loop_priority priority,
+                         void (*ended)(void *aux), struct ovnha_err *err)
 {
+    const enum ovnha_result result = ovnha_task_start(task, class, aux, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
     if (qb_loop_poll_add(loop, priority, task->child.fd, POLLIN, task, on_hangup) != 0) {
         ovnha_task_abandon(task);
         return ovnha_fail(err, OVNHA_ERR_SYSTEM,
@@ -79,7 +84,6 @@ enum ovnha_result ovnha_task_watch(struct ovnha_task *task, qb_loop_t *loop,
     }
     task->loop = loop;
     task->ended = ended;
-    task->aux = aux;
     return OVNHA_OK;
 }
 

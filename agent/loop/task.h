@@ -53,12 +53,12 @@ enum ovnha_result ovnha_task_start(struct ovnha_task *task,
                                    const struct ovnha_task_class *class, void *aux,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Makes `loop` call `ended`, which must take the outcome, when the task has ended.  The
- * task must not send messages.  A failure abandons it. */
-enum ovnha_result ovnha_task_watch(struct ovnha_task *task, qb_loop_t *loop,
-                                   enum qb_loop_priority priority,
-                                   void (*ended)(void *aux), void *aux,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+/* Likewise, and makes `loop` call `ended`, which must take the outcome, when the task has
+ * ended.  The task must not send messages. */
+enum ovnha_result
+ovnha_task_start_watched(struct ovnha_task *task, const struct ovnha_task_class *class,
+                         void *aux, qb_loop_t *loop, enum qb_loop_priority priority,
+                         void (*ended)(void *aux), struct ovnha_err *err) OVNHA_MUST_USE;
 
 bool ovnha_task_is_pending(const struct ovnha_task *task);
 

@@ -127,6 +127,7 @@ static void test_abandoned_and_killed_children_are_reaped(void **state)
 }
 
 struct watcher {
+    int input; /* first, because the task takes its `aux` for an int */
     qb_loop_t *loop;
     struct ovnha_task task;
     int output;
@@ -143,14 +144,12 @@ static void ended(void *aux)
 
 static void test_a_watched_task_calls_back(void **state)
 {
-    struct watcher watcher = {.loop = qb_loop_create()};
-    int input = 4;
+    struct watcher watcher = {.input = 4, .loop = qb_loop_create()};
 
     (void)state;
-    assert_int_equal(ovnha_task_start(&watcher.task, &doubling, &input, NULL), OVNHA_OK);
-    assert_int_equal(
-        ovnha_task_watch(&watcher.task, watcher.loop, QB_LOOP_MED, ended, &watcher, NULL),
-        OVNHA_OK);
+    assert_int_equal(ovnha_task_start_watched(&watcher.task, &doubling, &watcher,
+                                              watcher.loop, QB_LOOP_MED, ended, NULL),
+                     OVNHA_OK);
     qb_loop_run(watcher.loop);
     qb_loop_destroy(watcher.loop);
     assert_int_equal(watcher.output, 8);

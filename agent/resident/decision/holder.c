@@ -65,9 +65,8 @@ void ovnha_decision_probe_holder(struct resident *r)
     }
     if (r->decision->last.probes_holder && !ovnha_task_is_pending(&self->probe) &&
         ovnha_deadline_passed(self->probe_due, ovnha_now()) &&
-        ovnha_task_start(&self->probe, &task, r, NULL) == OVNHA_OK &&
-        ovnha_task_watch(&self->probe, r->loop, QB_LOOP_HIGH, take_probe, r, NULL) ==
-            OVNHA_OK) {
+        ovnha_task_start_watched(&self->probe, &task, r, r->loop, QB_LOOP_HIGH,
+                                 take_probe, NULL) == OVNHA_OK) {
         self->probe_due = ovnha_deadline_after(ovnha_now(), PROBE_EVERY_MS);
     }
 }

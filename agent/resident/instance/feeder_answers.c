@@ -111,9 +111,8 @@ static void begin(struct resident *r, size_t i, const char *question, int nicene
         .next = r->instance->answers, .r = r, .i = i, .niceness = niceness};
     r->instance->answers = answer;
     ovnha_text_copy(answer->question, sizeof answer->question, question);
-    if (ovnha_task_start(&answer->task, &answer_task, answer, &err) != OVNHA_OK ||
-        ovnha_task_watch(&answer->task, r->loop, QB_LOOP_MED, computed, answer, &err) !=
-            OVNHA_OK) {
+    if (ovnha_task_start_watched(&answer->task, &answer_task, answer, r->loop,
+                                 QB_LOOP_MED, computed, &err) != OVNHA_OK) {
         finish(answer, NULL, err.text);
     }
 }

@@ -75,9 +75,8 @@ void ovnha_instance_read_schemas(struct resident *r)
         return;
     }
     r->instance->schema_due = ovnha_deadline_after(ovnha_now(), RETRY_MS);
-    if (ovnha_task_start(task, &reader, r, NULL) != OVNHA_OK ||
-        ovnha_task_watch(task, r->loop, QB_LOOP_HIGH, take_versions, r, NULL) !=
-            OVNHA_OK) {
+    if (ovnha_task_start_watched(task, &reader, r, r->loop, QB_LOOP_HIGH, take_versions,
+                                 NULL) != OVNHA_OK) {
         qb_log(LOG_DEBUG, "cannot start to read the schema versions");
     }
 }

@@ -100,8 +100,8 @@ static void look_up(void *aux)
     struct ovnha_err err;
 
     if (!ovnha_task_is_pending(task) &&
-        (ovnha_task_start(task, &lookup_task, r, &err) != OVNHA_OK ||
-         ovnha_task_watch(task, r->loop, QB_LOOP_LOW, looked_up, r, &err) != OVNHA_OK)) {
+        ovnha_task_start_watched(task, &lookup_task, r, r->loop, QB_LOOP_LOW, looked_up,
+                                 &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
                LOOK_UP_AGAIN_MS / 1000, err.text);
         ovnha_loop_timer_set(r->membership->nodes.timer, LOOK_UP_AGAIN_MS);

@@ -63,8 +63,8 @@ static void publish(struct resident *r, const struct ovnha_role_decision *decisi
     }
     self->pending = decision->score.score;
     self->published.is_pending =
-        ovnha_task_start(&self->task, &task, r, &err) == OVNHA_OK &&
-        ovnha_task_watch(&self->task, r->loop, QB_LOOP_MED, take_outcome, r, &err) == OVNHA_OK;
+        ovnha_task_start_watched(&self->task, &task, r, r->loop, QB_LOOP_MED,
+                                 take_outcome, &err) == OVNHA_OK;
     if (!self->published.is_pending) {
         self->published.is_known = false;
         qb_log(LOG_WARNING, "%s", err.text);

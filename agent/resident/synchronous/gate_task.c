@@ -140,9 +140,8 @@ struct gate_task *ovnha_gate_task_start(const struct resident *r,
     }
     *task = (struct gate_task){
         .r = r, .kind = kind, .i = i, .callback = callback, .aux = aux};
-    if (ovnha_task_start(&task->task, &gate_task_class, task, NULL) != OVNHA_OK ||
-        ovnha_task_watch(&task->task, r->loop, QB_LOOP_HIGH, ended, task, NULL) !=
-            OVNHA_OK) {
+    if (ovnha_task_start_watched(&task->task, &gate_task_class, task, r->loop,
+                                 QB_LOOP_HIGH, ended, NULL) != OVNHA_OK) {
         free(task);
         return NULL;
     }

@@ -115,11 +115,8 @@ static void start(struct resident *r, size_t p, enum forecast_age age)
     r->takeover->is_in_advance = age == FORECAST_ADVANCE;
     ovnha_text_copy(r->takeover->forecast_version.text, sizeof(struct cib_version),
                     ovnha_view(r)->version);
-    outcome.result = ovnha_task_start(task, &forecast_task, r, &outcome.err);
-    if (outcome.result == OVNHA_OK) {
-        outcome.result =
-            ovnha_task_watch(task, r->loop, QB_LOOP_HIGH, take_answer, r, &outcome.err);
-    }
+    outcome.result = ovnha_task_start_watched(task, &forecast_task, r, r->loop,
+                                              QB_LOOP_HIGH, take_answer, &outcome.err);
     if (outcome.result != OVNHA_OK) {
         note(r, &outcome, NULL);
     }

@@ -108,9 +108,8 @@ static void start_check(struct resident *r)
     struct resident_readiness *readiness = &r->takeover->readiness;
 
     readiness->due_at = ovnha_deadline_after(ovnha_now(), EVERY_MS);
-    if (ovnha_task_start(&readiness->task, &check_task, r, NULL) != OVNHA_OK ||
-        ovnha_task_watch(&readiness->task, r->loop, QB_LOOP_HIGH, take_result, r, NULL) !=
-            OVNHA_OK) {
+    if (ovnha_task_start_watched(&readiness->task, &check_task, r, r->loop, QB_LOOP_HIGH,
+                                 take_result, NULL) != OVNHA_OK) {
         readiness->is_known = true;
     }
 }

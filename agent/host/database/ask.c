@@ -12,12 +12,11 @@
  * an answer before Pacemaker kills it. */
 #define PATIENCE_PERCENT 40
 
-enum ovnha_result ovnha_ask_daemon(const char *control,
-                                   const struct ovnha_unixctl_command *commands, size_t n,
-                                   char **reply, ovnha_msec deadline,
-                                   struct ovnha_err *err)
+enum ovnha_result ovnha_ask_daemon_all(const char *control,
+                                       const struct ovnha_unixctl_command *commands,
+                                       size_t n, char **replies, ovnha_msec deadline,
+                                       struct ovnha_err *err)
 {
-    char *replies[5] = {NULL};
     struct ovnha_unixctl *ctl = NULL;
     enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, err);
 
@@ -25,6 +24,18 @@ enum ovnha_result ovnha_ask_daemon(const char *control,
         result = ovnha_unixctl_run(ctl, commands, n, replies, deadline, err);
     }
     ovnha_unixctl_close(ctl);
+    return result;
+}
+
+enum ovnha_result ovnha_ask_daemon(const char *control,
+                                   const struct ovnha_unixctl_command *commands, size_t n,
+                                   char **reply, ovnha_msec deadline,
+                                   struct ovnha_err *err)
+{
+    char *replies[5] = {NULL};
+    const enum ovnha_result result =
+        ovnha_ask_daemon_all(control, commands, n, replies, deadline, err);
+
     if (reply) {
         *reply = replies[0];
         replies[0] = NULL;

@@ -20,6 +20,12 @@ enum ovnha_result ovnha_ask_daemon(const char *control,
                                    char **reply, ovnha_msec deadline,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Any number of commands.  The caller sets the `n` replies to NULL, and frees them. */
+enum ovnha_result ovnha_ask_daemon_all(const char *control,
+                                       const struct ovnha_unixctl_command *commands,
+                                       size_t n, char **replies, ovnha_msec deadline,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* One transaction.  `operations` are taken, whatever comes of it; *results are a new
  * reference, or NULL. */
 enum ovnha_result ovnha_ask_database(const char *method, const char *schema,

@@ -6,10 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/unixctl.h>
-
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
+#include "agent/host/database/ask.h"
 #include "libovnha/base/earlier.h"
 #include "start_settings.h"
 #include "words.h"
@@ -94,7 +93,6 @@ static enum ovnha_result send_levels(const char *control, const struct ovnha_wor
 {
     struct ovnha_unixctl_command commands[OVNHA_WORDS_MAX];
     char *replies[OVNHA_WORDS_MAX] = {NULL};
-    struct ovnha_unixctl *ctl;
 
     for (size_t i = 0; i < words->n; i++) {
         commands[i] =
@@ -102,10 +100,9 @@ static enum ovnha_result send_levels(const char *control, const struct ovnha_wor
     }
     enum ovnha_result result = ovnha_words_check(words, err);
 
-    result = result ? result : ovnha_unixctl_open(control, deadline, &ctl, err);
     if (result == OVNHA_OK) {
-        result = ovnha_unixctl_run(ctl, commands, words->n, replies, deadline, err);
-        ovnha_unixctl_close(ctl);
+        result =
+            ovnha_ask_daemon_all(control, commands, words->n, replies, deadline, err);
     }
     for (size_t i = 0; i < words->n; i++) {
         free(replies[i]);

@@ -9,7 +9,6 @@
 #include <ovnha/cpu_clock.h>
 #include <ovnha/marks.h>
 #include <ovnha/process_stat.h>
-#include <ovnha/unixctl.h>
 
 #include "agent/host/database/ask.h"
 #include "agent/state/record_file.h"
@@ -49,18 +48,13 @@ static void read_commits(const struct ovnha_context *context, ovnha_msec deadlin
         {"coverage/read-counter", {"txn_error"}},
         {"coverage/read-counter", {"txn_success"}}};
     char control[OVNHA_PATH_SIZE], *reply[2] = {NULL, NULL};
-    struct ovnha_unixctl *ctl;
 
     ovnha_run_northd_control(context, sample->pid, control);
-    if (ovnha_unixctl_open(control, deadline, &ctl, NULL) != OVNHA_OK) {
-        return;
-    }
-    if (ovnha_unixctl_run(ctl, commands, 2, reply, deadline, NULL) == OVNHA_OK) {
+    if (ovnha_ask_daemon_all(control, commands, 2, reply, deadline, NULL) == OVNHA_OK) {
         sample->has_commits = true;
         sample->failed = strtoull(reply[0], NULL, 10);
         sample->successful = strtoull(reply[1], NULL, 10);
     }
-    ovnha_unixctl_close(ctl);
     free(reply[0]);
     free(reply[1]);
 }
@@ -121,15 +115,11 @@ static enum ovnha_result ask_northd(const struct ovnha_context *context, pid_t p
         [SB] = {.method = "sb-connection-status"},
         [MEMORY] = {.method = "memory/show"}};
     char control[OVNHA_PATH_SIZE], *reply[N_COMMANDS] = {NULL};
-    struct ovnha_unixctl *ctl = NULL;
 
     ovnha_run_northd_control(context, pid, control);
-    enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, err);
+    const enum ovnha_result result =
+        ovnha_ask_daemon_all(control, commands, N_COMMANDS, reply, deadline, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_unixctl_run(ctl, commands, N_COMMANDS, reply, deadline, err);
-        ovnha_unixctl_close(ctl);
-    }
     *activity = NOT_READY;
     if (result == OVNHA_OK && !strstr(reply[NB], "not ") && !strstr(reply[SB], "not ")) {
         const enum ovnha_northd_status status = ovnha_run_northd_status_of(reply[STATUS]);

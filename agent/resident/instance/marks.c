@@ -3,7 +3,8 @@
 #include "private.h"
 
 #include <ovnha/marks.h>
-#include <ovnha/ovsdb.h>
+
+#include "agent/host/database/ask.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define ANSWER_MS 500
@@ -12,20 +13,10 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
                                           json_t *operations, json_t **results,
                                           struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result =
-        ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, err);
-
-    *results = NULL;
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_ovsdb_transact(db, r->instance->facts.settings.db[i].database->schema,
-                                 operations, results, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    json_decref(operations);
-    return result;
+    return ovnha_ask_database(ovnha_context_socket(r->context, i),
+                              r->instance->facts.settings.db[i].database->schema,
+                              operations, results,
+                              ovnha_deadline_after(ovnha_now(), ANSWER_MS), err);
 }
 
 /* The meaning of the two values depends on the mark. */

@@ -4,9 +4,10 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/ovsdb.h>
 #include <ovnha/schema.h>
 #include <ovnha/text.h>
+
+#include "agent/host/database/ask.h"
 
 #define ANSWER_MS 10000
 #define RETRY_MS  1000
@@ -24,21 +25,16 @@ static enum ovnha_result read_versions(const struct ovnha_task_call *call)
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
-        struct ovnha_ovsdb *db = NULL;
-        json_t *schema = NULL;
+        json_t *schema;
 
         result =
-            ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, NULL);
-        if (result == OVNHA_OK) {
-            result = ovnha_ovsdb_get_schema(db, settings->db[i].database->schema, &schema,
-                                            deadline, NULL);
-        }
+            ovnha_ask_schema(ovnha_context_socket(r->context, i),
+                             settings->db[i].database->schema, &schema, deadline, NULL);
         if (result == OVNHA_OK) {
             ovnha_text_copy(versions->of[i], sizeof versions->of[i],
                             ovnha_schema_version(schema));
         }
         json_decref(schema);
-        ovnha_ovsdb_close(db);
     }
     return result;
 }

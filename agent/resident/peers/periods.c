@@ -9,8 +9,7 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/ovsdb.h>
-
+#include "agent/host/database/ask.h"
 #include "agent/host/preserve/undo_store.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
@@ -225,18 +224,14 @@ static bool has_committed_now(const struct resident *r, size_t i)
 {
     const struct resident_stream own = ovnha_peers_find_own_stream(r, i);
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    json_t *operations = json_array(), *results = NULL;
-    struct ovnha_ovsdb *db = NULL;
+    json_t *results = NULL;
     const bool has_committed =
         has_read(&own, &r->peers->periods.awaited) &&
         ovnha_instance_facts(r)->server[i].answered &&
-        ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, NULL) ==
-            OVNHA_OK &&
-        ovnha_ovsdb_transact(db, ovnha_instance_settings(r)->db[i].database->schema,
-                             operations, &results, deadline, NULL) == OVNHA_OK;
+        ovnha_ask_database(ovnha_context_socket(r->context, i),
+                           ovnha_instance_settings(r)->db[i].database->schema,
+                           json_array(), &results, deadline, NULL) == OVNHA_OK;
 
-    ovnha_ovsdb_close(db);
-    json_decref(operations);
     json_decref(results);
     return has_committed;
 }

@@ -15,10 +15,10 @@
 
 #include <ovnha/condition.h>
 #include <ovnha/source.h>
-#include <ovnha/unixctl.h>
 
 #include "agent/base/container.h"
 #include "agent/base/file_limit.h"
+#include "agent/host/database/ask.h"
 #include "agent/host/database/installed_schema.h"
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/service/run_northd.h"
@@ -75,14 +75,10 @@ static void ask(const char *control, bool has_sessions, json_t *to)
                                                             {.method = "version"}};
     const size_t first = has_sessions ? 0 : 1;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
-    struct ovnha_unixctl *ctl;
     char *reply[2] = {NULL, NULL};
 
-    if (ovnha_unixctl_open(control, deadline, &ctl, NULL) == OVNHA_OK) {
-        (void)!ovnha_unixctl_run(ctl, &commands[first], 2 - first, &reply[first],
-                                 deadline, NULL);
-        ovnha_unixctl_close(ctl);
-    }
+    (void)!ovnha_ask_daemon_all(control, &commands[first], 2 - first, &reply[first],
+                                deadline, NULL);
     add_sessions(to, reply[0]);
     add_version(to, reply[1]);
     free(reply[0]);

@@ -8,6 +8,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/state/writer.h"
 #include "database_directory.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
@@ -53,6 +54,26 @@ const char *ovnha_context_db_path(const struct ovnha_context *context,
 {
     return ovnha_state_path(directory_of(context, file), file,
                             context->params.settings.db[i].database->name, path);
+}
+
+json_t *ovnha_context_load(const struct ovnha_context *context,
+                           enum ovnha_state_file file)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    return json_load_file(ovnha_context_path(context, file, path), 0, NULL);
+}
+
+enum ovnha_result ovnha_context_store(const struct ovnha_context *context,
+                                      enum ovnha_state_file file, json_t *json,
+                                      size_t flags, struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+    const enum ovnha_result result = ovnha_state_write_json(
+        file, ovnha_context_path(context, file, path), json, flags, err);
+
+    json_decref(json);
+    return result;
 }
 
 static void find_runtime_files(struct ovnha_context *context)

@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_BASE_CONTEXT_H
 #define OVNHA_AGENT_BASE_CONTEXT_H
 
+#include <jansson.h>
+
 #include <ovnha/daemon.h>
 #include <ovnha/deadline.h>
 
@@ -69,6 +71,15 @@ const char *ovnha_context_path(const struct ovnha_context *context,
 const char *ovnha_context_db_path(const struct ovnha_context *context,
                                   enum ovnha_state_file file, size_t i,
                                   char path[OVNHA_PATH_SIZE]);
+
+/* The JSON in such a file that belongs to no database, or NULL. */
+json_t *ovnha_context_load(const struct ovnha_context *context,
+                           enum ovnha_state_file file);
+
+/* As ovnha_state_write_json(), but takes the reference to `json`. */
+enum ovnha_result ovnha_context_store(const struct ovnha_context *context,
+                                      enum ovnha_state_file file, json_t *json,
+                                      size_t flags, struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The socket for ovnha's own requests to server `i`, which no gate holds: the private one
  * if the server has it now, otherwise the default one. */

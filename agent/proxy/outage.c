@@ -13,29 +13,24 @@
 #include "agent/cluster/publish.h"
 #include "agent/host/operation/gather.h"
 #include "agent/state/record_file.h"
-#include "agent/state/writer.h"
 
 #define FORMAT     OVNHA_STATE_FORMAT(OVNHA_STATE_PROXY_OUTAGE)
 #define PUBLISH_MS 3000
 
 ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
 {
-    char path[OVNHA_PATH_SIZE];
-    json_t *json = json_load_file(
-        ovnha_context_path(context, OVNHA_STATE_PROXY_OUTAGE, path), 0, NULL);
+    json_t *noted = ovnha_context_load(context, OVNHA_STATE_PROXY_OUTAGE);
     json_int_t since = ovnha_now();
     struct ovnha_err err;
 
-    if (json_unpack(json, "{s:I}", "since", &since) != 0) {
-        json_decref(json);
-        json = json_pack("{s:i,s:I}", "format", FORMAT, "since", since);
-        if (ovnha_state_write_json(OVNHA_STATE_PROXY_OUTAGE, path, json, JSON_INDENT(1),
-                                   &err) != OVNHA_OK) {
-            ovnha_log(LOG_WARNING, "%s", err.text);
-            since = 0; /* a grace that cannot be noted would never end */
-        }
+    if (json_unpack(noted, "{s:I}", "since", &since) != 0 &&
+        ovnha_context_store(context, OVNHA_STATE_PROXY_OUTAGE,
+                            json_pack("{s:i,s:I}", "format", FORMAT, "since", since),
+                            JSON_INDENT(1), &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+        since = 0; /* a grace that cannot be noted would never end */
     }
-    json_decref(json);
+    json_decref(noted);
     return ovnha_deadline_after(since, OVNHA_OUTAGE_GRACE_MS);
 }
 

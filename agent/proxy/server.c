@@ -20,7 +20,6 @@
 
 #include "agent/base/bundle_host.h"
 #include "agent/base/log.h"
-#include "agent/state/writer.h"
 #include "control.h"
 #include "libovnha/base/subprocess.h"
 #include "session.h"
@@ -37,14 +36,9 @@ static enum ovnha_result describe_host(const struct ovnha_context *context,
                                        struct ovnha_err *err)
 {
     json_t *host = ovnha_bundle_host_describe(context->invocation->node);
-    char path[OVNHA_WIRE_PATH_SIZE];
 
-    ovnha_context_path(context, OVNHA_STATE_BUNDLE_HOST, path);
-    const enum ovnha_result result =
-        ovnha_state_write_json(OVNHA_STATE_BUNDLE_HOST, path, host, JSON_INDENT(1), err);
-
-    json_decref(host);
-    return result;
+    return ovnha_context_store(context, OVNHA_STATE_BUNDLE_HOST, host, JSON_INDENT(1),
+                               err);
 }
 
 /* The descriptor stays open.  Sessions do not inherit the lock. */

@@ -28,9 +28,7 @@ static enum ovnha_ocf check_directory(const struct ovnha_context *context,
 static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      struct ovnha_err *err)
 {
-    char path[OVNHA_PATH_SIZE];
-    json_t *stored = json_load_file(
-        ovnha_context_path(context, OVNHA_STATE_PARAMETERS, path), 0, NULL);
+    json_t *stored = ovnha_context_load(context, OVNHA_STATE_PARAMETERS);
     enum ovnha_result result = ovnha_port_check(context, true, err);
     struct ovnha_params last;
 

@@ -13,7 +13,6 @@
 
 #include "agent/base/container.h"
 #include "agent/base/log.h"
-#include "agent/state/writer.h"
 #include "libovnha/rules/mixed_guard_rule.h"
 
 /* How long a monitor trusts the last result.  Only the score depends on it. */
@@ -26,12 +25,9 @@
 
 static void load(const struct ovnha_context *context, struct ovnha_guard_facts *guard)
 {
-    char path[OVNHA_PATH_SIZE];
+    json_t *json = ovnha_context_load(context, OVNHA_STATE_GUARDED_PEER);
     const char *guarded, *promoted;
     json_int_t expires;
-
-    ovnha_context_path(context, OVNHA_STATE_GUARDED_PEER, path);
-    json_t *json = json_load_file(path, 0, NULL);
 
     if (json_unpack(json, "{s:s,s:s,s:I}", "guarded", &guarded, "promoted", &promoted,
                     "expires", &expires) == 0) {
@@ -47,15 +43,12 @@ void ovnha_mixed_guard_save(const struct ovnha_context *context,
 {
     json_t *json = json_pack("{s:s,s:s,s:I}", "guarded", guard->guarded, "promoted",
                              guard->promoted, "expires", (json_int_t)guard->expires);
-    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_context_path(context, OVNHA_STATE_GUARDED_PEER, path);
-    if (ovnha_state_write_json(OVNHA_STATE_GUARDED_PEER, path, json, JSON_INDENT(1),
-                               &err) != OVNHA_OK) {
+    if (ovnha_context_store(context, OVNHA_STATE_GUARDED_PEER, json, JSON_INDENT(1),
+                            &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
-    json_decref(json);
 }
 
 /* `guarded` is unchanged after a failure.  OVNHA_ERR_TIMEOUT: Pacemaker is there, but did

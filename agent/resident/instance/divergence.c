@@ -9,7 +9,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/state/writer.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 
@@ -27,18 +26,15 @@ static void save(const struct resident *r)
 {
     json_t *json = json_pack("{s:i,s:O?}", "format", FORMAT, "databases",
                              ovnha_divergence_to_json(r));
-    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
-    if (ovnha_state_write_json(OVNHA_STATE_DIVERGED, path, json, JSON_COMPACT, &err) !=
+    if (ovnha_context_store(r->context, OVNHA_STATE_DIVERGED, json, JSON_COMPACT, &err) !=
         OVNHA_OK) {
         qb_log(LOG_ERR,
                "cannot save the fact that this replica's data differs from the active "
                "server's: %s",
                err.text);
     }
-    json_decref(json);
 }
 
 /* Without a session to compare with, the one that is found first counts as diverged. */

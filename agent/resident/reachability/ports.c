@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-#include "agent/state/writer.h"
-
 #define KIND OVNHA_STATE_REACHED
 
 bool ovnha_port_is_tls(const struct resident_port *port)
@@ -46,8 +44,7 @@ void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol
 void ovnha_ports_load(struct resident *r)
 {
     const struct ovnha_params *params = &r->context->params;
-    char path[OVNHA_PATH_SIZE];
-    json_t *file = json_load_file(ovnha_context_path(r->context, KIND, path), 0, NULL);
+    json_t *file = ovnha_context_load(r->context, KIND);
     const json_int_t format = json_integer_value(json_object_get(file, "format"));
 
     if (format >= 1 && format <= OVNHA_STATE_FORMAT(KIND)) {
@@ -66,7 +63,6 @@ void ovnha_ports_load(struct resident *r)
 static enum ovnha_result save(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    char path[OVNHA_PATH_SIZE];
     json_t *ports = json_object(), *used = json_object();
 
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
@@ -78,11 +74,8 @@ static enum ovnha_result save(const struct ovnha_task_call *call)
     }
     json_t *file = json_pack("{s:i,s:o,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports",
                              ports, "used", used);
-    const enum ovnha_result result = ovnha_state_write_json(
-        KIND, ovnha_context_path(r->context, KIND, path), file, JSON_COMPACT, call->err);
 
-    json_decref(file);
-    return result;
+    return ovnha_context_store(r->context, KIND, file, JSON_COMPACT, call->err);
 }
 
 /* A failure is harmless: the next daemon learns the same from its own attempts. */

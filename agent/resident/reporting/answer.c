@@ -33,7 +33,6 @@
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
-#include "agent/state/writer.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wall_clock.h"
 
@@ -369,23 +368,18 @@ static json_t *explain(const struct resident *r)
 
 void ovnha_resident_note_change(struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE];
-
     ovnha_role_history_expect(r, ovnha_roles_promotion(r)->attempt.uuid, own_cause(r));
     json_decref(r->reporting->change);
     r->reporting->change =
         json_pack("{s:I,s:o}", "at", (json_int_t)time(NULL), "why", explain(r));
-    ovnha_context_path(r->context, OVNHA_STATE_LAST_CHANGE, path);
-    if (ovnha_state_write_json(OVNHA_STATE_LAST_CHANGE, path, r->reporting->change,
-                               JSON_COMPACT, NULL) != OVNHA_OK) {
+    if (ovnha_context_store(r->context, OVNHA_STATE_LAST_CHANGE,
+                            json_incref(r->reporting->change), JSON_COMPACT,
+                            NULL) != OVNHA_OK) {
         qb_log(LOG_DEBUG, "cannot save the time and cause of the last role change");
     }
 }
 
 void ovnha_resident_load_change(struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_path(r->context, OVNHA_STATE_LAST_CHANGE, path);
-    r->reporting->change = json_load_file(path, 0, NULL);
+    r->reporting->change = ovnha_context_load(r->context, OVNHA_STATE_LAST_CHANGE);
 }

@@ -9,7 +9,6 @@
 #include <ovnha/condition.h>
 #include <ovnha/text.h>
 
-#include "agent/state/writer.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
 #include "libovnha/base/json_member.h"
@@ -47,26 +46,19 @@ static bool is_of_current_generation(const struct resident *r, const json_t *pro
 
 void ovnha_final_state_save(struct resident *r)
 {
+    json_t *proof = r->storage->final_state.proof;
     struct ovnha_err err;
 
-    if (!is_of_current_generation(r, r->storage->final_state.proof)) {
-        return;
-    }
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path);
-    if (ovnha_state_write_json(OVNHA_STATE_FINAL_STATE, path,
-                               r->storage->final_state.proof, JSON_COMPACT,
-                               &err) != OVNHA_OK) {
+    if (is_of_current_generation(r, proof) &&
+        ovnha_context_store(r->context, OVNHA_STATE_FINAL_STATE, json_incref(proof),
+                            JSON_COMPACT, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }
 
 static json_t *read_proof(const struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE];
-    json_t *proof = json_load_file(
-        ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path), 0, NULL);
+    json_t *proof = ovnha_context_load(r->context, OVNHA_STATE_FINAL_STATE);
 
     if (json_integer_value(json_object_get(proof, "format")) != FORMAT) {
         json_decref(proof);

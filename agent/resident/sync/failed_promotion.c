@@ -13,7 +13,6 @@
 
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
-#include "agent/state/writer.h"
 
 /* Values of ovnha_sync_failure(), other than a turn. */
 #define FAILURE_FIRST        (-1) /* the node gives way after another one */
@@ -37,9 +36,7 @@ static void load_stamp(struct resident_failure *failure, size_t i, json_t *array
 void ovnha_sync_load_failure(struct resident *r)
 {
     struct resident_failure *failure = &r->sync->failure;
-    char path[OVNHA_PATH_SIZE];
-    json_t *note = json_load_file(
-        ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path), 0, NULL);
+    json_t *note = ovnha_context_load(r->context, OVNHA_STATE_PROMOTION);
 
     failure->is_noted = note != NULL;
     failure->turn = (uint32_t)json_integer_value(json_object_get(note, "turn"));
@@ -68,16 +65,13 @@ static json_t *note_to_json(const struct resident_failure *failure)
 static void write_note(struct resident *r)
 {
     json_t *note = note_to_json(&r->sync->failure);
-    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path);
-    if (ovnha_state_write_json(OVNHA_STATE_PROMOTION, path, note, JSON_COMPACT, &err) !=
-        OVNHA_OK) {
+    if (ovnha_context_store(r->context, OVNHA_STATE_PROMOTION, note, JSON_COMPACT,
+                            &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
         ovnha_sync_set_flag(r, OVNHA_STATE_PROMOTION, false);
     }
-    json_decref(note);
 }
 
 static uint64_t read_stamp(struct resident *r, size_t i)

@@ -2,26 +2,20 @@
 /* Describes a bundle's host to its container. */
 #include "bundle_host.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include <ovnha/text.h>
 
 #include "agent/state/files.h"
+#include "agent/state/record_file.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_BUNDLE_HOST)
 
 void ovnha_machine(char machine[OVNHA_MACHINE_SIZE])
 {
-    FILE *file = fopen("/sys/class/dmi/id/product_uuid", "re");
-
-    if (!file || !fgets(machine, OVNHA_MACHINE_SIZE, file)) {
-        machine[0] = '\0';
-    }
-    if (file) {
-        (void)fclose(file);
-    }
+    (void)!ovnha_text_file_read("/sys/class/dmi/id/product_uuid", machine,
+                                OVNHA_MACHINE_SIZE, NULL);
     machine[strcspn(machine, " \n")] = '\0';
 }
 

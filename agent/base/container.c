@@ -17,6 +17,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/state/record_file.h"
 #include "log.h"
 #include "libovnha/base/shell_word.h"
 
@@ -42,21 +43,13 @@ static bool is_container(void)
 static long read_mount(int fd)
 {
     static const char key[] = "mnt_id:";
-    char name[64], line[128];
-    long mount = -1;
+    char name[64], text[256];
 
     snprintf(name, sizeof name, "/proc/self/fdinfo/%d", fd);
-    FILE *info = fopen(name, "re");
+    (void)!ovnha_text_file_read(name, text, sizeof text, NULL);
+    const char *line = strstr(text, key);
 
-    while (info && mount < 0 && fgets(line, sizeof line, info)) {
-        if (strncmp(line, key, strlen(key)) == 0) {
-            mount = strtol(line + strlen(key), NULL, 10);
-        }
-    }
-    if (info) {
-        (void)fclose(info);
-    }
-    return mount;
+    return line ? strtol(line + strlen(key), NULL, 10) : -1;
 }
 
 static long mount_of(const char *path)

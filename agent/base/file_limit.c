@@ -4,11 +4,10 @@
 
 #include <dirent.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 
+#include "libovnha/base/disk_wait.h"
 #include "log.h"
 
 void ovnha_file_limit_raise(pid_t pid)
@@ -59,21 +58,10 @@ static int64_t count_descriptors(const char *path)
 /* prlimit() needs CAP_SYS_RESOURCE for a process of another user; this does not. */
 static bool read_limit(pid_t pid, int64_t *limit)
 {
-    static const char key[] = "Max open files";
-    char path[64], line[128];
-    bool found = false;
+    char text[OVNHA_PROC_TEXT_SIZE];
 
-    snprintf(path, sizeof path, "/proc/%d/limits", (int)pid);
-    FILE *file = fopen(path, "re");
-
-    if (!file) {
-        return false;
-    }
-    while (!found && fgets(line, sizeof line, file)) {
-        found = strncmp(line, key, strlen(key)) == 0;
-    }
-    fclose(file);
-    *limit = found ? strtoll(line + strlen(key), NULL, 10) : 0;
+    ovnha_proc_read(pid, "limits", text);
+    *limit = (int64_t)ovnha_proc_field(text, "Max open files", 10);
     return *limit > 0;
 }
 

@@ -11,6 +11,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/disk_wait.h"
 #include "log.h"
 
 /* systemd needs milliseconds, but postpones the move while Pacemaker is stopping. */
@@ -50,19 +51,13 @@ bool ovnha_scope_parse_cgroup(const char *line, char unit[OVNHA_SCOPE_UNIT_SIZE]
 
 static bool is_in_pacemaker(pid_t pid, char unit[OVNHA_SCOPE_UNIT_SIZE])
 {
-    char path[64], line[512];
+    char text[OVNHA_PROC_TEXT_SIZE], *rest = text;
     bool found = false;
 
-    snprintf(path, sizeof path, "/proc/%d/cgroup", (int)pid);
-    FILE *file = fopen(path, "re");
-
-    if (!file) {
-        return false;
+    ovnha_proc_read(pid, "cgroup", text);
+    while (!found && rest) {
+        found = ovnha_scope_parse_cgroup(strsep(&rest, "\n"), unit);
     }
-    while (!found && fgets(line, sizeof line, file)) {
-        found = ovnha_scope_parse_cgroup(line, unit);
-    }
-    fclose(file);
     return found;
 }
 

@@ -3,22 +3,20 @@
 #include "ovs_monitor.h"
 
 #include <signal.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include <ovnha/process_handle.h>
 #include <ovnha/process_stat.h>
 
-#include "agent/state/record_file.h"
+#include "libovnha/base/disk_wait.h"
 
 static bool proc_file_contains(pid_t pid, const char *name, const char *wanted)
 {
-    char path[64], text[128];
+    char text[OVNHA_PROC_TEXT_SIZE];
 
-    snprintf(path, sizeof path, "/proc/%d/%s", (int)pid, name);
-    return ovnha_text_file_read(path, text, sizeof text, NULL) == OVNHA_OK &&
-           strstr(text, wanted);
+    ovnha_proc_read(pid, name, text);
+    return strstr(text, wanted) != NULL;
 }
 
 /* The monitor sets its title only after it has reported the start to ovn-ctl.  While a

@@ -19,7 +19,6 @@
 #include "agent/base/scalar.h"
 #include "agent/cib/address.h"
 #include "agent/cib/bundle.h"
-#include "agent/cib/managed.h"
 #include "agent/cib/resources.h"
 #include "agent/cib/xml.h"
 

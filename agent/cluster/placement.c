@@ -15,7 +15,6 @@
 #include "agent/cib/xml.h"
 #include "agent/cib/bundle.h"
 #include "agent/cib/guard_config.h"
-#include "agent/cib/managed.h"
 
 #define ASK_MS     2000
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)

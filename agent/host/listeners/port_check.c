@@ -13,7 +13,6 @@
 
 #include <ovnha/source.h>
 
-#include "agent/base/env.h"
 #include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/start_settings.h"

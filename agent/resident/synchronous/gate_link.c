@@ -4,8 +4,6 @@
 
 #include <stdlib.h>
 
-#include "agent/host/service/gate_process.h"
-
 /* Connecting and sending wait only if the gate's socket buffers are full.  The limit is
  * generous because a failure counts as that of the gate. */
 #define CALL_MS 500

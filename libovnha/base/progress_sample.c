@@ -150,17 +150,6 @@ static bool add_unix(const struct ovnha_socket *socket, void *aux)
     return true;
 }
 
-static void add_dump(struct evidence *evidence,
-                     const struct ovnha_diag_question *question, ovnha_diag_take *take)
-{
-    int fd;
-
-    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
-        (void)ovnha_diag_put(fd, question, take, evidence);
-        close(fd);
-    }
-}
-
 static void add_connections(struct evidence *evidence)
 {
     struct ovnha_diag_question question;
@@ -170,13 +159,13 @@ static void add_connections(struct evidence *evidence)
     ovnha_diag_ask_for_unix(&question,
                             1U << OVNHA_TCP_ESTABLISHED | 1U << OVNHA_TCP_LISTEN,
                             UDIAG_SHOW_NAME | UDIAG_SHOW_RQLEN);
-    add_dump(evidence, &question, add_unix);
+    ovnha_diag_query(&question, add_unix, evidence);
     ovnha_diag_ask_for(&question, AF_INET, OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
     question.request.idiag_states |= 1U << OVNHA_TCP_CLOSE_WAIT;
     question.request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
-    add_dump(evidence, &question, add_tcp);
+    ovnha_diag_query(&question, add_tcp, evidence);
     question.request.sdiag_family = AF_INET6;
-    add_dump(evidence, &question, add_tcp);
+    ovnha_diag_query(&question, add_tcp, evidence);
 }
 
 /* The peak, so that the limit does not shrink while a computation frees its memory. */

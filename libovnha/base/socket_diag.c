@@ -132,6 +132,17 @@ int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
     return errnum;
 }
 
+void ovnha_diag_query(const struct ovnha_diag_question *question, ovnha_diag_take *take,
+                      void *aux)
+{
+    int fd;
+
+    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
+        (void)ovnha_diag_put(fd, question, take, aux);
+        close(fd);
+    }
+}
+
 int ovnha_diag_subscribe(void)
 {
     const struct sockaddr_nl groups = {.nl_family = AF_NETLINK,

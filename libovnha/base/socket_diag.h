@@ -57,6 +57,9 @@ typedef bool ovnha_diag_take(const struct ovnha_socket *socket, void *aux);
 /* errno, 0 when all was answered.  `take` may be NULL for what is only acknowledged. */
 int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
                    ovnha_diag_take *take, void *aux);
+/* The same on a socket of its own.  A failure looks like the end of the answer. */
+void ovnha_diag_query(const struct ovnha_diag_question *question, ovnha_diag_take *take,
+                      void *aux);
 
 /* Subscribes to the TCP sockets that are closed from now on.  Returns -1 on failure. */
 int ovnha_diag_subscribe(void);

@@ -115,19 +115,13 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
 static void list_sessions(struct ovnha_arrivals *arrivals, ovnha_diag_take *take)
 {
     struct ovnha_diag_question question;
-    int fd;
 
-    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
-        ovnha_diag_ask_for(&question, arrivals->family, OVNHA_TCP_ESTABLISHED,
-                           NLM_F_DUMP);
-        question.request.idiag_states |= 1U << OVNHA_TCP_FIN_WAIT1 |
-                                         1U << OVNHA_TCP_CLOSE_WAIT |
-                                         1U << OVNHA_TCP_LAST_ACK;
-        question.request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
-        question.request.id.idiag_sport = htons(arrivals->port);
-        (void)ovnha_diag_put(fd, &question, take, arrivals);
-        close(fd);
-    }
+    ovnha_diag_ask_for(&question, arrivals->family, OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
+    question.request.idiag_states |=
+        1U << OVNHA_TCP_FIN_WAIT1 | 1U << OVNHA_TCP_CLOSE_WAIT | 1U << OVNHA_TCP_LAST_ACK;
+    question.request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
+    question.request.id.idiag_sport = htons(arrivals->port);
+    ovnha_diag_query(&question, take, arrivals);
 }
 
 struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,

@@ -146,13 +146,11 @@ static void look_through(struct search *search, ovnha_diag_take *take)
 {
     struct ovnha_diag_question question;
     const char *address = search->params->settings.master_ip;
-    int fd;
 
-    if (address[0] && ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
+    if (address[0]) {
         ovnha_diag_ask_for(&question, family_of(address), OVNHA_TCP_ESTABLISHED,
                            NLM_F_DUMP);
-        (void)ovnha_diag_put(fd, &question, take, search);
-        close(fd);
+        ovnha_diag_query(&question, take, search);
     }
 }
 
@@ -296,18 +294,14 @@ struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t 
 {
     struct listener listener = {.address = address};
     struct ovnha_diag_question question;
-    int fd;
 
-    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
-        /* As for a new connection: a list of all sockets takes the kernel a hundred times
-         * as long. */
-        ovnha_diag_ask_for(&question, family_of(address), OVNHA_TCP_LISTEN, 0);
-        (void)inet_pton(family_of(address), address, question.request.id.idiag_src);
-        question.request.id.idiag_sport = htons(port);
-        question.request.idiag_ext = 1U << (INET_DIAG_SKMEMINFO - 1);
-        (void)ovnha_diag_put(fd, &question, take_listener, &listener);
-        close(fd);
-    }
+    /* As for a new connection: a list of all sockets takes the kernel a hundred times
+     * as long. */
+    ovnha_diag_ask_for(&question, family_of(address), OVNHA_TCP_LISTEN, 0);
+    (void)inet_pton(family_of(address), address, question.request.id.idiag_src);
+    question.request.id.idiag_sport = htons(port);
+    question.request.idiag_ext = 1U << (INET_DIAG_SKMEMINFO - 1);
+    ovnha_diag_query(&question, take_listener, &listener);
     return listener.queue;
 }
 

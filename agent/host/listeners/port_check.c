@@ -131,16 +131,11 @@ static bool has_socket(pid_t pid, uint16_t port, int state)
     static const unsigned char families[] = {AF_INET, AF_INET6};
     struct search search = {pid, port, false};
     struct ovnha_diag_question question;
-    int fd;
 
-    if (ovnha_diag_open(&fd, NULL) != OVNHA_OK) {
-        return false;
-    }
     for (size_t i = 0; i < sizeof families; i++) {
         ovnha_diag_ask_for(&question, families[i], state, NLM_F_DUMP);
-        (void)ovnha_diag_put(fd, &question, take_socket, &search);
+        ovnha_diag_query(&question, take_socket, &search);
     }
-    close(fd);
     return search.found;
 }
 

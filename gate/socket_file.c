@@ -13,6 +13,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/close.h"
 #include "log.h"
 
 int gate_socket_file_give(const char *path, uid_t user, gid_t group)
@@ -31,14 +32,6 @@ int gate_socket_file_give(const char *path, uid_t user, gid_t group)
         gate_fatal("cannot change the owner of %s: %s", path, strerror(errno));
     }
     return fd;
-}
-
-static void close_keeping_errno(int fd)
-{
-    const int error = errno;
-
-    close(fd);
-    errno = error;
 }
 
 /* As in ovsdb-server, a path that is too long is reached through its open directory. */
@@ -64,7 +57,7 @@ static bool bind_path(int fd, const char *path)
     const bool is_bound = length < sizeof address.sun_path &&
                           bind(fd, (struct sockaddr *)&address, sizeof address) == 0;
 
-    close_keeping_errno(handle);
+    ovnha_close(handle);
     return is_bound;
 }
 
@@ -97,11 +90,9 @@ int gate_socket_file_listen(const char *path, const char *model)
                          ? gate_socket_file_give(path, access.st_uid, access.st_gid)
                          : -1;
 
-    if (file >= 0) {
-        close(file);
-    }
+    ovnha_close(file);
     if (file < 0 || listen(fd, INT_MAX) != 0) {
-        close_keeping_errno(fd);
+        ovnha_close(fd);
         return -1;
     }
     return fd;

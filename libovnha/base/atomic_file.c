@@ -14,14 +14,14 @@
 
 #include <ovnha/text.h>
 
+#include "close.h"
+
 int ovnha_sync_directory(const char *path)
 {
     const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const int errnum = fd >= 0 && fsync(fd) == 0 ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     errno = errnum;
     return errnum;
 }

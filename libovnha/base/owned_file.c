@@ -12,14 +12,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "close.h"
+
 #define FD_PATH_SIZE 32
 
 static int close_and_return(int fd, int result)
 {
-    const int errnum = errno;
-
-    close(fd);
-    errno = errnum;
+    ovnha_close(fd);
     return result;
 }
 

@@ -17,6 +17,8 @@
 
 #include <ovnha/process_handle.h>
 
+#include "close.h"
+
 /* The kernel answers at once; this only bounds what must not happen. */
 #define ANSWER_MS 500
 
@@ -262,9 +264,7 @@ void ovnha_socket_walk_end(struct ovnha_socket_walk *walk)
     if (walk->dir) {
         closedir(walk->dir);
     }
-    if (walk->pidfd >= 0) {
-        close(walk->pidfd);
-    }
+    ovnha_close(walk->pidfd);
 }
 
 void ovnha_socket_keep_alive(pid_t pid, uint32_t inode)

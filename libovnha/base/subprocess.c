@@ -18,6 +18,8 @@
 #include <ovnha/deadline.h>
 #include <ovnha/process_stat.h>
 
+#include "close.h"
+
 #define LOOK_AGAIN_MS 5
 
 /* Returns 0 or an errno value.  This order also works if the caller's standard
@@ -88,16 +90,6 @@ static bool open_channel(enum ovnha_channel channel, int fds[2])
     return channel == OVNHA_CHANNEL_NONE || pipe2(fds, O_CLOEXEC) == 0;
 }
 
-static void close_end(int fd)
-{
-    const int errnum = errno;
-
-    if (fd >= 0) {
-        close(fd);
-    }
-    errno = errnum;
-}
-
 /* Returns in both processes.  Each keeps only its own end of the channel. */
 static enum ovnha_subprocess_result fork_with_channel(enum ovnha_channel channel,
                                                       struct ovnha_subprocess *process)
@@ -113,11 +105,11 @@ static enum ovnha_subprocess_result fork_with_channel(enum ovnha_channel channel
     const pid_t pid = fork();
 
     if (pid < 0) {
-        close_end(parent_fd);
-        close_end(child_fd);
+        ovnha_close(parent_fd);
+        ovnha_close(child_fd);
         return OVNHA_SUBPROCESS_NO_FORK;
     }
-    close_end(pid == 0 ? parent_fd : child_fd);
+    ovnha_close(pid == 0 ? parent_fd : child_fd);
     process->pid = pid;
     process->fd = pid == 0 ? child_fd : parent_fd;
     return OVNHA_SUBPROCESS_STARTED;

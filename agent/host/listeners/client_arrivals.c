@@ -12,6 +12,7 @@
 
 #include "client_sessions.h"
 #include "client_wake.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/socket_diag.h"
 
 /* The acknowledged bytes that prove a reply.  SYN and FIN count as one each.  A client
@@ -149,9 +150,7 @@ void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
     if (!arrivals) {
         return;
     }
-    if (arrivals->closed >= 0) {
-        close(arrivals->closed);
-    }
+    ovnha_close(arrivals->closed);
     free(arrivals->old);
     free(arrivals);
 }

@@ -16,6 +16,7 @@
 #include <ovnha/deadline.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/close.h"
 
 /* The time limit for notifying all clients. */
 #define SEND_MS 100
@@ -48,10 +49,7 @@ static int open_socket(const struct address *address, int type, int protocol)
     const int fd = socket(address->any.sa_family, type | SOCK_CLOEXEC, protocol);
 
     if (fd >= 0 && bind(fd, &address->any, address->size) != 0) {
-        const int errnum = errno;
-
-        close(fd);
-        errno = errnum;
+        ovnha_close(fd);
         return -1;
     }
     return fd;
@@ -97,13 +95,9 @@ bool ovnha_client_address_is_here(const char *text)
         recv(fd, &answer, sizeof answer, 0) >= (ssize_t)NLMSG_LENGTH(sizeof *route) &&
         answer.header.nlmsg_type == RTM_NEWROUTE && route->rtm_type == RTN_LOCAL;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     fd = is_own ? open_socket(&address, SOCK_DGRAM, 0) : -1;
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return fd >= 0;
 }
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "agent/host/database/ask.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/db_log.h"
 
@@ -98,10 +99,7 @@ static int replace_file(const char *path, uid_t uid, gid_t gid)
     const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
 
     if (fd >= 0 && uid != geteuid() && fchown(fd, uid, gid) != 0) {
-        const int errnum = errno;
-
-        close(fd);
-        errno = errnum;
+        ovnha_close(fd);
         return -1;
     }
     return fd;
@@ -132,13 +130,10 @@ enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
     const int fd = replace_file(path, uid, gid);
     const bool written = fd >= 0 && write_record(fd, make_schema(db)) &&
                          write_record(fd, make_contents(db));
-    const int errnum = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return written ? create_lock_file(path, uid, gid, err)
-                   : ovnha_fail_errno(err, errnum, "cannot write %s", path);
+                   : ovnha_fail_errno(err, errno, "cannot write %s", path);
 }
 
 static json_t *select_listeners(void)

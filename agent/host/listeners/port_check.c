@@ -17,6 +17,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/start_settings.h"
 #include "client_wake.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/socket_diag.h"
 #include "libovnha/rules/connections.h"
 
@@ -47,9 +48,7 @@ int ovnha_port_try(const char *address, uint16_t port, bool moving)
                        bind(fd, place->ai_addr, place->ai_addrlen) == 0;
     const int errnum = bound ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     freeaddrinfo(place);
     return errnum;
 }

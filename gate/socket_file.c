@@ -4,16 +4,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <stdio.h>
+#include <stdbool.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
-#include <ovnha/text.h>
-
 #include "libovnha/base/close.h"
+#include "libovnha/ovsdb/unix_bind.h"
 #include "log.h"
 
 int gate_socket_file_give(const char *path, uid_t user, gid_t group)
@@ -34,33 +32,6 @@ int gate_socket_file_give(const char *path, uid_t user, gid_t group)
     return fd;
 }
 
-/* As in ovsdb-server, a path that is too long is reached through its open directory. */
-static bool bind_path(int fd, const char *path)
-{
-    struct sockaddr_un address = {.sun_family = AF_UNIX};
-    const char *name = strrchr(path, '/');
-    char directory[PATH_MAX];
-
-    if (ovnha_text_copy(address.sun_path, sizeof address.sun_path, path)) {
-        return bind(fd, (struct sockaddr *)&address, sizeof address) == 0;
-    }
-    snprintf(directory, sizeof directory, "%.*s/", (int)(name - path), path);
-    const int handle = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
-
-    if (handle < 0) {
-        return false;
-    }
-    const size_t length = (size_t)snprintf(address.sun_path, sizeof address.sun_path,
-                                           "/proc/self/fd/%d%s", handle, name);
-
-    errno = ENAMETOOLONG;
-    const bool is_bound = length < sizeof address.sun_path &&
-                          bind(fd, (struct sockaddr *)&address, sizeof address) == 0;
-
-    ovnha_close(handle);
-    return is_bound;
-}
-
 static bool bind_with_mode(int fd, const char *path, mode_t mode)
 {
     struct stat st;
@@ -69,7 +40,7 @@ static bool bind_with_mode(int fd, const char *path, mode_t mode)
         (void)unlink(path);
     }
     const mode_t mask = umask(~mode & ACCESSPERMS);
-    const bool is_bound = bind_path(fd, path);
+    const bool is_bound = ovnha_unix_bind(fd, path) == 0;
 
     umask(mask);
     return is_bound;

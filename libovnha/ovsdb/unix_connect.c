@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Connects to a local socket by a path of any length. */
+/* Connects to or binds a local socket by a path of any length. */
 #include <ovnha/unix_connect.h>
 
 #include <errno.h>
@@ -10,6 +10,9 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
+
+#include "libovnha/base/close.h"
+#include "unix_bind.h"
 
 /* What is too deep for sun_path is reached through /proc/self/fd/N/NAME, N being its open
  * directory: *dir, for the caller to close, or -1. */
@@ -50,7 +53,7 @@ static int make_address(const char *path, struct sockaddr_un *address, int *dir)
     return 0;
 }
 
-int ovnha_unix_connect(int fd, const char *path)
+static int call_with_path(__typeof__(connect) *call, int fd, const char *path)
 {
     struct sockaddr_un address;
     int dir;
@@ -58,12 +61,18 @@ int ovnha_unix_connect(int fd, const char *path)
     if (make_address(path, &address, &dir) < 0) {
         return -1;
     }
-    const int rc = connect(fd, (const struct sockaddr *)&address, sizeof address);
-    const int errnum = errno;
+    const int rc = call(fd, (const struct sockaddr *)&address, sizeof address);
 
-    if (dir >= 0) {
-        close(dir);
-    }
-    errno = errnum;
+    ovnha_close(dir);
     return rc;
+}
+
+int ovnha_unix_connect(int fd, const char *path)
+{
+    return call_with_path(connect, fd, path);
+}
+
+int ovnha_unix_bind(int fd, const char *path)
+{
+    return call_with_path(bind, fd, path);
 }

@@ -24,15 +24,10 @@ void ovnha_rule_open_replicas(const struct ovnha_step_input *in,
     }
 }
 
-static bool has_obsolete_gate(const struct ovnha_step_facts *found)
-{
-    return found->has_gate && !found->synchronous;
-}
-
 static void remove_obsolete_gate(const struct ovnha_step_facts *found,
                                  struct ovnha_substeps *list)
 {
-    if (has_obsolete_gate(found)) {
+    if (found->has_gate && !found->synchronous) {
         ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE);
         ovnha_substeps_add(list, OVNHA_SUB_CLOSE_BACKENDS);
     }

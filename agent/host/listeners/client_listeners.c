@@ -36,15 +36,13 @@ static size_t list_listeners(const struct ovnha_context *context,
     if (!specs[0].target[0] || !params->privileged_port) {
         return specs[0].target[0] ? 1 : 0;
     }
-    json_t *row = json_pack("{s:s}", "target", specs[0].target);
     struct ovnha_connection clients;
 
-    ovnha_connection_parse(row, &clients);
+    ovnha_connection_parse_target(specs[0].target, &clients);
     specs[1] = (struct ovnha_listener_spec){
         .name = "privileged", .role = "", .probe_ms = settings->client_probe_ms};
     ovnha_method_passive(specs[1].target, clients.protocol, clients.addr,
                          params->privileged_port);
-    json_decref(row);
     return 2;
 }
 

@@ -102,13 +102,11 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
 
     ovnha_source_replicas_listener(facts, i, first);
     /* Without the rows, as before a restart in place, the addresses are not known. */
-    const bool has_rows =
+    *is_complete =
         ovnha_gate_config_read(context, facts, i, first, &config,
                                ovnha_deadline_part(deadline, ovnha_now(), QUERY_PERCENT),
                                NULL) == OVNHA_OK;
-
-    *is_complete = has_rows;
-    if (has_rows && !holds_ports) {
+    if (*is_complete && !holds_ports) {
         result = check_ports(context, facts, i, config.rows, first, err);
     }
     if (result == OVNHA_OK && first[0] && facts->settings.db[i].protocol == OVNHA_SSL) {

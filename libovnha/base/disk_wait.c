@@ -12,6 +12,8 @@
 
 #include <ovnha/process_stat.h>
 
+#include "close.h"
+
 #define PROC_PATH_SIZE 64
 
 void ovnha_proc_read(pid_t pid, const char *name, char text[OVNHA_PROC_TEXT_SIZE])
@@ -23,9 +25,7 @@ void ovnha_proc_read(pid_t pid, const char *name, char text[OVNHA_PROC_TEXT_SIZE
     const ssize_t length = fd < 0 ? 0 : read(fd, text, OVNHA_PROC_TEXT_SIZE - 1);
 
     text[length > 0 ? length : 0] = '\0';
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
 }
 
 uint64_t ovnha_proc_field(const char *text, const char *label, int base)

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "close.h"
+
 /* The numbers of the fields are proc_pid_stat(5)'s: 3 state, 4 ppid, 14 utime, 15 stime,
  * 22 starttime. */
 bool ovnha_process_stat_parse(const char *text, struct ovnha_process_stat *stat)
@@ -35,13 +37,10 @@ static enum ovnha_result read_stat(const char *path, struct ovnha_process_stat *
     char text[1024];
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     const ssize_t length = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
-    const int errnum = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     if (length < 0) {
-        return ovnha_fail_errno(err, errnum, "cannot read %s", path);
+        return ovnha_fail_errno(err, errno, "cannot read %s", path);
     }
     text[length] = '\0';
     return ovnha_process_stat_parse(text, stat)

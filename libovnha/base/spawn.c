@@ -15,6 +15,7 @@
 
 #include <ovnha/process_handle.h>
 
+#include "close.h"
 #include "spool.h"
 #include "subprocess.h"
 #include "wait.h"
@@ -200,9 +201,7 @@ static enum ovnha_result spawn_into(const struct ovnha_spawn *spawn, int out, in
 static void close_sources(struct child *child)
 {
     for (size_t i = 0; i < child->n_sources; i++) {
-        if (child->sources[i].fd >= 0) {
-            close(child->sources[i].fd);
-        }
+        ovnha_close(child->sources[i].fd);
     }
 }
 

@@ -27,7 +27,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/daemon_start.h \
 	libovnha/rules/decide.c \
 	libovnha/rules/decide_monitor.c \
-	libovnha/rules/decide_steps.h \
 	libovnha/rules/decisions.c \
 	libovnha/rules/decisions.h \
 	libovnha/rules/default_socket.c \

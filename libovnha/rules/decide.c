@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What an action has to do: facts in, a plan out. */
-#include "decide_steps.h"
+#include "decisions.h"
 
 #include <string.h>
 
@@ -12,8 +12,6 @@
 #include <ovnha/recovery.h>
 #include <ovnha/source.h>
 #include <ovnha/text.h>
-
-#include "decisions.h"
 
 static void refuse(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {

@@ -10,14 +10,8 @@
 
 #include <ovnha/eligibility.h>
 
-#include "decide_steps.h"
 #include "decisions.h"
 #include "disk_rule.h"
-
-static void prepare(struct ovnha_job_plan *plan, enum ovnha_preparation preparation)
-{
-    plan->preparation[plan->n_preparations++] = preparation;
-}
 
 static bool has_role(const struct ovnha_facts *facts)
 {
@@ -53,8 +47,8 @@ static void plan_monitor(const struct ovnha_job_facts *job, struct ovnha_plan *p
  * replicas, this is a crash.  If they need this node's vote, only fencing helps. */
 static void plan_demote(const struct ovnha_job_facts *job, struct ovnha_job_plan *plan)
 {
-    prepare(plan, OVNHA_PREPARE_STOP_GATES);
-    prepare(plan, OVNHA_PREPARE_KILL_SERVERS);
+    ovnha_job_add(plan, OVNHA_PREPARE_STOP_GATES);
+    ovnha_job_add(plan, OVNHA_PREPARE_KILL_SERVERS);
     plan_publish(&plan->base, OVNHA_SCORE_NEVER);
     plan_remember(&plan->base, OVNHA_ROLE_BACKUP, "");
     if (job->disk.blocks_promotion) {
@@ -74,9 +68,9 @@ static void plan_stop(const struct ovnha_job_facts *job, struct ovnha_job_plan *
         killed.server[i] = (struct ovnha_server_facts){.presence = OVNHA_PRESENCE_ABSENT,
                                                        .stale_pidfile = true};
     }
-    prepare(plan, OVNHA_PREPARE_STOP_GATES);
-    prepare(plan, OVNHA_PREPARE_KILL_SERVERS);
-    prepare(plan, OVNHA_PREPARE_AWAIT_EXIT);
+    ovnha_job_add(plan, OVNHA_PREPARE_STOP_GATES);
+    ovnha_job_add(plan, OVNHA_PREPARE_KILL_SERVERS);
+    ovnha_job_add(plan, OVNHA_PREPARE_AWAIT_EXIT);
     ovnha_decide_steps(&killed, &plan->base);
 }
 

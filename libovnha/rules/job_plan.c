@@ -9,7 +9,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
-#include "decide_steps.h"
+#include "decisions.h"
 #include "forced_promotion.h"
 #include "hung_disk_plan.h"
 #include "mixed_guard_rule.h"
@@ -19,11 +19,6 @@
 static bool is_recurring_monitor(const struct ovnha_facts *facts)
 {
     return facts->action == OVNHA_MONITOR && !facts->probe;
-}
-
-static void prepare(struct ovnha_job_plan *plan, enum ovnha_preparation preparation)
-{
-    plan->preparation[plan->n_preparations++] = preparation;
 }
 
 /*
@@ -45,7 +40,7 @@ static bool refuse_moved_files(const struct ovnha_job_facts *facts,
         !facts->moved_directory[0]) {
         return false;
     }
-    prepare(plan, OVNHA_PREPARE_PROTECT_FILES);
+    ovnha_job_add(plan, OVNHA_PREPARE_PROTECT_FILES);
     ovnha_plan_end(&plan->base,
                    base->action == OVNHA_MONITOR && base->expected == OVNHA_ROLE_ACTIVE
                        ? OVNHA_OUTCOME_FAILED_PROMOTED
@@ -253,7 +248,7 @@ static void kill_hung(const struct ovnha_job_facts *facts, struct ovnha_facts *j
         ovnha_condition(judged) != OVNHA_COPY_SILENT) {
         return;
     }
-    prepare(plan, OVNHA_PREPARE_KILL_HUNG);
+    ovnha_job_add(plan, OVNHA_PREPARE_KILL_HUNG);
     for (size_t i = 0; i < judged->settings.n_dbs; i++) {
         if (judged->server[i].stalled == OVNHA_HUNG) {
             judged->server[i] =
@@ -303,7 +298,7 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
 {
     memset(plan, 0, sizeof *plan);
     if (facts->guard.is_new) {
-        prepare(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
+        ovnha_job_add(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
     }
     if (refuse_moved_files(facts, plan)) {
         return;
@@ -389,10 +384,10 @@ static void plan_reinit(const struct ovnha_job_facts *facts, struct ovnha_job_pl
 
     if (objection) {
         ovnha_text_copy(plan->objection, sizeof plan->objection, objection);
-        prepare(plan, OVNHA_PREPARE_REFUSE_REINIT);
+        ovnha_job_add(plan, OVNHA_PREPARE_REFUSE_REINIT);
     } else {
-        prepare(plan, OVNHA_PREPARE_MOVE_FILES);
-        prepare(plan, OVNHA_PREPARE_FINISH_REINIT);
+        ovnha_job_add(plan, OVNHA_PREPARE_MOVE_FILES);
+        ovnha_job_add(plan, OVNHA_PREPARE_FINISH_REINIT);
     }
 }
 

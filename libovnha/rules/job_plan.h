@@ -32,6 +32,12 @@ struct ovnha_job_plan {
     struct ovnha_plan base;
 };
 
+static inline void ovnha_job_add(struct ovnha_job_plan *plan,
+                                 enum ovnha_preparation preparation)
+{
+    plan->preparation[plan->n_preparations++] = preparation;
+}
+
 void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan);
 
 /* Whether the decision depends on `moved_directory` and `is_detached`. */

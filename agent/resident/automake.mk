@@ -102,8 +102,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/inquiry.c \
 	agent/resident/reporting/northd_stall.c \
-	agent/resident/reporting/northd_timer.c \
-	agent/resident/reporting/northd_timer.h \
 	agent/resident/reporting/private.h \
 	agent/resident/reporting/relay_clients.c \
 	agent/resident/reporting/reporting.c \

@@ -6,13 +6,17 @@
 #include <string.h>
 #include <sys/statvfs.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>
 #include <ovnha/text.h>
 
+#include "agent/host/service/northd_progress.h"
+#include "agent/host/service/run_northd.h"
 #include "agent/loop/task.h"
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -20,7 +24,6 @@
 #include "agent/resident/view.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
-#include "northd_timer.h"
 
 #define MESSAGE_KEY "role-change"
 
@@ -41,6 +44,9 @@
 /* At its exit, the daemon waits this long for a write that is under way. */
 #define LAST_WRITE_MS 500
 
+/* The daemon replaces an ovn-northd that computes for this long. */
+#define NORTHD_MS 600000
+
 struct ovnha_role_history {
     ovnha_msec started_at, observed_at;
 
@@ -56,10 +62,12 @@ struct ovnha_role_history {
     ovnha_msec restore_began_at; /* or 0 */
 
     /* Only the active node times the recovery, and it sends its entry to the others. */
-    bool is_own;           /* this daemon opened the current generation */
-    bool is_untold;        /* the others lack the latest version of its entry */
-    ovnha_msec timed_from; /* 0 until that generation is served */
-    struct ovnha_northd_timer northd;
+    bool is_own;             /* this daemon opened the current generation */
+    bool is_untold;          /* the others lack the latest version of its entry */
+    ovnha_msec timed_from;   /* 0 until that generation is served */
+    ovnha_msec northd_until; /* the local ovn-northd is timed until then; or 0 */
+    pid_t northd_pid;        /* the last process that a task was started for */
+    struct ovnha_task northd_task;
 
     struct ovnha_role_changes unwritten;
     bool added; /* since the child started */
@@ -78,6 +86,12 @@ static void add_current(struct ovnha_role_history *h)
     h->added = true;
     h->is_untold = h->is_own;
     h->write_at = ovnha_deadline_after(ovnha_now(), QUIET_MS);
+}
+
+static void stop_timing_northd(struct ovnha_role_history *h)
+{
+    ovnha_task_kill(&h->northd_task);
+    h->northd_until = h->northd_pid = 0;
 }
 
 static void see_attempt(struct ovnha_role_history *h, const char *uuid)
@@ -140,7 +154,7 @@ static void begin_generation(const struct resident *r, struct ovnha_role_history
     h->ended_at = saw_attempt ? find_outage(h, change.cause) : 0;
     h->is_own = saw_attempt && strcmp(change.to, ovnha_instance_node(r)) == 0;
     h->restore_began_at = h->timed_from = 0;
-    ovnha_northd_timer_stop(&h->northd);
+    stop_timing_northd(h);
     h->current = change;
     h->state = OVNHA_FORMER_NOT_SERVING;
     add_current(h);
@@ -161,7 +175,9 @@ static void see_service(const struct resident *r, struct ovnha_role_history *h)
     }
     if (h->state == OVNHA_FORMER_NOT_SERVING && h->is_own) {
         h->timed_from = h->ended_at ? h->ended_at : h->observed_at;
-        ovnha_northd_timer_start(r, &h->northd);
+        if (ovnha_instance_settings(r)->manage_northd) {
+            h->northd_until = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
+        }
     }
     if (h->timed_from &&
         ovnha_repl_has_current_replica(ovnha_sync_record(r), h->current.to)) {
@@ -284,15 +300,40 @@ void ovnha_role_history_note_restore(struct resident *r, struct ovnha_request *r
     ovnha_request_reply(request, "");
 }
 
+static enum ovnha_result await_northd(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    const struct ovnha_role_history *h = r->reporting->role_history;
+
+    return ovnha_northd_await_progress(r->context, h->northd_pid, h->northd_until,
+                                       call->data, call->err);
+}
+
+/* Finds out in a task when the local ovn-northd has caught up.  If ovn-northd is
+ * restarted meanwhile, the new process counts. */
 static void time_northd(struct resident *r, struct ovnha_role_history *h)
 {
-    if (h->state != OVNHA_FORMER_SERVING) {
-        ovnha_northd_timer_stop(&h->northd);
-    }
-    const ovnha_msec at = ovnha_northd_timer_run(r, &h->northd);
+    static const struct ovnha_task_class class = {
+        .name = "ovnha-catch-up", .run = await_northd, .data_size = sizeof(ovnha_msec)};
+    const pid_t pid = ovnha_instance_northd_pid(r);
+    char control[OVNHA_PATH_SIZE];
+    struct ovnha_task_outcome outcome;
+    ovnha_msec at;
 
-    if (at) {
+    if (h->state != OVNHA_FORMER_SERVING) {
+        stop_timing_northd(h);
+    } else if (ovnha_task_take(&h->northd_task, &outcome, &at) &&
+               outcome.result == OVNHA_OK) {
+        stop_timing_northd(h);
         set_time(h, OVNHA_TIME_NORTHD, at - h->timed_from);
+    } else if (!ovnha_deadline_passed(h->northd_until, ovnha_now()) && pid > 0 &&
+               pid != h->northd_pid) {
+        ovnha_run_northd_control(r->context, pid, control);
+        if (access(control, F_OK) == 0) {
+            ovnha_task_kill(&h->northd_task);
+            h->northd_pid = pid;
+            (void)!ovnha_task_start(&h->northd_task, &class, r, NULL);
+        }
     }
 }
 
@@ -310,7 +351,7 @@ json_t *ovnha_role_history_to_json(const struct resident *r)
     json_t *json = ovnha_role_change_to_json(&h->current);
 
     json_object_set_new(json, "awaits_northd",
-                        json_boolean(ovnha_task_is_pending(&h->northd.task)));
+                        json_boolean(ovnha_task_is_pending(&h->northd_task)));
     return json;
 }
 
@@ -485,7 +526,7 @@ void ovnha_role_history_destroy(struct resident *r)
     if (!h) {
         return;
     }
-    ovnha_northd_timer_stop(&h->northd);
+    stop_timing_northd(h);
     note_stop(r, h);
     (void)ovnha_task_wait(&h->task, LAST_WRITE_MS);
     take_outcome(h);

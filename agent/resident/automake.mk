@@ -154,7 +154,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous.h \
 	agent/resident/synchronous/audit.c \
 	agent/resident/synchronous/control.c \
-	agent/resident/synchronous/credentials.c \
 	agent/resident/synchronous/flush.c \
 	agent/resident/synchronous/gate_link.c \
 	agent/resident/synchronous/gate_link.h \

@@ -3,11 +3,14 @@
 #include "private.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>
 
+#include "agent/host/database/file_stamp.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/state/record_file.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
 #define POLL_MS      200
@@ -16,6 +19,8 @@
 
 /* An ID has at most 16 digits. */
 #define LIST_SIZE (OVNHA_NODES_MAX * 18)
+
+#define PEM_SIZE (4 * 1024 * 1024 + 1) /* the gate's limit for a file */
 
 static void be_eager(struct resident *r)
 {
@@ -43,15 +48,41 @@ static void send_command(struct resident_gate *gate,
     }
 }
 
+/* The gate rejects the empty text of an unreadable file, and the reply is logged. */
+static const char *read_pem(const char *path, char text[PEM_SIZE])
+{
+    text[0] = '\0';
+    (void)!ovnha_text_file_read(path, text, PEM_SIZE, NULL);
+    return text;
+}
+
+/* Sends renewed TLS files to a gate that has no permission to read them itself. */
 static void send_credentials(struct resident_gate *gate)
 {
-    struct gate_credentials *pem =
-        gate->connection.pending ? NULL : ovnha_gate_credentials_read(gate);
+    const struct ovnha_tls_files *tls = &gate->r->context->params.tls[gate->i];
+    const char *mode = json_string_value(json_object_get(gate->connection.status, "tls"));
+
+    if (gate->connection.pending || !mode || strcmp(mode, "control") != 0 ||
+        !tls->privkey || !tls->cert || !tls->cacert) {
+        return;
+    }
+    const uint64_t stamp = ovnha_file_stamp(tls->privkey) +
+                           3 * ovnha_file_stamp(tls->cert) +
+                           5 * ovnha_file_stamp(tls->cacert);
+    struct {
+        char key[PEM_SIZE], certificate[PEM_SIZE], ca[PEM_SIZE];
+    } *pem = stamp == gate->connection.tls_stamp ? NULL : malloc(sizeof *pem);
 
     if (pem) {
-        send_command(gate, &(struct ovnha_unixctl_command){
-                               "gate/load-tls", {pem->key, pem->certificate, pem->ca}});
-        ovnha_gate_credentials_free(pem);
+        const struct ovnha_unixctl_command command = {
+            "gate/load-tls",
+            {read_pem(tls->privkey, pem->key), read_pem(tls->cert, pem->certificate),
+             read_pem(tls->cacert, pem->ca)}};
+
+        gate->connection.tls_stamp = stamp;
+        send_command(gate, &command);
+        explicit_bzero(pem->key, strlen(pem->key));
+        free(pem);
     }
 }
 

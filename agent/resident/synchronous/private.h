@@ -110,16 +110,6 @@ bool ovnha_synchronous_assess(struct resident *r);
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,
                               struct gate_orders *orders);
 
-/* credentials.c */
-#define GATE_PEM_SIZE (4 * 1024 * 1024 + 1) /* the gate's limit for a file */
-struct gate_credentials {
-    char key[GATE_PEM_SIZE], certificate[GATE_PEM_SIZE], ca[GATE_PEM_SIZE];
-};
-/* Returns NULL unless the gate needs the TLS files and they have changed since the last
- * call. */
-struct gate_credentials *ovnha_gate_credentials_read(struct resident_gate *gate);
-void ovnha_gate_credentials_free(struct gate_credentials *credentials);
-
 /* control.c */
 /* Adopts gates that the parameters do not name, and forgets them once they are stopped.
  */

@@ -28,18 +28,6 @@ struct gate_task {
     void *aux;
 };
 
-static json_t *probe(void)
-{
-    struct ovnha_err err;
-    const enum ovnha_result result = ovnha_ordering_probe(
-        OVNHA_ORDERING_PADDING, ovnha_deadline_after(ovnha_now(), PROBE_MS), &err);
-    const char *key = result == OVNHA_ERR_CONFLICT  ? "violation"
-                      : result == OVNHA_ERR_MISSING ? "skipped"
-                                                    : "error";
-
-    return result == OVNHA_OK ? json_object() : json_pack("{s:s}", key, err.text);
-}
-
 static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
 {
     const struct ovnha_context *context = r->context;
@@ -72,6 +60,7 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
     const struct ovnha_context *context = task->r->context;
     enum ovnha_result result = OVNHA_OK;
     struct ovnha_err err = {""};
+    const char *key = "error";
     json_t *report = NULL;
 
     switch (task->kind) {
@@ -92,9 +81,14 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
         result = flush(task->r, &err);
         break;
     case GATE_TASK_PROBE:
-        return probe();
+        result = ovnha_ordering_probe(OVNHA_ORDERING_PADDING,
+                                      ovnha_deadline_after(ovnha_now(), PROBE_MS), &err);
+        key = result == OVNHA_ERR_CONFLICT  ? "violation"
+              : result == OVNHA_ERR_MISSING ? "skipped"
+                                            : key;
+        break;
     }
-    return result == OVNHA_OK ? json_object() : json_pack("{s:s}", "error", err.text);
+    return result == OVNHA_OK ? json_object() : json_pack("{s:s}", key, err.text);
 }
 
 /* The data is the report as text, which is invalid if it was too long. */

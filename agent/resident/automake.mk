@@ -84,7 +84,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/private.h \
 	agent/resident/peers/schemas.c \
 	agent/resident/peers/send.c \
-	agent/resident/peers/switchover.c \
 	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \

@@ -72,6 +72,15 @@ bool ovnha_peers_owes_streams(const struct resident *r)
     return false;
 }
 
+/* Whether the active node is read-only, and waits to hear how far this replica has read. */
+static bool owes_positions(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    return ovnha_instance_attachment(r)[0] && active && active->barrier[0] &&
+           !active->beat.serves;
+}
+
 static bool is_due(const struct resident *r)
 {
     return ovnha_deadline_passed(r->peers->beat.due, ovnha_now());
@@ -84,7 +93,7 @@ void ovnha_resident_sample_streams(struct resident *r)
 
     ovnha_periods_sample(r, is_due(r));
     if (!is_due(r) && !r->peers->beat.sessionless && !ovnha_peers_owes_streams(r) &&
-        !ovnha_peers_owes_positions(r)) {
+        !owes_positions(r)) {
         return;
     }
     r->peers->beat.sessionless = false;
@@ -387,7 +396,7 @@ void ovnha_resident_beat(struct resident *r)
     } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
         take_sample(r);
         ovnha_resident_tell_beat(r);
-    } else if (ovnha_peers_owes_positions(r) && take_sample(r)) {
+    } else if (owes_positions(r) && take_sample(r)) {
         ovnha_resident_tell_beat(r);
     }
     ovnha_resident_turn_by(r, r->peers->beat.due);
@@ -430,6 +439,30 @@ static void take_lateness(struct resident *r, json_t *late)
     }
 }
 
+/* Takes the members of a heartbeat that concern a role change. */
+static void take_role(struct resident *r, struct resident_peer *peer, const json_t *beat)
+{
+    const bool serves = json_is_true(json_object_get(beat, "serves"));
+    const bool holds_role =
+        serves || json_is_true(json_object_get(beat, "forgotten-role"));
+    const bool changes_ports = json_is_true(json_object_get(beat, "changes-ports"));
+    const bool has_rival = json_is_true(json_object_get(beat, "rival"));
+    const uint64_t claim = (uint64_t)json_integer_value(json_object_get(beat, "claim"));
+
+    if ((serves && !peer->beat.serves) || holds_role != peer->beat.holds_role ||
+        changes_ports != peer->beat.changes_ports || has_rival != peer->beat.has_rival ||
+        claim != peer->beat.claim) {
+        ovnha_resident_wake(r);
+    }
+    peer->beat.at = ovnha_now();
+    peer->beat.serves = serves;
+    peer->beat.holds_role = holds_role;
+    peer->beat.changes_ports = changes_ports;
+    peer->beat.is_unmanaged = json_is_true(json_object_get(beat, "unmanaged"));
+    peer->beat.has_rival = has_rival;
+    peer->beat.claim = claim;
+}
+
 bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message)
 {
     json_t *beat = json_object_get(message, "beat"), *streams, *late;
@@ -460,7 +493,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
             const json_t *failure = json_object_get(beat, "failure");
 
-            ovnha_peers_take_role(r, peer, beat);
+            take_role(r, peer, beat);
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);

@@ -74,6 +74,15 @@ static void take_in(struct resident_peer *peer, json_t *message,
     }
 }
 
+static void take_drained(const struct resident *r, struct resident_drained *drained,
+                         const json_t *message)
+{
+    TEXT(drained->generation, "generation");
+    TEXT(drained->barrier, "barrier");
+    message = json_object_get(message, "attachments");
+    TEXT(drained->attachment, ovnha_instance_node(r));
+}
+
 /* One host is one member: what it was called before it was renamed stands for nobody. */
 static void forget_former_name(struct resident *r, const struct resident_peer *renamed)
 {
@@ -114,7 +123,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     if (peer) {
         peer->nodeid = nodeid;
         take_in(peer, message, &record);
-        ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
+        take_drained(r, &peer->drained, json_object_get(message, "drained"));
         forget_former_name(r, peer);
     }
     ovnha_sync_recall_failure(

@@ -71,19 +71,8 @@ enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i)
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);
 
-/* switchover.c */
-void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *peer,
-                              const json_t *drained);
-/* Whether the active node is read-only, and waits to hear how far this replica has read.
- */
-bool ovnha_peers_owes_positions(const struct resident *r);
-
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);
 void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);
-
-/* Takes the members of a heartbeat that concern a role change. */
-void ovnha_peers_take_role(struct resident *r, struct resident_peer *peer,
-                           const json_t *beat);
 
 #endif

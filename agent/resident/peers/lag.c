@@ -266,34 +266,27 @@ void ovnha_resident_measure_lag(struct resident *r, bool is_beat)
     }
 }
 
-json_t *ovnha_resident_lag_to_json(const struct resident *r)
+void ovnha_peers_report_lags(const struct resident *r, json_t *beat)
 {
-    json_t *lags = json_object();
+    json_t *late = json_object(), *lags = json_object(), *outdated = json_object();
 
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         const struct resident_peer *peer = &r->peers->peer[i];
+        const char *node = peer->state.node;
 
+        if (peer->state.late) {
+            json_object_set_new(late, node, json_string(peer->state.attachment));
+        }
         if (peer->lag.entry[0]) {
-            json_object_set_new(lags, peer->state.node,
-                                json_integer(largest_lag(r, peer)));
+            json_object_set_new(lags, node, json_integer(largest_lag(r, peer)));
+            if (lag_with(r, peer, OVNHA_LAG_LOWERS) >= ovnha_resident_stall_limit(r)) {
+                json_object_set_new(outdated, node, json_true());
+            }
         }
     }
-    return lags;
-}
-
-json_t *ovnha_peers_outdated_to_json(const struct resident *r)
-{
-    json_t *outdated = json_object();
-
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        const struct resident_peer *peer = &r->peers->peer[i];
-
-        if (peer->lag.entry[0] &&
-            lag_with(r, peer, OVNHA_LAG_LOWERS) >= ovnha_resident_stall_limit(r)) {
-            json_object_set_new(outdated, peer->state.node, json_true());
-        }
-    }
-    return outdated;
+    json_object_set_new(beat, "late", late);
+    json_object_set_new(beat, "lag", lags);
+    json_object_set_new(beat, "outdated", outdated);
 }
 
 /*

@@ -63,10 +63,9 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
 bool ovnha_peers_is_strict(const struct resident *r);
 /* Call on every turn.  Sets each peer's `within_lag`. */
 void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
-/* {NODE: MS} for the replicas that are measured. */
-json_t *ovnha_resident_lag_to_json(const struct resident *r);
-/* {NODE: true} for those whose lag lowers their score. */
-json_t *ovnha_peers_outdated_to_json(const struct resident *r);
+/* Adds "late": {NODE: ATTACHMENT}, "lag": {NODE: MS} for the replicas that are measured,
+ * and "outdated": {NODE: true} for those whose lag lowers their score. */
+void ovnha_peers_report_lags(const struct resident *r, json_t *beat);
 enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);

@@ -54,19 +54,6 @@ static json_t *streams_to_json(const struct resident *r)
     return streams;
 }
 
-static json_t *late_to_json(const struct resident *r)
-{
-    json_t *late = json_object();
-
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        if (r->peers->peer[i].state.late) {
-            json_object_set_new(late, r->peers->peer[i].state.node,
-                                json_string(r->peers->peer[i].state.attachment));
-        }
-    }
-    return late;
-}
-
 static bool has_lag_to_tell(const struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {
@@ -92,13 +79,12 @@ void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent)
     json_t *beat = json_object_get(message, "beat");
 
     json_object_update(beat, urgent);
-    json_object_update_new(beat, json_pack("{s:o,s:o,s:o,s:b,s:o,s:o,s:O*}", "streams",
-                                           streams_to_json(r), "late", late_to_json(r),
-                                           "lag", ovnha_resident_lag_to_json(r), "gated",
-                                           ovnha_peers_lag_never_bars(r), "listeners",
-                                           ovnha_peers_listeners_to_json(r), "outdated",
-                                           ovnha_peers_outdated_to_json(r), "writes",
-                                           r->peers->periods.report));
+    ovnha_peers_report_lags(r, beat);
+    json_object_update_new(beat,
+                           json_pack("{s:o,s:b,s:o,s:O*}", "streams", streams_to_json(r),
+                                     "gated", ovnha_peers_lag_never_bars(r), "listeners",
+                                     ovnha_peers_listeners_to_json(r), "writes",
+                                     r->peers->periods.report));
     memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
            sizeof r->peers->beat.told_listeners);
     r->peers->beat.told_lag = has_lag_to_tell(r);

@@ -149,9 +149,8 @@ int ovnha_peers_recovery_ms(const struct resident *r);
 void ovnha_peers_expect_reports(struct resident *r, int ms);
 /* The Corosync membership has changed.  Nodes outside it no longer count as serving. */
 void ovnha_peers_membership_changed(struct resident *r);
-/* A peer's token was written to all local databases, or is missing from one. */
+/* A peer's token was written to all local databases; "" if one lacks it. */
 void ovnha_peers_token_written(struct resident *r, const char *node, const char *token);
-void ovnha_peers_token_missing(struct resident *r, size_t i);
 
 /* Lookups. */
 

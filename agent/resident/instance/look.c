@@ -46,7 +46,7 @@ static void look_for_tokens(struct resident *r, size_t i, json_t *results)
                              r->instance->facts.settings.resource, peer->node, results,
                              &marks, NULL) == OVNHA_OK &&
             strcmp(marks.attachment, peer->token) != 0) {
-            ovnha_peers_token_missing(r, p);
+            ovnha_peers_token_written(r, peer->node, "");
         }
     }
 }

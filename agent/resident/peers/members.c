@@ -104,15 +104,10 @@ void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *no
  */
 
 /* A member that this helper has never heard is one to ask for, too. */
-static void know_members(struct resident *r)
+static void know_members(struct resident *r, const struct ovnha_voters *members)
 {
-    struct ovnha_voters members = ovnha_sync_record(r)->voters;
-
-    if (members.n == 0) {
-        ovnha_resident_all_nodes(r, &members);
-    }
-    for (size_t i = 0; i < members.n; i++) {
-        const struct ovnha_voter *member = &members.voter[i];
+    for (size_t i = 0; i < members->n; i++) {
+        const struct ovnha_voter *member = &members->voter[i];
 
         if (!ovnha_voter_is(member, ovnha_instance_node(r),
                             ovnha_membership_voter_id(r)) &&
@@ -124,16 +119,6 @@ static void know_members(struct resident *r)
             }
         }
     }
-}
-
-static bool more_than_half_are_there(const struct resident *r)
-{
-    struct ovnha_voters members = ovnha_sync_record(r)->voters;
-
-    if (members.n == 0) {
-        ovnha_resident_all_nodes(r, &members);
-    }
-    return 2 * count_reports(r, &members) > members.n;
 }
 
 static bool somebody_is_present(const struct resident *r)
@@ -148,11 +133,12 @@ static bool somebody_is_present(const struct resident *r)
 
 /* While somebody who is absent could make a difference: whoever is present may want to
  * become a member, and that has to count by those that are. */
-static bool depends_on_absent(const struct resident *r)
+static bool depends_on_absent(const struct resident *r,
+                              const struct ovnha_voters *members)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    if (record->before.n == 0 && more_than_half_are_there(r)) {
+    if (record->before.n == 0 && 2 * count_reports(r, members) > members->n) {
         return false;
     }
     return ovnha_roles_promotion_pending(r) ||
@@ -191,9 +177,14 @@ static bool all_are_named(const struct resident *r)
 
 void ovnha_resident_look_for_absent(struct resident *r)
 {
-    const bool depends = depends_on_absent(r);
+    struct ovnha_voters members = ovnha_sync_record(r)->voters;
 
-    know_members(r);
+    if (members.n == 0) {
+        ovnha_resident_all_nodes(r, &members);
+    }
+    const bool depends = depends_on_absent(r, &members);
+
+    know_members(r, &members);
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         struct ovnha_partner *partner = &r->peers->peer[i].state;
 

@@ -35,6 +35,15 @@ struct resident_peer *ovnha_resident_add_peer(struct resident *r, const char *no
     return peer;
 }
 
+void ovnha_peers_token_written(struct resident *r, const char *node, const char *token)
+{
+    struct resident_peer *peer = find(r, node);
+
+    if (peer) {
+        ovnha_text_copy(peer->state.token, sizeof peer->state.token, token);
+    }
+}
+
 bool ovnha_resident_is_there(const struct resident *r, const char *node)
 {
     const struct resident_peer *peer = ovnha_resident_peer(r, node);

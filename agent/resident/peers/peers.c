@@ -3,9 +3,6 @@
 #include "private.h"
 
 #include <assert.h>
-#include <string.h>
-
-#include <ovnha/text.h>
 
 #include "agent/resident/membership.h"
 #include "agent/resident/view.h"
@@ -98,24 +95,6 @@ bool ovnha_peer_was_heard_lately(const struct resident_peer *peer)
 void ovnha_peers_expect_reports(struct resident *r, int ms)
 {
     r->peers->settled_at = ovnha_deadline_after(ovnha_now(), ms);
-}
-
-void ovnha_peers_token_written(struct resident *r, const char *node, const char *token)
-{
-    for (size_t i = 0; i < r->peers->n_peers; i++) {
-        struct ovnha_partner *peer = &r->peers->peer[i].state;
-
-        if (strcmp(peer->node, node) == 0) {
-            ovnha_text_copy(peer->token, sizeof peer->token, token);
-            return;
-        }
-    }
-}
-
-void ovnha_peers_token_missing(struct resident *r, size_t i)
-{
-    assert(i < r->peers->n_peers);
-    r->peers->peer[i].state.token[0] = '\0';
 }
 
 bool ovnha_peers_voter_is_storing(const struct resident *r)

@@ -283,10 +283,11 @@ static bool was_postponed(const struct resident *r)
 static void find(struct resident *r)
 {
     const struct ovnha_daemon_paths paths = ovnha_context_northd(r->context);
+    const pid_t watched = r->instance->watch.pin[OVNHA_DB_MAX].pid;
     struct ovnha_daemon daemon;
 
-    if (!ovnha_resident_has_ended(r, r->instance->northd.pid)) {
-        return;
+    if (watched > 0 && watched == r->instance->northd.pid) {
+        return; /* it has not exited */
     }
     if (ovnha_daemon_look(&paths, &daemon, NULL) != OVNHA_OK ||
         (daemon.presence != OVNHA_PRESENCE_ABSENT && daemon.pid <= 0)) {

@@ -247,8 +247,6 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
                                           json_t *operations, json_t **results,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
-/* Whether the process has exited or was never watched. */
-bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
 
 /* divergence.c.  Part of each check, before the attachment is judged. */
 void ovnha_divergence_read_logs(struct resident *r);

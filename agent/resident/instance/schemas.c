@@ -2,6 +2,8 @@
 /* The versions of the schemas that this node's servers use. */
 #include "private.h"
 
+#include <string.h>
+
 #include <qb/qblog.h>
 
 #include <ovnha/schema.h>
@@ -12,16 +14,12 @@
 #define ANSWER_MS 10000
 #define RETRY_MS  1000
 
-struct versions {
-    char of[OVNHA_DB_MAX][32];
-};
-
 static enum ovnha_result read_versions(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
     const struct ovnha_settings *settings = &r->instance->facts.settings;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    struct versions *versions = call->data;
+    char(*versions)[sizeof r->instance->schema[0]] = call->data;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
@@ -31,7 +29,7 @@ static enum ovnha_result read_versions(const struct ovnha_task_call *call)
             ovnha_ask_schema(ovnha_context_socket(r->context, i),
                              settings->db[i].database->schema, &schema, deadline, NULL);
         if (result == OVNHA_OK) {
-            ovnha_text_copy(versions->of[i], sizeof versions->of[i],
+            ovnha_text_copy(versions[i], sizeof versions[i],
                             ovnha_schema_version(schema));
         }
         json_decref(schema);
@@ -43,16 +41,13 @@ static void take_versions(void *aux)
 {
     struct resident *r = aux;
     struct ovnha_task_outcome outcome;
-    struct versions versions;
+    char versions[sizeof r->instance->schema];
 
-    if (!ovnha_task_take(&r->instance->schema_reader, &outcome, &versions) ||
+    if (!ovnha_task_take(&r->instance->schema_reader, &outcome, versions) ||
         outcome.result != OVNHA_OK) {
         return;
     }
-    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        ovnha_text_copy(r->instance->schema[i], sizeof r->instance->schema[i],
-                        versions.of[i]);
-    }
+    memcpy(r->instance->schema, versions, sizeof versions);
     r->instance->schema_due = OVNHA_NO_DEADLINE;
     ovnha_resident_tell(r);
     ovnha_resident_wake(r);
@@ -63,7 +58,8 @@ void ovnha_instance_read_schemas(struct resident *r)
 {
     static const struct ovnha_task_class reader = {.name = "ovnha-schemas",
                                                    .run = read_versions,
-                                                   .data_size = sizeof(struct versions)};
+                                                   .data_size =
+                                                       sizeof r->instance->schema};
     struct ovnha_task *task = &r->instance->schema_reader;
 
     if (!r->instance->marks_known || ovnha_task_is_pending(task) ||

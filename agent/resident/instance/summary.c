@@ -22,35 +22,22 @@ struct question {
     const struct ovnha_tails *tails;
 };
 
-static enum ovnha_result read_digest(const struct question *question, size_t i,
-                                     struct ovnha_summary *summary, struct ovnha_err *err)
-{
-    const struct resident *r = question->r;
-
-    return ovnha_row_digest_read(ovnha_context_socket(r->context, i),
-                                 ovnha_storage_file(r, i), question->tails->rows[i],
-                                 question->tails->columns[i], &summary->digest[i],
-                                 INT64_MAX, err);
-}
-
-static enum ovnha_result read_content(const struct resident *r, size_t i,
-                                      struct ovnha_summary *summary,
-                                      struct ovnha_err *err)
-{
-    return ovnha_content_fetch(
-        ovnha_context_socket(r->context, i), ovnha_instance_settings(r)->db[i].database,
-        ovnha_storage_file(r, i), summary->content, &summary->populated, INT64_MAX, err);
-}
-
 static enum ovnha_result read_summary(const struct ovnha_task_call *call)
 {
     const struct question *question = call->aux;
     const struct ovnha_settings *settings = ovnha_instance_settings(question->r);
+    const struct ovnha_tails *tails = question->tails;
+    struct ovnha_summary *summary = call->data;
 
     for (size_t i = 0; i < settings->n_dbs; i++) {
+        const char *method = ovnha_context_socket(question->r->context, i);
+        const char *path = ovnha_storage_file(question->r, i);
         const enum ovnha_result result =
-            question->tails ? read_digest(question, i, call->data, call->err)
-                            : read_content(question->r, i, call->data, call->err);
+            tails ? ovnha_row_digest_read(method, path, tails->rows[i], tails->columns[i],
+                                          &summary->digest[i], INT64_MAX, call->err)
+                  : ovnha_content_fetch(method, settings->db[i].database, path,
+                                        summary->content, &summary->populated, INT64_MAX,
+                                        call->err);
 
         if (result != OVNHA_OK) {
             ovnha_err_wrap(call->err, "%s", settings->db[i].database->name);

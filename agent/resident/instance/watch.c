@@ -122,17 +122,6 @@ void ovnha_resident_watch_northd(struct resident *r, pid_t pid)
     pin(r, &r->instance->watch.pin[OVNHA_DB_MAX], pid);
 }
 
-bool ovnha_resident_has_ended(const struct resident *r, pid_t pid)
-{
-    for (size_t i = 0;
-         i < sizeof r->instance->watch.pin / sizeof r->instance->watch.pin[0]; i++) {
-        if (pid > 0 && r->instance->watch.pin[i].pid == pid) {
-            return false;
-        }
-    }
-    return true;
-}
-
 /*
  * Addresses.
  */

@@ -192,24 +192,18 @@ static void answer_barrier(struct resident *r)
  * Afterwards.
  */
 
-static void leave_out(const struct resident *r, struct ovnha_repl_state *record)
+static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *err)
 {
-    for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
-        const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
+    const struct ovnha_members *in_sync = &ovnha_sync_record(r)->in_sync;
+    struct ovnha_repl_state fresh = *ovnha_sync_record(r);
+
+    for (size_t i = 0; i < in_sync->n && ovnha_resident_is_recorded(r); i++) {
+        const char *node = in_sync->member[i].node;
 
         if (strcmp(node, ovnha_instance_node(r)) != 0 && !ovnha_proofs_cover(r, node)) {
             qb_log(LOG_WARNING, OVNHA_LINE_LEFT_OUT, node);
-            ovnha_repl_leave(record, node);
+            ovnha_repl_leave(&fresh, node);
         }
-    }
-}
-
-static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *err)
-{
-    struct ovnha_repl_state fresh = *ovnha_sync_record(r);
-
-    if (ovnha_resident_is_recorded(r)) {
-        leave_out(r, &fresh);
     }
     return fresh.revision != ovnha_sync_record(r)->revision
                ? ovnha_resident_change_record(r, &fresh, err)

@@ -65,39 +65,24 @@ bool ovnha_resident_tails_read(json_t *json, struct ovnha_tails *tails)
 
 /* Nothing that was there before the barrier has to be read, however much that is.  A file
  * that is shorter now was compacted. */
-static enum ovnha_result read_end(const char *path, off_t from, char **bytes, size_t *n,
-                                  struct ovnha_err *err)
+static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_err *err)
 {
+    struct resident_handover *handover = &r->roles->handover;
+    const char *path = ovnha_storage_file(r, i);
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     const off_t end = fd >= 0 ? lseek(fd, 0, SEEK_END) : -1;
     const off_t whole = end > END_OF_FILE_MAX ? end - END_OF_FILE_MAX : 0;
+    const off_t from = handover->barrier_from[i];
     const off_t begin = from > whole && from < end ? from : whole;
-    ssize_t length = -1;
-
-    *bytes = end > 0 ? malloc((size_t)(end - begin)) : NULL;
-    if (*bytes) {
-        length = pread(fd, *bytes, (size_t)(end - begin), begin);
-    }
-    const int error = errno;
+    char *bytes = end > 0 ? malloc((size_t)(end - begin)) : NULL;
+    const ssize_t n = bytes ? pread(fd, bytes, (size_t)(end - begin), begin) : -1;
+    const enum ovnha_result result =
+        n > 0 ? ovnha_tail_read(bytes, (size_t)n, handover->barrier,
+                                &handover->tails.rows[i], err)
+              : ovnha_fail_errno(err, errno, "cannot read %s", path);
 
     if (fd >= 0) {
         close(fd);
-    }
-    *n = length > 0 ? (size_t)length : 0;
-    return length > 0 ? OVNHA_OK : ovnha_fail_errno(err, error, "cannot read %s", path);
-}
-
-static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_err *err)
-{
-    struct ovnha_tails *tails = &r->roles->handover.tails;
-    char *bytes = NULL;
-    size_t n;
-    enum ovnha_result result = read_end(
-        ovnha_storage_file(r, i), r->roles->handover.barrier_from[i], &bytes, &n, err);
-
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_tail_read(bytes, n, r->roles->handover.barrier, &tails->rows[i], err);
     }
     free(bytes);
     return result;

@@ -1,9 +1,56 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Describes the agents ovn-northd, ovn-relay and cluster-proxy. */
+/* Describes the agents ovndb-servers, ovn-northd, ovn-relay and cluster-proxy. */
 #include "metadata.h"
 
 #include "agent/base/northd_params.h"
 #include "agent/base/relay_params.h"
+
+/* Timeouts are what tools put into a new resource's operations.  start and stop
+ * may convert or write back large databases; the two monitors must differ in
+ * their interval, or Pacemaker takes one for the other. */
+static const struct ovnha_ocf_action database_actions[] = {
+    {.name = "start", .timeout = "60s"},
+    {.name = "stop", .timeout = "60s"},
+    {.name = "promote", .timeout = "50s"},
+    {.name = "demote", .timeout = "50s"},
+    {.name = "notify", .timeout = "20s"},
+    {.name = "monitor", .timeout = "20s", .interval = "10s", .role = "Promoted"},
+    {.name = "monitor", .timeout = "20s", .interval = "30s", .role = "Unpromoted"},
+    {.name = "reload-agent", .timeout = "20s"},
+    {.name = "status", .timeout = "20s"},
+    {.name = "validate-all", .timeout = "20s"},
+    {.name = "meta-data", .timeout = "5s"},
+    {.name = NULL},
+};
+
+/* Of an agent whose instances are all alike. */
+static const struct ovnha_ocf_action plain_actions[] = {
+    {.name = "start", .timeout = "60s"},
+    {.name = "stop", .timeout = "60s"},
+    {.name = "monitor", .timeout = "20s", .interval = "10s"},
+    {.name = "status", .timeout = "20s"},
+    {.name = "validate-all", .timeout = "20s"},
+    {.name = "meta-data", .timeout = "5s"},
+    {.name = NULL},
+};
+
+struct ovnha_metadata ovnha_databases_metadata(void)
+{
+    return (struct ovnha_metadata){
+        .name = "ovndb-servers",
+        .shortdesc = "OVN databases with one active server and replicas",
+        .longdesc =
+            "Runs OVN's Northbound and Southbound ovsdb-server, or those of OVN "
+            "interconnection, as a promotable clone: the promoted instance accepts "
+            "writes, and the others replicate from it. With manage_northd=yes, "
+            "ovn-northd also runs on the promoted node. Colocate an IPaddr2 resource for "
+            "the address master_ip with the active role. Setting notify=true on the "
+            "clone is recommended.",
+        .param = ovnha_params_table,
+        .n_params = ovnha_n_params,
+        .actions = database_actions,
+    };
+}
 
 const struct ovnha_metadata ovnha_northd_metadata = {
     .name = "ovn-northd",
@@ -19,6 +66,7 @@ const struct ovnha_metadata ovnha_northd_metadata = {
     .param = ovnha_northd_params_table,
     .n_params = OVNHA_N_NORTHD_PARAMS,
     .shared = ovnha_northd_shared_params,
+    .actions = plain_actions,
 };
 
 struct ovnha_metadata ovnha_relay_metadata(void)
@@ -37,6 +85,7 @@ struct ovnha_metadata ovnha_relay_metadata(void)
             "data.",
         .param = ovnha_relay_params_table,
         .n_params = ovnha_n_relay_params,
+        .actions = plain_actions,
     };
 }
 
@@ -63,4 +112,5 @@ const struct ovnha_metadata ovnha_proxy_metadata = {
     .param = proxy_params,
     .n_params = sizeof proxy_params / sizeof proxy_params[0],
     .n_required = 1,
+    .actions = plain_actions,
 };

@@ -21,19 +21,12 @@
 #include "agent/host/checks/units.h"
 #include "agent/proxy/guest.h"
 #include "agent/proxy/outage.h"
+#include "metadata.h"
 #include "notify.h"
 #include "omitted_demote.h"
-#include "program.h"
 
 /* Of the timeout of a stop, for the demote before it. */
 #define DEMOTE_PERCENT 40
-
-static const char longdesc[] =
-    "Runs OVN's Northbound and Southbound ovsdb-server, or those of OVN "
-    "interconnection, as a promotable clone: the promoted instance accepts writes, and "
-    "the others replicate from it. With manage_northd=yes, ovn-northd also runs on the "
-    "promoted node. Colocate an IPaddr2 resource for the address master_ip with the "
-    "active role. Setting notify=true on the clone is recommended.";
 
 /* Whether this copy had a helper, which has died since.  Only Pacemaker's probe starts it:
  * no other operation follows a restart of the cluster during maintenance. */
@@ -268,15 +261,7 @@ int main(int argc, char *argv[])
         {"meta-data", NULL}, {"validate-all", validate_all},
         {NULL, NULL},
     };
-    const struct ovnha_metadata metadata = {
-        .name = "ovndb-servers",
-        .shortdesc = "OVN databases with one active server and replicas",
-        .longdesc = longdesc,
-        .param = ovnha_params_table,
-        .n_params = ovnha_n_params,
-        .action = ovnha_ocf_actions,
-        .n_actions = ovnha_n_ocf_actions,
-    };
+    const struct ovnha_metadata metadata = ovnha_databases_metadata();
 
     return ovnha_program_run(argc, argv, &metadata, actions, ovnha_change_check);
 }

@@ -32,7 +32,7 @@ static bool can_reload(const struct ovnha_metadata *agent)
 {
     const struct ovnha_ocf_action *action;
 
-    for (size_t i = 0; (action = ovnha_metadata_action(agent, i)); i++) {
+    for (action = agent->actions; action->name; action++) {
         if (strcmp(action->name, "reload-agent") == 0) {
             return true;
         }
@@ -82,7 +82,7 @@ static void print_line(const struct ovnha_metadata *agent, const char *line)
             print_param(agent, param);
         }
     } else if (strcmp(line, "@OPERATIONS@\n") == 0) {
-        for (size_t i = 0; (action = ovnha_metadata_action(agent, i)); i++) {
+        for (action = agent->actions; action->name; action++) {
             print_action(action);
         }
     } else {
@@ -93,11 +93,7 @@ static void print_line(const struct ovnha_metadata *agent, const char *line)
 int main(int argc, char *argv[])
 {
     const struct ovnha_metadata agents[] = {
-        {.name = "ovndb-servers",
-         .param = ovnha_params_table,
-         .n_params = ovnha_n_params,
-         .action = ovnha_ocf_actions,
-         .n_actions = ovnha_n_ocf_actions},
+        ovnha_databases_metadata(),
         ovnha_northd_metadata,
         ovnha_relay_metadata(),
         ovnha_proxy_metadata,

@@ -8,35 +8,6 @@
 
 #include <ovnha/text.h>
 
-/* Timeouts are what tools put into a new resource's operations.  start and stop
- * may convert or write back large databases; the two monitors must differ in
- * their interval, or Pacemaker takes one for the other. */
-const struct ovnha_ocf_action ovnha_ocf_actions[] = {
-    {.name = "start", .timeout = "60s"},
-    {.name = "stop", .timeout = "60s"},
-    {.name = "promote", .timeout = "50s"},
-    {.name = "demote", .timeout = "50s"},
-    {.name = "notify", .timeout = "20s"},
-    {.name = "monitor", .timeout = "20s", .interval = "10s", .role = "Promoted"},
-    {.name = "monitor", .timeout = "20s", .interval = "30s", .role = "Unpromoted"},
-    {.name = "reload-agent", .timeout = "20s"},
-    {.name = "status", .timeout = "20s"},
-    {.name = "validate-all", .timeout = "20s"},
-    {.name = "meta-data", .timeout = "5s"},
-};
-
-const size_t ovnha_n_ocf_actions = sizeof ovnha_ocf_actions / sizeof ovnha_ocf_actions[0];
-
-/* Of an agent whose instances are all alike. */
-static const struct ovnha_ocf_action plain_actions[] = {
-    {.name = "start", .timeout = "60s"},
-    {.name = "stop", .timeout = "60s"},
-    {.name = "monitor", .timeout = "20s", .interval = "10s"},
-    {.name = "status", .timeout = "20s"},
-    {.name = "validate-all", .timeout = "20s"},
-    {.name = "meta-data", .timeout = "5s"},
-};
-
 static void print_attribute(FILE *out, const char *name, const char *value)
 {
     fprintf(out, " %s=\"", name);
@@ -125,15 +96,6 @@ const struct ovnha_param *ovnha_metadata_param(const struct ovnha_metadata *meta
     return NULL;
 }
 
-const struct ovnha_ocf_action *
-ovnha_metadata_action(const struct ovnha_metadata *metadata, size_t i)
-{
-    if (metadata->action) {
-        return i < metadata->n_actions ? &metadata->action[i] : NULL;
-    }
-    return i < sizeof plain_actions / sizeof plain_actions[0] ? &plain_actions[i] : NULL;
-}
-
 void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata)
 {
     const struct ovnha_param *param;
@@ -149,7 +111,7 @@ void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata)
         print_param(out, param, i < metadata->n_required);
     }
     fputs("</parameters>\n<actions>\n", out);
-    for (size_t i = 0; (action = ovnha_metadata_action(metadata, i)); i++) {
+    for (action = metadata->actions; action->name; action++) {
         print_action(out, action);
     }
     fputs("</actions>\n</resource-agent>\n", out);

@@ -9,13 +9,12 @@
 extern const struct ovnha_metadata ovnha_northd_metadata;
 extern const struct ovnha_metadata ovnha_proxy_metadata;
 
-/* A function, because the size of its table is not a constant expression. */
+/* Functions, because the sizes of their tables are not constant expressions. */
+struct ovnha_metadata ovnha_databases_metadata(void);
 struct ovnha_metadata ovnha_relay_metadata(void);
 
-/* Return the agent's parameter or action number 'i', or NULL after the last one. */
+/* Return the agent's parameter number 'i', or NULL after the last one. */
 const struct ovnha_param *ovnha_metadata_param(const struct ovnha_metadata *metadata,
                                                size_t i);
-const struct ovnha_ocf_action *
-ovnha_metadata_action(const struct ovnha_metadata *metadata, size_t i);
 
 #endif

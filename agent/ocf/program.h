@@ -17,10 +17,6 @@ struct ovnha_ocf_action {
     const char *role;     /* NULL: any */
 };
 
-/* Those of ovndb-servers. */
-extern const struct ovnha_ocf_action ovnha_ocf_actions[];
-extern const size_t ovnha_n_ocf_actions;
-
 struct ovnha_metadata {
     const char *name, *shortdesc, *longdesc;
     const struct ovnha_param *param;
@@ -28,8 +24,7 @@ struct ovnha_metadata {
     size_t n_required; /* the first parameters, which have no default */
     const char *const
         *shared; /* names of parameters of ovnha_params_table; NULL ends it */
-    const struct ovnha_ocf_action *action; /* NULL: those of all agents alike */
-    size_t n_actions;
+    const struct ovnha_ocf_action *actions; /* a NULL name ends them */
 };
 
 /* An agent's self-description as OCF 1.1 XML.  Looks at nothing on the host. */

@@ -80,17 +80,6 @@ static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host
     return check_host(&context, err);
 }
 
-static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
-{
-    struct ovnha_err err;
-    const enum ovnha_ocf code = check(
-        invocation,
-        invocation->check_level >= 10 || strcmp(invocation->action, "start") == 0, &err);
-
-    return code == OVNHA_OCF_SUCCESS ? code
-                                     : ovnha_program_report(invocation, code, err.text);
-}
-
 /* Waits up to 'patience_ms' for both connections.  Without them, reports the reason and
  * returns 'code'.  A restart would not help: ovn-northd keeps trying. */
 static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid_t pid,
@@ -201,10 +190,10 @@ static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
     struct ovnha_err err = {""};
-    enum ovnha_ocf code = validate(invocation);
+    enum ovnha_ocf code = check(invocation, true, &err);
 
     if (code != OVNHA_OCF_SUCCESS) {
-        return code;
+        return ovnha_program_report(invocation, code, err.text);
     }
     begin(invocation, &context);
     code = ovnha_units_check(&context.params.settings, context.deadline, &err);
@@ -237,7 +226,7 @@ int main(int argc, char *argv[])
 {
     static const struct ovnha_program_action actions[] = {
         {"start", start},    {"stop", stop},      {"monitor", monitor},
-        {"status", monitor}, {"meta-data", NULL}, {"validate-all", validate},
+        {"status", monitor}, {"meta-data", NULL}, {"validate-all", NULL},
         {NULL, NULL},
     };
 

@@ -51,6 +51,16 @@ static enum ovnha_ocf start_with_last_script(struct ovnha_fallback *fallback,
     return find(actions, "start")->run(&invocation);
 }
 
+static enum ovnha_ocf validate(const struct ovnha_invocation *invocation,
+                               ovnha_params_check *check)
+{
+    struct ovnha_err err;
+    const enum ovnha_ocf code = check(invocation, invocation->check_level >= 10, &err);
+
+    return code == OVNHA_OCF_SUCCESS ? code
+                                     : ovnha_program_report(invocation, code, err.text);
+}
+
 static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
                                  const struct ovnha_metadata *metadata,
                                  const struct ovnha_program_action *actions,
@@ -64,8 +74,11 @@ static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
                                       .timeout_ms = invocation->timeout_ms};
     struct ovnha_fallback fallback;
 
-    if (!check || strcmp(action->name, "validate-all") == 0) {
+    if (!check) {
         return action->run(invocation);
+    }
+    if (strcmp(action->name, "validate-all") == 0) {
+        return action->run ? action->run(invocation) : validate(invocation, check);
     }
     ovnha_fallback_apply(&fallback, invocation, metadata, check);
     enum ovnha_ocf code = action->run(invocation);

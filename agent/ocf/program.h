@@ -35,8 +35,8 @@ void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata);
 
 struct ovnha_program_action {
     const char *name; /* NULL ends the list */
-    enum ovnha_ocf (*run)(
-        const struct ovnha_invocation *invocation); /* NULL: meta-data */
+    /* NULL for meta-data, and for a validate-all that only calls the agent's check. */
+    enum ovnha_ocf (*run)(const struct ovnha_invocation *invocation);
 };
 
 /* Checks the parameters in the environment, and changes nothing.  Only with `host` does

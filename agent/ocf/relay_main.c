@@ -29,14 +29,6 @@
  * come after a second.  Pacemaker may want to promote that database meanwhile. */
 #define FIRST_ATTEMPT_MS 900
 
-/* Why the code is not a success goes to Pacemaker. */
-static enum ovnha_ocf conclude(const struct ovnha_invocation *invocation,
-                               enum ovnha_ocf code, const struct ovnha_err *err)
-{
-    return code == OVNHA_OCF_SUCCESS ? code
-                                     : ovnha_program_report(invocation, code, err->text);
-}
-
 /*
  * Actions.
  */
@@ -81,14 +73,6 @@ static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host
         code = ovnha_tls_check_files(&params.tls, err);
     }
     return code;
-}
-
-static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
-{
-    struct ovnha_err err;
-
-    return conclude(invocation, check(invocation, invocation->check_level >= 10, &err),
-                    &err);
 }
 
 /* `code` is the result if the database is unreachable. */
@@ -270,10 +254,11 @@ static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
         ovnha_run_relay_init(&relay, invocation);
         code = ovnha_ocf_from_result(start_processes(&relay, &err));
     }
-    if (code == OVNHA_OCF_SUCCESS) {
-        await_database(&relay);
+    if (code != OVNHA_OCF_SUCCESS) {
+        return ovnha_program_report(invocation, code, err.text);
     }
-    return conclude(invocation, code, &err);
+    await_database(&relay);
+    return OVNHA_OCF_SUCCESS;
 }
 
 /* A host is not worth fencing for one that cannot be ended. */
@@ -306,7 +291,7 @@ int main(int argc, char *argv[])
 {
     static const struct ovnha_program_action actions[] = {
         {"start", start},    {"stop", stop},      {"monitor", monitor},
-        {"status", monitor}, {"meta-data", NULL}, {"validate-all", validate},
+        {"status", monitor}, {"meta-data", NULL}, {"validate-all", NULL},
         {NULL, NULL},
     };
     const struct ovnha_metadata metadata = ovnha_relay_metadata();

@@ -22,8 +22,6 @@ agent_libagent_a_SOURCES += \
 	agent/base/helper_lock.h \
 	agent/base/helper_supervisor.c \
 	agent/base/helper_supervisor.h \
-	agent/base/helper_writes.c \
-	agent/base/helper_writes.h \
 	agent/base/log.c \
 	agent/base/log.h \
 	agent/base/memory.c \

@@ -16,9 +16,10 @@
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
 
+#include "agent/state/bounded_io.h"
 #include "helper_lock.h"
 #include "helper_supervisor.h"
-#include "helper_writes.h"
+#include "libovnha/base/disk_wait.h"
 #include "log.h"
 #include "memory.h"
 
@@ -261,6 +262,27 @@ static bool is_right(const struct ovnha_context *context, const char *version)
     return same;
 }
 
+/* Whether the daemon has a child that writes a state file, and may be waiting for it. */
+static bool is_writing(const struct ovnha_context *context)
+{
+    char children[OVNHA_PROC_TEXT_SIZE], name[OVNHA_PROC_TEXT_SIZE];
+    pid_t pid;
+    const int pidfd = ovnha_helper_lock_pin(context, &pid);
+
+    if (pidfd < 0) {
+        return false;
+    }
+    ovnha_proc_read(pid, "children", children);
+    close(pidfd);
+    for (char *next = children; (pid = (pid_t)strtol(next, &next, 10)) > 0;) {
+        ovnha_proc_read(pid, "comm", name);
+        if (strcmp(name, OVNHA_IO_PROCESS "\n") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
                                     ovnha_msec deadline, struct ovnha_err *err)
 {
@@ -269,7 +291,7 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
         context, &version, ovnha_deadline_part(deadline, ovnha_now(), HUNG_PERCENT), err);
 
     /* It limits that wait itself, and a new daemon would find the same disk. */
-    if (result == OVNHA_ERR_TIMEOUT && ovnha_helper_writes(context)) {
+    if (result == OVNHA_ERR_TIMEOUT && is_writing(context)) {
         result = ask_version(context, &version,
                              ovnha_deadline_part(deadline, ovnha_now(), HUNG_PERCENT), err);
     }

@@ -279,22 +279,15 @@ enum ovnha_ocf ovnha_option_check(const struct ovnha_option_check *check,
     return code == OVNHA_OCF_SUCCESS ? check_programs(check, deadline, err) : code;
 }
 
-/* `check` points into `names` afterwards. */
 static void add_tls_files(struct ovnha_option_check *check,
-                          const struct ovnha_params *params,
-                          char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE])
+                          const struct ovnha_params *params)
 {
-    static const char *const suffixes[] = {"_db_privkey", "_db_cert", "_db_cacert"};
-    size_t n = 0;
+    for (size_t i = 0, n = 0; i < ovnha_n_params; i++) {
+        const struct ovnha_param *param = &ovnha_params_table[i];
+        const char *path = ovnha_params_tls_file(params, param);
 
-    for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        const struct ovnha_db_settings *db = &params->settings.db[i];
-        const struct ovnha_tls_files *tls = &params->tls[i];
-        const char *const paths[] = {tls->privkey, tls->cert, tls->cacert};
-
-        for (size_t j = 0; j < 3 && db->protocol == OVNHA_SSL; j++, n++) {
-            ovnha_param_name("ovn_", db->database, suffixes[j], names[n]);
-            check->tls_files[n] = (struct ovnha_named_path){names[n], paths[j]};
+        if (path[0]) {
+            check->tls_files[n++] = (struct ovnha_named_path){param->name, path};
         }
     }
 }
@@ -313,9 +306,8 @@ enum ovnha_ocf ovnha_option_check_databases(const struct ovnha_context *context,
                         {"ovn_rundir", params->ovn_rundir},
                         {"ovn_logdir", params->ovn_logdir}},
     };
-    char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE];
 
-    add_tls_files(&check, params, names);
+    add_tls_files(&check, params);
     return ovnha_option_check(&check, context->deadline, err);
 }
 
@@ -324,8 +316,7 @@ enum ovnha_ocf ovnha_option_check_account(const struct ovnha_params *params,
 {
     struct ovnha_option_check check = {
         .options = &params->options, .owner_of = database_dir, .server = true};
-    char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE];
 
-    add_tls_files(&check, params, names);
+    add_tls_files(&check, params);
     return check_user(&check, err);
 }

@@ -6,8 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include <jansson.h>
-
 #include <ovnha/text.h>
 
 #include "libovnha/base/atomic_file.h"
@@ -52,33 +50,27 @@ void ovnha_tls_read_pem(const char *path, char pem[OVNHA_TLS_PEM_SIZE])
 bool ovnha_tls_note_read(const char *pidfile, struct ovnha_tls_note *note)
 {
     char path[OVNHA_TLS_NOTE_PATH_SIZE];
-    json_int_t n[10] = {0};
+    const int64_t started = ovnha_tls_modified_at(pidfile);
     const char *trouble, *privkey, *cert, *cacert;
     int format;
 
     ovnha_tls_note_locate(pidfile, path);
-    *note = (struct ovnha_tls_note){.started = ovnha_tls_modified_at(pidfile)};
     json_t *json = json_load_file(path, JSON_DISABLE_EOF_CHECK, NULL);
-    const bool is_current = json_unpack(json, LAYOUT, &format, &n[0], &n[1], &n[2], &n[3],
-                                        &n[4], &n[5], &n[6], &n[7], &n[8], &n[9],
-                                        &trouble, &privkey, &cert, &cacert) == 0 &&
-                            format == FORMAT && n[0] == note->started;
+    const bool is_current =
+        json_unpack(json, LAYOUT, &format, &note->started, &note->key_seen,
+                    &note->cert_seen, &note->ca_hash, &note->doubt, &note->stamp,
+                    &note->checked_at, &note->report.defects, &note->report.due,
+                    &note->concerns, &trouble, &privkey, &cert, &cacert) == 0 &&
+        format == FORMAT && note->started == started;
 
     if (is_current) {
-        *note = (struct ovnha_tls_note){.started = n[0],
-                                        .key_seen = n[1],
-                                        .cert_seen = n[2],
-                                        .ca_hash = n[3],
-                                        .doubt = n[4],
-                                        .stamp = n[5],
-                                        .checked_at = n[6],
-                                        .report = {.defects = n[7], .due = n[8]},
-                                        .concerns = n[9]};
         ovnha_text_copy(note->report.trouble.text, OVNHA_ERR_SIZE, trouble);
         ovnha_text_copy(note->privkey, sizeof note->privkey, privkey);
         ovnha_text_copy(note->cert, sizeof note->cert, cert);
         ovnha_text_copy(note->cacert, sizeof note->cacert, cacert);
         ovnha_tls_read_pem(path, note->held);
+    } else {
+        *note = (struct ovnha_tls_note){.started = started};
     }
     json_decref(json);
     return is_current;
@@ -88,11 +80,9 @@ static bool write_note(int fd, const void *aux)
 {
     const struct ovnha_tls_note *note = aux;
     json_t *json =
-        json_pack(LAYOUT, FORMAT, (json_int_t)note->started, (json_int_t)note->key_seen,
-                  (json_int_t)note->cert_seen, (json_int_t)note->ca_hash,
-                  (json_int_t)note->doubt, (json_int_t)note->stamp,
-                  (json_int_t)note->checked_at, (json_int_t)note->report.defects,
-                  (json_int_t)note->report.due, (json_int_t)note->concerns,
+        json_pack(LAYOUT, FORMAT, note->started, note->key_seen, note->cert_seen,
+                  note->ca_hash, note->doubt, note->stamp, note->checked_at,
+                  note->report.defects, note->report.due, note->concerns,
                   note->report.trouble.text, note->privkey, note->cert, note->cacert);
     const bool is_written =
         json_dumpfd(json, fd, JSON_COMPACT) == 0 && dprintf(fd, "\n%s", note->held) > 0;

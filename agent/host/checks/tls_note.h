@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <jansson.h>
+
 #include <ovnha/err.h>
 
 /* The file PIDFILE.tls records which certificate the process of that pidfile has loaded.
@@ -15,8 +17,8 @@
 
 struct ovnha_tls_report {
     struct ovnha_err trouble; /* what an operator has to correct, or "" */
-    int64_t defects;          /* of the files: a set of enum ovnha_tls_defect */
-    int64_t due; /* when it may change by itself, in s since 1970; 0: no process */
+    json_int_t defects;       /* of the files: a set of enum ovnha_tls_defect */
+    json_int_t due; /* when it may change by itself, in s since 1970; 0: no process */
 };
 
 enum ovnha_tls_doubt {
@@ -27,15 +29,15 @@ enum ovnha_tls_doubt {
 
 /* Times of files are in ns. */
 struct ovnha_tls_note {
-    int64_t started;    /* the modification time of the pidfile */
-    int64_t key_seen;   /* that of the key at the last check */
-    int64_t cert_seen;  /* that of the certificate when the process last read it */
-    int64_t ca_hash;    /* of the CA file that the process has loaded, or 0 */
-    int64_t doubt;      /* an enum ovnha_tls_doubt about `held` */
-    int64_t stamp;      /* of the files that `report` is about */
-    int64_t checked_at; /* in s since 1970 */
+    json_int_t started;    /* the modification time of the pidfile */
+    json_int_t key_seen;   /* that of the key at the last check */
+    json_int_t cert_seen;  /* that of the certificate when the process last read it */
+    json_int_t ca_hash;    /* of the CA file that the process has loaded, or 0 */
+    json_int_t doubt;      /* an enum ovnha_tls_doubt about `held` */
+    json_int_t stamp;      /* of the files that `report` is about */
+    json_int_t checked_at; /* in s since 1970 */
     struct ovnha_tls_report report;
-    int64_t concerns; /* the defects that the process would suffer from */
+    json_int_t concerns; /* the defects that the process would suffer from */
     char privkey[OVNHA_TLS_NOTE_PATH_SIZE]; /* its files */
     char cert[OVNHA_TLS_NOTE_PATH_SIZE], cacert[OVNHA_TLS_NOTE_PATH_SIZE];
     char held[OVNHA_TLS_PEM_SIZE]; /* "" if it is not known */

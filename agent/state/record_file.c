@@ -104,25 +104,21 @@ static int complete_rename(const char *temporary, const char *path)
     return errnum;
 }
 
-struct storing {
-    const char *path, *text;
-    const struct ovnha_repl_state *record;
-};
-
 /* The temporary file is reused, so it must not have the only copy of a record.  The first
  * record and a rollback would not count there, and take a second flush. */
-static int replace(const struct storing *s)
+static int replace(const char *path, const char *text,
+                   const struct ovnha_repl_state *record)
 {
     char temporary[OVNHA_PATH_SIZE];
     struct ovnha_repl_state stored;
-    const bool is_readable = read_one(s->path, &stored, NULL) == OVNHA_OK;
-    const int errnum = is_readable && take_unrenamed(s->path, temporary, &stored)
-                           ? complete_rename(temporary, s->path)
+    const bool is_readable = read_one(path, &stored, NULL) == OVNHA_OK;
+    const int errnum = is_readable && take_unrenamed(path, temporary, &stored)
+                           ? complete_rename(temporary, path)
                            : 0;
 
     return errnum ? errnum
-                  : ovnha_state_replace(OVNHA_STATE_RECORD, s->path, s->text,
-                                        is_readable && succeeds(s->record, &stored)
+                  : ovnha_state_replace(OVNHA_STATE_RECORD, path, text,
+                                        is_readable && succeeds(record, &stored)
                                             ? OVNHA_SYNC_AHEAD
                                             : OVNHA_SYNC_ALL);
 }
@@ -149,14 +145,15 @@ static void reserve_room(const char *room)
 /* The record has to be written on a full disk, too: of two nodes, the other one cannot be
  * promoted unless this one keeps its attempt.  So there is a file that takes room, and
  * gives it. */
-static int store(const struct storing *s)
+static int store(const char *path, const char *text,
+                 const struct ovnha_repl_state *record)
 {
     char room[OVNHA_PATH_SIZE];
-    int errnum = replace(s);
+    int errnum = replace(path, text, record);
 
-    ovnha_state_sibling(s->path, OVNHA_STATE_RECORD_ROOM, room);
+    ovnha_state_sibling(path, OVNHA_STATE_RECORD_ROOM, room);
     if ((errnum == ENOSPC || errnum == EDQUOT) && unlink(room) == 0) {
-        errnum = replace(s);
+        errnum = replace(path, text, record);
     }
     if (errnum == 0) {
         reserve_room(room);
@@ -173,8 +170,7 @@ enum ovnha_result ovnha_record_file_write(const char *path,
     if (!text) {
         return ovnha_state_result(ENOMEM, path, err);
     }
-    const struct storing storing = {path, text, record};
-    const int errnum = store(&storing);
+    const int errnum = store(path, text, record);
 
     free(text);
     return ovnha_state_result(errnum, path, err);

@@ -14,7 +14,7 @@
 #include <ovnha/role.h>
 
 #include "bundle_host.h"
-#include "param_types.h"
+#include "scalar.h"
 #include "agent/state/files.h"
 
 #define META "OCF_RESKEY_CRM_meta_"
@@ -118,10 +118,7 @@ static void resource_parse(const char *text, char resource[OVNHA_NODE_SIZE])
 /* ocf_is_true of the shell agents has one word more. */
 static bool is_true(const char *text)
 {
-    bool value = false;
-
-    (void)ovnha_param_parse_value(OVNHA_PARAM_BOOLEAN, text, &value);
-    return value || strcasecmp(text, "ja") == 0;
+    return ovnha_boolean_or(text, false) || strcasecmp(text, "ja") == 0;
 }
 
 /*
@@ -226,10 +223,8 @@ static const char *find_host(const struct reader *from, struct ovnha_invocation 
 {
     static struct ovnha_bundle_host host;
     const char *physical_host = read_or(from, META "physical_host", NULL);
-    bool guard = true;
+    const bool guard = ovnha_boolean_or(read_or(from, "OCF_RESKEY_guard", ""), true);
 
-    (void)ovnha_param_parse_value(OVNHA_PARAM_BOOLEAN,
-                                  read_or(from, "OCF_RESKEY_guard", "yes"), &guard);
     if (guard && ovnha_bundle_host_read(in->state_dir, in->resource, &host) &&
         (physical_host || !host.is_here)) {
         in->machine = host.machine;

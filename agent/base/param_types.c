@@ -15,52 +15,45 @@
 static const struct ovnha_choices protocols = {
     .word = {[OVNHA_TCP] = "tcp", [OVNHA_SSL] = "ssl"}};
 
-static const struct {
-    const char *expects;
-} types[] = {
-    [OVNHA_PARAM_PATH] = {.expects = "an absolute path"},
-    [OVNHA_PARAM_ROLE] = {.expects =
-                              "up to 63 letters, digits, '-', '_' and '.', such as "
-                              "ovn-controller"},
-    [OVNHA_PARAM_ADDRESS] = {.expects = "the numeric IPv4 or IPv6 address of a single "
-                                        "host"},
-    [OVNHA_PARAM_PORT] = {.expects = "an integer from 1 to 65535"},
-    [OVNHA_PARAM_PROTOCOL] = {.expects = "tcp or ssl"},
-    [OVNHA_PARAM_BOOLEAN] = {.expects = "yes or no"},
+static const char *const expects[] = {
+    [OVNHA_PARAM_PATH] = "an absolute path",
+    [OVNHA_PARAM_ROLE] = "up to 63 letters, digits, '-', '_' and '.', such as "
+                         "ovn-controller",
+    [OVNHA_PARAM_ADDRESS] = "the numeric IPv4 or IPv6 address of a single "
+                            "host",
+    [OVNHA_PARAM_PORT] = "an integer from 1 to 65535",
+    [OVNHA_PARAM_PROTOCOL] = "tcp or ssl",
+    [OVNHA_PARAM_BOOLEAN] = "yes or no",
     [OVNHA_PARAM_PROBE] =
-        {.expects =
-             "an integer from 1000 to 2147483647 (milliseconds), or 0 to disable probes"},
-    [OVNHA_PARAM_CHOICE] = {.expects = "one of its choices"},
+        "an integer from 1000 to 2147483647 (milliseconds), or 0 to disable probes",
+    [OVNHA_PARAM_CHOICE] = "one of its choices",
     [OVNHA_PARAM_NODES] =
-        {.expects = "NODE:ADDRESS pairs with numeric addresses, separated by ';' or "
-                    "spaces"},
-    [OVNHA_PARAM_THREADS] = {.expects = "an integer from 1 to 256"},
+        "NODE:ADDRESS pairs with numeric addresses, separated by ';' or "
+        "spaces",
+    [OVNHA_PARAM_THREADS] = "an integer from 1 to 256",
     [OVNHA_PARAM_DATABASES] =
-        {.expects = "one or more of nb, sb, ic-nb and ic-sb, separated by spaces"},
+        "one or more of nb, sb, ic-nb and ic-sb, separated by spaces",
     [OVNHA_PARAM_SUBSET] =
-        {.expects = "any of nb, sb, ic-nb and ic-sb, separated by spaces, or no value"},
+        "any of nb, sb, ic-nb and ic-sb, separated by spaces, or no value",
     [OVNHA_PARAM_DURATION] =
-        {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
-                    "1h, such as 5s"},
+        "an integer with the unit ms, s (the default), min or h, from 0 to "
+        "1h, such as 5s",
     [OVNHA_PARAM_PERIOD] =
-        {.expects =
-             "an integer with the unit s (the default), min, h or d, from 0 to 7d, "
-             "such as 24h"},
-    [OVNHA_PARAM_REMOTES] =
-        {.expects = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"},
+        "an integer with the unit s (the default), min, h or d, from 0 to 7d, "
+        "such as 24h",
+    [OVNHA_PARAM_REMOTES] = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas",
     [OVNHA_PARAM_ANY_REMOTES] =
-        {.expects =
-             "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated by commas"},
-    [OVNHA_PARAM_USER] = {.expects = "USER or USER:GROUP, as names"},
+        "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated by commas",
+    [OVNHA_PARAM_USER] = "USER or USER:GROUP, as names",
     [OVNHA_PARAM_LOG_LEVELS] =
-        {.expects = "[MODULE:][DESTINATION:]LEVEL, separated by spaces, with the level "
-                    "off, emer, err, warn, info or dbg"},
+        "[MODULE:][DESTINATION:]LEVEL, separated by spaces, with the level "
+        "off, emer, err, warn, info or dbg",
     [OVNHA_PARAM_SSL_PROTOCOLS] =
-        {.expects = "TLSv1, TLSv1.1, TLSv1.2 or TLSv1.3, separated by commas, or a range "
-                    "such as TLSv1.2+"},
-    [OVNHA_PARAM_SSL_CIPHERS] = {.expects = "OpenSSL cipher names, separated by colons"},
+        "TLSv1, TLSv1.1, TLSv1.2 or TLSv1.3, separated by commas, or a range "
+        "such as TLSv1.2+",
+    [OVNHA_PARAM_SSL_CIPHERS] = "OpenSSL cipher names, separated by colons",
     [OVNHA_PARAM_ARGUMENTS] =
-        {.expects = "other options, as --NAME or --NAME=VALUE, separated by spaces"},
+        "other options, as --NAME or --NAME=VALUE, separated by spaces",
 };
 
 const char *ovnha_param_option(const struct ovnha_param *param, int i)
@@ -73,7 +66,7 @@ const char *ovnha_param_option(const struct ovnha_param *param, int i)
 
 const char *ovnha_param_type_expects(enum ovnha_param_type type)
 {
-    return types[type].expects;
+    return expects[type];
 }
 
 /*
@@ -453,7 +446,7 @@ static enum ovnha_result parse_remotes(const struct ovnha_param *param, const ch
     }
     while (next_word(&text, word)) {
         if (!is_remote(word)) {
-            return reject(param, word, NOT_A_REMOTE, types[param->type].expects, err);
+            return reject(param, word, NOT_A_REMOTE, expects[param->type], err);
         }
         length += (size_t)snprintf(list + length, OVNHA_REMOTES_SIZE - length, "%s%s",
                                    length ? "," : "", word);
@@ -478,7 +471,7 @@ static enum ovnha_result parse_any_remotes(const struct ovnha_param *param,
         return OVNHA_OK;
     }
     snprintf(quoted, sizeof quoted, "%.*s", OVNHA_PARAM_PATH_MAX, text);
-    return reject(param, quoted, NOT_A_REMOTE, types[param->type].expects, err);
+    return reject(param, quoted, NOT_A_REMOTE, expects[param->type], err);
 }
 
 enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char *text,
@@ -495,7 +488,7 @@ enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char 
     }
     const char *wrong = ovnha_param_parse_value(param->type, text, value);
 
-    return wrong ? reject(param, text, wrong, types[param->type].expects, err) : OVNHA_OK;
+    return wrong ? reject(param, text, wrong, expects[param->type], err) : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,

@@ -2,8 +2,6 @@
 # Database files that are kept.
 
 agent_libagent_a_SOURCES += \
-	agent/host/preserve/aside_compare.c \
-	agent/host/preserve/aside_compare.h \
 	agent/host/preserve/conversion.c \
 	agent/host/preserve/conversion.h \
 	agent/host/preserve/conversion_check.c \

@@ -17,7 +17,6 @@
 
 #include "agent/base/log.h"
 #include "agent/state/record_file.h"
-#include "aside_compare.h"
 #include "conversion_history.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
@@ -330,16 +329,58 @@ static bool has_new_content(const struct ovnha_context *context, size_t i)
               strcmp(server.sync.source, context->params.settings.hold) == 0)));
 }
 
+/* Compares 'entry' with the running server, sets its number of rows with a lost change,
+ * and saves these changes beside the file for "ovnha salvage".  A recent loss remains
+ * OVNHA_ASIDE_NOT_COMPARED while the promoted node is still computing what it inherited.
+ *
+ * OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and OVNHA_ERR_LOST mean that a later attempt
+ * may succeed.  After any other error the file must be kept: it is damaged, or a lost
+ * change can be neither found nor ruled out. */
+static enum ovnha_result compare(const struct ovnha_database *database,
+                                 const struct ovnha_aside_store *store,
+                                 struct ovnha_aside_entry *entry, struct ovnha_err *err)
+{
+    const bool may_wait = is_being_compared(entry);
+    const struct ovnha_salvage_request request = {
+        .store = store, .entry = entry, .deadline = OVNHA_NO_DEADLINE};
+    struct salvage *plan;
+    enum ovnha_result result = ovnha_salvage_plan(&request, &plan, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(plan);
+    const size_t n = summary->inserts + summary->updates + summary->deletions;
+
+    if (n + summary->undecided > 0 && summary->is_provisional && may_wait) {
+        ovnha_salvage_free(plan);
+        return OVNHA_OK;
+    }
+    if (n + summary->undecided > 0 && ovnha_salvage_remember(plan, err)) {
+        ovnha_log(LOG_WARNING, "%s", err->text);
+    }
+    if (n == 0 && summary->undecided > 0) {
+        result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                            "the file was compacted or resynced, and %zu %s of %s, found "
+                            "only on the active node, may be newer data or lost "
+                            "deletions: see 'ovnha salvage'",
+                            summary->undecided,
+                            summary->undecided == 1 ? "row or value" : "rows or values",
+                            database->schema);
+    }
+    ovnha_salvage_free(plan);
+    entry->rows = (long)n;
+    return result;
+}
+
 /* A copy without anything of its own goes; one that cannot be read may have something. */
 static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t i,
                                      const struct ovnha_aside_store *store,
                                      struct ovnha_aside_entry *entry,
                                      struct ovnha_err *err)
 {
-    long n_changes;
     const enum ovnha_result result =
-        ovnha_aside_compare(context->params.settings.db[i].database, store, entry,
-                            is_being_compared(entry), OVNHA_NO_DEADLINE, &n_changes, err);
+        compare(context->params.settings.db[i].database, store, entry, err);
 
     if (result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_UNAVAILABLE ||
         result == OVNHA_ERR_LOST) {
@@ -353,7 +394,6 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
     }
-    entry->rows = n_changes;
     if (entry->rows == OVNHA_ASIDE_NOT_COMPARED) {
         return OVNHA_OK;
     }

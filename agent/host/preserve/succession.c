@@ -19,10 +19,10 @@ static enum ovnha_result transact(const struct ovnha_context *context, size_t i,
 }
 
 /* One transaction, so that no replica sees the new generation without the list. */
-static enum ovnha_result renew(const struct ovnha_succession *succession, size_t i,
+static enum ovnha_result renew(const struct ovnha_context *context, size_t i,
+                               const char *parent, const char *generation,
                                struct ovnha_err *err)
 {
-    const struct ovnha_context *context = succession->context;
     const struct ovnha_database *database = context->params.settings.db[i].database;
     const char *resource = context->params.settings.resource;
     char complete[OVNHA_COMPLETE_SIZE];
@@ -35,12 +35,11 @@ static enum ovnha_result renew(const struct ovnha_succession *succession, size_t
     }
     ovnha_marks_read_complete(database, resource, results, complete);
     json_decref(results);
-    ovnha_marks_complete_add(complete, succession->parent);
+    ovnha_marks_complete_add(complete, parent);
     json_t *operations = complete[0]
                              ? ovnha_marks_set_complete(database, resource, complete)
                              : json_array();
-    json_t *marker = ovnha_marks_set_generation(
-        database, resource, succession->generation, succession->parent);
+    json_t *marker = ovnha_marks_set_generation(database, resource, generation, parent);
 
     json_array_extend(operations, marker);
     json_decref(marker);
@@ -49,14 +48,15 @@ static enum ovnha_result renew(const struct ovnha_succession *succession, size_t
     return result;
 }
 
-enum ovnha_result ovnha_succession_renew(const struct ovnha_succession *succession,
+enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
+                                         const char *parent, const char *generation,
                                          struct ovnha_err *err)
 {
-    const size_t n = succession->context->params.settings.n_dbs;
+    const size_t n = context->params.settings.n_dbs;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < n && result == OVNHA_OK; i++) {
-        result = renew(succession, i, err);
+        result = renew(context, i, parent, generation, err);
     }
     return result;
 }

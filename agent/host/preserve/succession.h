@@ -6,15 +6,12 @@
 
 /* Records in the databases how much of its parent a new generation has, so that other
  * nodes can tell whether their old files hold lost changes. */
-struct ovnha_succession {
-    const struct ovnha_context *context;
-    const char *parent; /* "" for the first generation */
-    const char *generation;
-};
 
 /* For servers that have served all of the parent, and keep serving: writes the marker of
- * the generation, and marks the parent as complete.  Waits only briefly. */
-enum ovnha_result ovnha_succession_renew(const struct ovnha_succession *succession,
+ * the generation, and marks the parent as complete.  Waits only briefly.  `parent` is ""
+ * for the first generation. */
+enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
+                                         const char *parent, const char *generation,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

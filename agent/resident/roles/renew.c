@@ -65,11 +65,8 @@ void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request
                                                      "to complete");
         return;
     }
-    const struct ovnha_succession succession = {r->context,
-                                                r->roles->promotion.generation.uuid,
-                                                r->roles->promotion.attempt.uuid};
-
-    if (ovnha_succession_renew(&succession, &err) != OVNHA_OK) {
+    if (ovnha_succession_renew(r->context, r->roles->promotion.generation.uuid,
+                               r->roles->promotion.attempt.uuid, &err) != OVNHA_OK) {
         ovnha_request_refuse(request, err.text);
         return;
     }

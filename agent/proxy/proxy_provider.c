@@ -19,8 +19,8 @@
 #define SILENT_MS 5000
 
 struct remote {
-    struct ovnha_remote_events events;
-    struct ovnha_wire calls; /* connected when needed */
+    struct ovnha_remote_events events; /* first: see remote_events.h */
+    struct ovnha_wire calls;           /* connected when needed */
     ovnha_msec silent_until;
 };
 
@@ -52,37 +52,8 @@ static void remote_close(struct ovnha_provider *p)
 }
 
 /*
- * Groups, membership and quorum.
+ * Outages and the ring.
  */
-
-static enum ovnha_result remote_group_join(const struct ovnha_provider *p,
-                                           const char *name,
-                                           const struct ovnha_group_callbacks *callbacks,
-                                           void *aux, struct ovnha_group **group,
-                                           struct ovnha_err *err)
-{
-    return ovnha_remote_group_join(&remote_of(p)->events, name, callbacks, aux, group,
-                                   err);
-}
-
-static enum ovnha_result remote_quorum_track(const struct ovnha_provider *p,
-                                             ovnha_quorum_callback *changed, void *aux,
-                                             bool *quorate, int *fd,
-                                             struct ovnha_err *err)
-{
-    struct ovnha_remote_events *events = &remote_of(p)->events;
-    const enum ovnha_result result = ovnha_remote_quorum_track(events, changed, aux, err);
-
-    *quorate = events->quorate;
-    *fd = events->quorum.fd;
-    return result;
-}
-
-static enum ovnha_result remote_quorum_dispatch(const struct ovnha_provider *p,
-                                                struct ovnha_err *err)
-{
-    return ovnha_remote_quorum_dispatch(&remote_of(p)->events, err);
-}
 
 static enum ovnha_outage remote_check_outage(const struct ovnha_provider *p)
 {
@@ -417,15 +388,15 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .open = remote_open,
     .close = remote_close,
 
-    .group_join = remote_group_join,
+    .group_join = ovnha_remote_group_join,
     .group_leave = ovnha_remote_group_leave,
     .group_dispatch = ovnha_remote_group_dispatch,
     .group_send = ovnha_remote_group_send,
     .group_try_send = ovnha_remote_group_try_send,
     .group_set_will = ovnha_remote_group_set_will,
 
-    .quorum_track = remote_quorum_track,
-    .quorum_dispatch = remote_quorum_dispatch,
+    .quorum_track = ovnha_remote_quorum_track,
+    .quorum_dispatch = ovnha_remote_quorum_dispatch,
     .check_outage = remote_check_outage,
     .ring_track = remote_ring_track,
     .ring_untrack = remote_ring_untrack,

@@ -135,12 +135,13 @@ static bool read_nodeid(const json_t *json, uint32_t *nodeid)
  * Groups.
  */
 
-enum ovnha_result ovnha_remote_group_join(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_group_join(const struct ovnha_provider *p,
                                           const char *name,
                                           const struct ovnha_group_callbacks *callbacks,
                                           void *aux, struct ovnha_group **group,
                                           struct ovnha_err *err)
 {
+    struct ovnha_remote_events *events = p->state;
     struct remote_group fresh = {
         .events = events, .next = events->groups, .callbacks = *callbacks, .aux = aux};
     json_t *reply;
@@ -257,10 +258,11 @@ void ovnha_remote_group_leave(struct ovnha_group *base)
  * Quorum.
  */
 
-enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_quorum_track(const struct ovnha_provider *p,
                                             ovnha_quorum_callback *changed, void *aux,
-                                            struct ovnha_err *err)
+                                            bool *quorate, int *fd, struct ovnha_err *err)
 {
+    struct ovnha_remote_events *events = p->state;
     json_t *reply;
     const enum ovnha_result result =
         subscribe(events, &events->quorum, "track-quorum", NULL, &reply, err);
@@ -270,7 +272,8 @@ enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
     }
     events->quorum_changed = changed;
     events->quorum_aux = aux;
-    events->quorate = json_is_true(json_object_get(reply, "quorate"));
+    *quorate = events->quorate = json_is_true(json_object_get(reply, "quorate"));
+    *fd = events->quorum.fd;
     json_decref(reply);
     return result;
 }
@@ -307,9 +310,11 @@ static bool handle_quorum_event(const char *name, json_t *event, void *aux)
     return strcmp(name, "quorum") != 0 || report_quorum(events, event);
 }
 
-enum ovnha_result ovnha_remote_quorum_dispatch(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_quorum_dispatch(const struct ovnha_provider *p,
                                                struct ovnha_err *err)
 {
+    struct ovnha_remote_events *events = p->state;
+
     return dispatch(events, &events->quorum, handle_quorum_event, events, err);
 }
 

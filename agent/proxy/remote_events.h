@@ -6,7 +6,8 @@
 #include "wire.h"
 
 /* The container's side of the proxy's event streams (subscription.h).  The functions
- * implement the operations of provider.h with the same names.
+ * implement the operations of provider.h with the same names.  The provider's state must
+ * begin with a struct ovnha_remote_events.
  *
  * If one stream breaks, all are shut down: the daemon has missed events, and must leave
  * its groups. */
@@ -35,7 +36,7 @@ void ovnha_remote_events_init(struct ovnha_remote_events *events,
                               const struct ovnha_context *context);
 void ovnha_remote_events_destroy(struct ovnha_remote_events *events);
 
-enum ovnha_result ovnha_remote_group_join(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_group_join(const struct ovnha_provider *p,
                                           const char *name,
                                           const struct ovnha_group_callbacks *callbacks,
                                           void *aux, struct ovnha_group **group,
@@ -47,10 +48,11 @@ enum ovnha_result ovnha_remote_group_send(struct ovnha_group *base, json_t *mess
 void ovnha_remote_group_try_send(struct ovnha_group *base, json_t *message);
 void ovnha_remote_group_set_will(struct ovnha_group *base, json_t *message);
 
-enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_quorum_track(const struct ovnha_provider *p,
                                             ovnha_quorum_callback *changed, void *aux,
+                                            bool *quorate, int *fd,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_remote_quorum_dispatch(struct ovnha_remote_events *events,
+enum ovnha_result ovnha_remote_quorum_dispatch(const struct ovnha_provider *p,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_outage ovnha_remote_check_outage(struct ovnha_remote_events *events);
 

@@ -115,34 +115,25 @@ static enum ovnha_result move_invalid_record(const struct ovnha_context *context
     return OVNHA_OK;
 }
 
-static enum ovnha_result move_files(const struct ovnha_context *context, const char *id,
-                                    char result[OVNHA_REINIT_PATHS_SIZE],
-                                    struct ovnha_err *err)
-{
-    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
-        const enum ovnha_result moved = ovnha_overwrite_remove(context, i, &removal, err);
-
-        if (moved == OVNHA_OK) {
-            append(result, removal.quarantined);
-        } else if (moved != OVNHA_ERR_MISSING) {
-            return moved;
-        }
-    }
-    const enum ovnha_result forgotten =
-        ovnha_file_notes_forget(context->paths.files, err);
-
-    return forgotten == OVNHA_OK ? move_invalid_record(context, id, result, err)
-                                 : forgotten;
-}
-
 enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
                                           const char *id,
                                           char paths[OVNHA_REINIT_PATHS_SIZE],
                                           struct ovnha_err *err)
 {
-    const enum ovnha_result result = move_files(context, id, paths, err);
+    enum ovnha_result result = OVNHA_OK;
 
+    for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
+        struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
+
+        result = ovnha_overwrite_remove(context, i, &removal, err);
+        if (result == OVNHA_OK) {
+            append(paths, removal.quarantined);
+        } else if (result == OVNHA_ERR_MISSING) {
+            result = OVNHA_OK;
+        }
+    }
+    result = result ? result : ovnha_file_notes_forget(context->paths.files, err);
+    result = result ? result : move_invalid_record(context, id, paths, err);
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "reinit");
     }

@@ -78,19 +78,24 @@ static bool is_score_of_clone(const xmlNode *element, const char *resource)
            strstr(ovnha_xml_get(element, "function"), "clone");
 }
 
+static void read_weight(const xmlNode *score, struct ovnha_placement *placement)
+{
+    const char *node = ovnha_xml_get(score, "node");
+
+    placement->known = true;
+    if (is_minus_infinity(score)) {
+        add_name(placement->never, &placement->n_never, node);
+    } else {
+        add_name(placement->allowed, &placement->n_allowed, node);
+    }
+}
+
 static void read_scores(const xmlNode *allocations, const char *resource,
                         struct ovnha_placement *placement)
 {
     for (const xmlNode *one = allocations->children; one; one = one->next) {
         if (is_score_of_clone(one, resource)) {
-            placement->known = true;
-            if (is_minus_infinity(one)) {
-                add_name(placement->never, &placement->n_never,
-                         ovnha_xml_get(one, "node"));
-            } else {
-                add_name(placement->allowed, &placement->n_allowed,
-                         ovnha_xml_get(one, "node"));
-            }
+            read_weight(one, placement);
         } else if (ovnha_xml_is(one, "promotion_score") && is_instance(one, resource)) {
             placement->copies++;
             add_name(placement->placed, &placement->n_placed, ovnha_xml_get(one, "node"));
@@ -146,12 +151,7 @@ static void read_bundle_score(const xmlNode *score, const xmlNode *bundle,
     if (ovnha_xml_is(score, "node_weight") &&
         ovnha_xml_attribute_is(score, "id", ovnha_xml_get(bundle, "id")) &&
         !ovnha_bundle_is_guest(bundle->parent, node)) {
-        placement->known = true;
-        if (is_minus_infinity(score)) {
-            add_name(placement->never, &placement->n_never, node);
-        } else {
-            add_name(placement->allowed, &placement->n_allowed, node);
-        }
+        read_weight(score, placement);
     } else if (ovnha_xml_is(score, "promotion_score") && is_instance(score, resource) &&
                is_minus_infinity(score)) {
         add_name(placement->barred, &placement->n_barred,

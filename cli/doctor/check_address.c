@@ -254,9 +254,7 @@ void ovnha_check_address_agent(const struct ovnha_doctor_facts *facts,
                 "the failures of %s never expire: if all nodes lose their carrier, as "
                 "when a switch restarts, it stays stopped until a cleanup",
                 one->id);
-            ovnha_by_pcs(findings, "pcs resource meta %s failure-timeout=20s", one->id);
-            ovnha_by_crm(findings, "crm resource meta %s set failure-timeout 20s",
-                         one->id);
+            ovnha_by_resource_meta(findings, one->id, "failure-timeout", "20s");
         }
         if (floats && strchr(ovnha_doctor_parameter(one, "ip"), ':') &&
             !is_in_force(one, "lvs_ipv6_addrlabel", facts->host.address_is_no_source) &&

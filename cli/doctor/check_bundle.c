@@ -361,8 +361,7 @@ void ovnha_check_bundle_attributes(const struct ovnha_doctor_facts *facts,
                   "%s is not host: Pacemaker does not find the promotion scores, which "
                   "ovnha sets on the hosts",
                   name);
-        ovnha_by_pcs(findings, "pcs resource meta %s %s=host", db->id, name);
-        ovnha_by_crm(findings, "crm resource meta %s set %s host", db->id, name);
+        ovnha_by_resource_meta(findings, db->id, name, "host");
     }
 }
 

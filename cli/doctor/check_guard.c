@@ -7,6 +7,7 @@
 #include <ovnha/role.h>
 
 #include "agent/cib/guard_config.h"
+#include "cli/view/judge_listeners.h"
 
 /* A configuration file has no status, and so no bans but its constraints. */
 static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
@@ -75,13 +76,11 @@ static void advise(const struct ovnha_cli_cluster *cluster,
                    const struct ovnha_guard_node *guarded,
                    struct ovnha_findings *findings)
 {
-    const char *top = ovnha_cli_top_of(cluster->db), *id = cluster->db->id;
+    const char *top = ovnha_cli_top_of(cluster->db);
 
     if (!node->is_remote) {
-        ovnha_by_pcs(findings, "cibadmin --delete --xpath \"//nvpair[@id='%s']\"",
-                     config->setting_id);
-        ovnha_by_crm(findings, "cibadmin --delete --xpath \"//nvpair[@id='%s']\"",
-                     config->setting_id);
+        ovnha_by_command(findings, "cibadmin --delete --xpath \"//nvpair[@id='%s']\"",
+                         config->setting_id);
     } else if (has_instance(cluster, guarded)) {
         ovnha_by_pcs(findings, "pcs constraint location %s avoids %s", top, node->name);
         ovnha_by_crm(findings, "crm configure location %s-avoids-%s %s -inf: %s", top,
@@ -89,8 +88,7 @@ static void advise(const struct ovnha_cli_cluster *cluster,
     } else {
         ovnha_advise(findings, "only if the databases have permanently moved off the "
                                "cluster nodes, and the replicas are up to date");
-        ovnha_by_pcs(findings, "pcs resource update %s guard=no", id);
-        ovnha_by_crm(findings, "crm resource param %s set guard no", id);
+        ovnha_by_parameter(findings, cluster->db->id, "guard", "no");
     }
 }
 

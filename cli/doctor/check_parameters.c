@@ -32,13 +32,11 @@ void ovnha_by_meta(struct ovnha_findings *findings,
 {
     const char *clone = ovnha_cli_top_of(facts->cluster->db);
 
+    ovnha_by_resource_meta(findings, clone, name, value);
     if (ovnha_cli_in_bundle(facts->cluster)) {
         ovnha_by_pcs(findings, "pcs resource bundle update %s meta %s=%s", clone, name,
                      value);
-    } else {
-        ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", clone, name, value);
     }
-    ovnha_by_crm(findings, "crm resource meta %s set %s %s", clone, name, value);
 }
 
 void ovnha_by_instance_meta(struct ovnha_findings *findings,
@@ -48,8 +46,7 @@ void ovnha_by_instance_meta(struct ovnha_findings *findings,
     const struct ovnha_cli_resource *db = facts->cluster->db;
 
     if (ovnha_cli_pairs_get(&db->meta, name)) {
-        ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", db->id, name, value);
-        ovnha_by_crm(findings, "crm resource meta %s set %s %s", db->id, name, value);
+        ovnha_by_resource_meta(findings, db->id, name, value);
     } else {
         ovnha_by_meta(findings, facts, name, value);
     }

@@ -116,6 +116,13 @@ void ovnha_by_remedy(struct ovnha_findings *findings, const char *when,
     ovnha_by_crm(findings, "%s%s", commands[remedy].crm, name);
 }
 
+void ovnha_by_resource_meta(struct ovnha_findings *findings, const char *resource,
+                            const char *name, const char *value)
+{
+    ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", resource, name, value);
+    ovnha_by_crm(findings, "crm resource meta %s set %s %s", resource, name, value);
+}
+
 bool ovnha_finding_has_crm(const struct ovnha_finding *finding)
 {
     return finding->crm[0] && strcmp(finding->crm, finding->pcs) != 0;

@@ -92,6 +92,9 @@ enum ovnha_remedy {
 #define ovnha_advise(findings, ...) OVNHA_FINDING_SAY(findings, advice, __VA_ARGS__)
 #define ovnha_by_pcs(findings, ...) OVNHA_FINDING_SAY(findings, pcs, __VA_ARGS__)
 #define ovnha_by_crm(findings, ...) OVNHA_FINDING_SAY(findings, crm, __VA_ARGS__)
+/* A command that is the same for the users of pcs and of crmsh. */
+#define ovnha_by_command(findings, ...)                                                  \
+    (ovnha_by_pcs(findings, __VA_ARGS__), ovnha_by_crm(findings, __VA_ARGS__))
 #define OVNHA_FINDING_SAY(findings, field, ...)                                          \
     (void)snprintf((findings)->finding[(findings)->n - 1].field, OVNHA_FINDING_TEXT,     \
                    __VA_ARGS__)
@@ -99,6 +102,9 @@ enum ovnha_remedy {
 /* `when`: "when the work is done", or "". */
 void ovnha_by_remedy(struct ovnha_findings *findings, const char *when,
                      enum ovnha_remedy remedy, const char *name);
+
+void ovnha_by_resource_meta(struct ovnha_findings *findings, const char *resource,
+                            const char *name, const char *value);
 
 /* All of that on one line: "when the work is done: PCS, or: CRM"; "" for nothing. */
 struct ovnha_next {

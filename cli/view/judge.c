@@ -245,15 +245,11 @@ void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *re
                       bool in_bundle, const char *guest)
 {
     const bool has_guest = guest && guest[0];
-    char command[OVNHA_FINDING_TEXT];
 
     ovnha_by_remedy(f, when, OVNHA_CLEAN_UP, resource);
     if (in_bundle) {
-        snprintf(command, sizeof command,
-                 "crm_resource --cleanup --force --resource %s%s%s", resource,
-                 has_guest ? " --node " : "", has_guest ? guest : "");
-        ovnha_by_pcs(f, "%s", command);
-        ovnha_by_crm(f, "%s", command);
+        ovnha_by_command(f, "crm_resource --cleanup --force --resource %s%s%s", resource,
+                         has_guest ? " --node " : "", has_guest ? guest : "");
     }
 }
 
@@ -364,8 +360,7 @@ static void by_management(struct ovnha_findings *f,
     if ((own || ovnha_cli_pairs_get(&db->top_meta, "maintenance")) &&
         ovnha_cli_is_true(ovnha_cli_meta(db, "maintenance"))) {
         ovnha_advise(f, "when maintenance is complete");
-        ovnha_by_pcs(f, "pcs resource meta %s maintenance=false", name);
-        ovnha_by_crm(f, "crm resource meta %s set maintenance false", name);
+        ovnha_by_resource_meta(f, name, "maintenance", "false");
     } else if (!own && ovnha_cli_is_true(
                            ovnha_cli_pairs_get(&cluster->rsc_defaults, "maintenance"))) {
         override_default(f, db, "maintenance", "false");

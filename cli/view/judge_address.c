@@ -41,12 +41,10 @@ static void by_lifting(struct ovnha_findings *f, const struct ovnha_cli_holder *
             OVNHA_DELETE_CONSTRAINT, id);
         break;
     case OVNHA_HOLDER_META:
-        ovnha_by_pcs(f, "pcs resource meta %s %s=%s", id, name, holder->value);
-        ovnha_by_crm(f, "crm resource meta %s set %s %s", id, name, holder->value);
+        ovnha_by_resource_meta(f, id, name, holder->value);
         break;
     case OVNHA_HOLDER_LOCK:
-        ovnha_by_pcs(f, "crm_resource --refresh --resource %s --node %s", id, name);
-        ovnha_by_crm(f, "crm_resource --refresh --resource %s --node %s", id, name);
+        ovnha_by_command(f, "crm_resource --refresh --resource %s --node %s", id, name);
         break;
     case OVNHA_HOLDER_FAILURE:
         ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, id);

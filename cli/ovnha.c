@@ -67,8 +67,8 @@ static const struct {
      "Change this node's role while the resource is unmanaged", "demote", true},
     {"maintenance", ovnha_cli_maintenance, "on|off NODE", "Alias of standby and unstandby",
      "on node2", true},
-    {"promote", ovnha_cli_promote, "[NODE]", "Alias of clear", "node2", true},
-    {"demote", ovnha_cli_demote, "[NODE]", "Alias of ban", "--yes", true},
+    {"promote", ovnha_cli_clear, "[NODE]", "Alias of clear", "node2", true},
+    {"demote", ovnha_cli_ban, "[NODE]", "Alias of ban", "--yes", true},
 };
 
 #define N_COMMANDS (sizeof commands / sizeof commands[0])
@@ -465,6 +465,23 @@ static void ignore_unused_options(const char *name, const struct given given[N_O
     }
 }
 
+/* Operands without brackets are required. */
+static bool has_operands(size_t command)
+{
+    const char *operands = commands[command].operands;
+
+    if (operands[0] == '[' || cli.n_operands == count_operands(operands)) {
+        return true;
+    }
+    if (commands[command].run == ovnha_cli_restore) {
+        fprintf(stderr, "ovnha: restore requires one operand: a backup directory or a "
+                        "database file\n");
+    } else {
+        fprintf(stderr, "usage: ovnha %s %s\n", commands[command].name, operands);
+    }
+    return false;
+}
+
 static int run(size_t command, const struct given given[N_OPTIONS])
 {
     if (cli.help) {
@@ -475,7 +492,7 @@ static int run(size_t command, const struct given given[N_OPTIONS])
         return EXIT_UNKNOWN;
     }
     ignore_unused_options(commands[command].name, given);
-    return commands[command].run(&cli);
+    return has_operands(command) ? commands[command].run(&cli) : EXIT_UNKNOWN;
 }
 
 /* The PATH of cron, or of su without a login, lacks Pacemaker's tools.  The caller's
@@ -510,6 +527,7 @@ int main(int argc, char *argv[])
     }
     for (size_t i = 0; i < N_COMMANDS && optind < argc; i++) {
         if (strcmp(argv[optind], commands[i].name) == 0) {
+            cli.command = commands[i].name;
             cli.operand = argv + optind + 1;
             cli.n_operands = (size_t)(argc - optind - 1);
             return run(i, given);

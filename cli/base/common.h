@@ -23,8 +23,9 @@ enum { EXIT_OK, EXIT_WARNING, EXIT_CRITICAL, EXIT_UNKNOWN };
 #define OVNHA_CLI_LOGS_MAX 32
 #define OVNHA_CLI_SETS_MAX 32
 
-/* The command line, the command's own name left out. */
+/* The command line.  The number of operands is one that the command's usage allows. */
 struct ovnha_cli {
+    const char *command;  /* its name, which may be an alias */
     const char *resource; /* NULL: the only one of this node */
     bool yes;
     bool json;
@@ -76,8 +77,6 @@ int ovnha_cli_report(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);
-int ovnha_cli_promote(const struct ovnha_cli *cli);
-int ovnha_cli_demote(const struct ovnha_cli *cli);
 int ovnha_cli_manual(const struct ovnha_cli *cli);
 int ovnha_cli_standby(const struct ovnha_cli *cli);
 int ovnha_cli_unstandby(const struct ovnha_cli *cli);

@@ -427,36 +427,32 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
 
 int ovnha_cli_restore(const struct ovnha_cli *cli)
 {
-    struct job *job = calloc(1, sizeof *job);
+    static struct job job;
+    const struct ovnha_overview *view = &job.site.view;
     struct ovnha_err err;
-    int code = EXIT_UNKNOWN;
+    int code = EXIT_CRITICAL;
 
     ovnha_activity_begin(cli);
-    if (!job || cli->n_operands != 1) {
-        fprintf(stderr, "ovnha: restore requires one operand: a backup directory or a "
-                        "database file\n");
-    } else if (ovnha_cli_look(cli, &job->site)) {
-        code = EXIT_CRITICAL;
-        job->may_convert = cli->convert;
-        umask(077);
-        if (!job->site.view.serving) {
-            fprintf(stderr,
-                    "ovnha: not done: %s is not serving clients; run the restore on %s, "
-                    "with a copy of the backup\n",
-                    job->site.view.self,
-                    job->site.view.cluster.record.active[0]
-                        ? job->site.view.cluster.record.active
-                        : "the active node");
-        } else if (ovnha_restore_take_over(&job->site, &err) != OVNHA_OK ||
-                   load(job, cli->operand[0], &err) != OVNHA_OK ||
-                   save_present(job, &err) != OVNHA_OK) {
-            ovnha_activity_hide();
-            fprintf(stderr, "ovnha: not done: %s\n", err.text);
-        } else {
-            code = confirm_and_carry_out(cli, job);
-        }
-        unload(job);
+    if (!ovnha_cli_look(cli, &job.site)) {
+        return EXIT_UNKNOWN;
     }
-    free(job);
+    job.may_convert = cli->convert;
+    umask(077);
+    if (!view->serving) {
+        fprintf(stderr,
+                "ovnha: not done: %s is not serving clients; run the restore on %s, "
+                "with a copy of the backup\n",
+                view->self,
+                view->cluster.record.active[0] ? view->cluster.record.active
+                                               : "the active node");
+    } else if (ovnha_restore_take_over(&job.site, &err) != OVNHA_OK ||
+               load(&job, cli->operand[0], &err) != OVNHA_OK ||
+               save_present(&job, &err) != OVNHA_OK) {
+        ovnha_activity_hide();
+        fprintf(stderr, "ovnha: not done: %s\n", err.text);
+    } else {
+        code = confirm_and_carry_out(cli, &job);
+    }
+    unload(&job);
     return code;
 }

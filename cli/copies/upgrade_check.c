@@ -280,10 +280,6 @@ int ovnha_cli_upgrade_check(const struct ovnha_cli *cli)
     enum verdict worst = ROLLING;
     bool drops_data = false;
 
-    if (cli->n_operands != 1) {
-        fprintf(stderr, "usage: ovnha upgrade-check DIR\n");
-        return EXIT_UNKNOWN;
-    }
     ovnha_activity_begin(cli);
     if (!ovnha_cli_look(cli, &site)) {
         return EXIT_UNKNOWN;

@@ -243,22 +243,12 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 
-int ovnha_cli_promote(const struct ovnha_cli *cli)
-{
-    return ovnha_cli_work_on(cli, "promote", promote);
-}
-
-int ovnha_cli_demote(const struct ovnha_cli *cli)
-{
-    return ovnha_cli_work_on(cli, "demote", demote);
-}
-
 int ovnha_cli_clear(const struct ovnha_cli *cli)
 {
-    return ovnha_cli_work_on(cli, "clear", promote);
+    return ovnha_cli_work_on(cli, promote);
 }
 
 int ovnha_cli_ban(const struct ovnha_cli *cli)
 {
-    return ovnha_cli_work_on(cli, "ban", demote);
+    return ovnha_cli_work_on(cli, demote);
 }

@@ -201,36 +201,24 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
 
 int ovnha_cli_maintenance(const struct ovnha_cli *cli)
 {
-    const bool on = cli->n_operands == 2 && strcmp(cli->operand[0], "on") == 0;
+    const bool on = strcmp(cli->operand[0], "on") == 0;
     struct ovnha_cli of_node = *cli;
 
-    if (!on && (cli->n_operands != 2 || strcmp(cli->operand[0], "off") != 0)) {
+    if (!on && strcmp(cli->operand[0], "off") != 0) {
         fprintf(stderr, "usage: ovnha maintenance on|off NODE\n");
         return EXIT_UNKNOWN;
     }
     of_node.operand++;
     of_node.n_operands--;
-    return on ? ovnha_cli_work_on(&of_node, "maintenance", turn_on)
-              : ovnha_cli_work_after_boot(&of_node, "maintenance", turn_off);
-}
-
-static bool has_node(const struct ovnha_cli *cli, const char *command)
-{
-    if (cli->n_operands != 1) {
-        fprintf(stderr, "usage: ovnha %s NODE\n", command);
-    }
-    return cli->n_operands == 1;
+    return on ? ovnha_cli_standby(&of_node) : ovnha_cli_unstandby(&of_node);
 }
 
 int ovnha_cli_standby(const struct ovnha_cli *cli)
 {
-    return has_node(cli, "standby") ? ovnha_cli_work_on(cli, "standby", turn_on)
-                                    : EXIT_UNKNOWN;
+    return ovnha_cli_work_on(cli, turn_on);
 }
 
 int ovnha_cli_unstandby(const struct ovnha_cli *cli)
 {
-    return has_node(cli, "unstandby")
-               ? ovnha_cli_work_after_boot(cli, "unstandby", turn_off)
-               : EXIT_UNKNOWN;
+    return ovnha_cli_work_after_boot(cli, turn_off);
 }

@@ -133,7 +133,7 @@ static int report(const char *resource, const char *action, const char *reply)
 
 int ovnha_cli_manual(const struct ovnha_cli *cli)
 {
-    const char *action = cli->n_operands == 1 ? cli->operand[0] : "";
+    const char *action = cli->operand[0];
     char resource[OVNHA_NODE_SIZE], *reply = NULL;
     struct ovnha_err err;
 

@@ -394,9 +394,5 @@ static int reinitialize(struct ovnha_cli_work *work,
 
 int ovnha_cli_reinit(const struct ovnha_cli *cli)
 {
-    if (cli->n_operands != 1) {
-        fprintf(stderr, "usage: ovnha reinit NODE\n");
-        return EXIT_UNKNOWN;
-    }
-    return ovnha_cli_work_on(cli, "reinit", reinitialize);
+    return ovnha_cli_work_on(cli, reinitialize);
 }

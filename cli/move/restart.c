@@ -482,5 +482,5 @@ static int restart_all(struct ovnha_cli_work *work,
 
 int ovnha_cli_restart(const struct ovnha_cli *cli)
 {
-    return ovnha_cli_work_on(cli, "restart", restart_all);
+    return ovnha_cli_work_on(cli, restart_all);
 }

@@ -55,5 +55,5 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
 
 int ovnha_cli_switchover(const struct ovnha_cli *cli)
 {
-    return ovnha_cli_work_on(cli, "switchover", go);
+    return ovnha_cli_work_on(cli, go);
 }

@@ -118,8 +118,7 @@ static bool await_boot(struct ovnha_cli_work *work)
     return true;
 }
 
-static int work_on(const struct ovnha_cli *cli, const char *command,
-                   ovnha_cli_change *change, bool awaits_boot)
+static int work_on(const struct ovnha_cli *cli, ovnha_cli_change *change, bool awaits_boot)
 {
     static const char *const results[] = {[EXIT_OK] = "done",
                                           [EXIT_WARNING] = "done, look at it",
@@ -129,11 +128,11 @@ static int work_on(const struct ovnha_cli *cli, const char *command,
     struct ovnha_cli_cluster cluster = {0};
     int code = EXIT_UNKNOWN;
 
-    work.takes_services = strcmp(command, "restart") == 0;
+    work.takes_services = strcmp(cli->command, "restart") == 0;
     ovnha_cli_renew_deadline(&work);
     if (cli->json) {
         work.json = ovnha_cli_json_begin(OVNHA_SCHEMA_WORK);
-        json_object_set_new(work.json, "command", json_string(command));
+        json_object_set_new(work.json, "command", json_string(cli->command));
         json_object_set_new(work.json, "findings", json_array());
         json_object_set_new(work.json, "events", json_array());
     }
@@ -162,16 +161,14 @@ static int work_on(const struct ovnha_cli *cli, const char *command,
     return code;
 }
 
-int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
-                      ovnha_cli_change *change)
+int ovnha_cli_work_on(const struct ovnha_cli *cli, ovnha_cli_change *change)
 {
-    return work_on(cli, command, change, false);
+    return work_on(cli, change, false);
 }
 
-int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, const char *command,
-                              ovnha_cli_change *change)
+int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, ovnha_cli_change *change)
 {
-    return work_on(cli, command, change, true);
+    return work_on(cli, change, true);
 }
 
 void ovnha_cli_tell(struct ovnha_cli_work *work, const char *format, ...)

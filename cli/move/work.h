@@ -28,12 +28,10 @@ struct ovnha_cli_work {
  */
 typedef int ovnha_cli_change(struct ovnha_cli_work *work,
                              const struct ovnha_cli_cluster *cluster, const char *node);
-int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
-                      ovnha_cli_change *change);
+int ovnha_cli_work_on(const struct ovnha_cli *cli, ovnha_cli_change *change);
 
 /* The same, but on a node whose cluster services are starting, waits for them first. */
-int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, const char *command,
-                              ovnha_cli_change *change);
+int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, ovnha_cli_change *change);
 
 /* Gives the next part of the work the whole --timeout again. */
 void ovnha_cli_renew_deadline(struct ovnha_cli_work *work);

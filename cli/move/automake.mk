@@ -31,8 +31,6 @@ cli_ovnha_SOURCES += \
 	cli/move/recovery.c \
 	cli/move/recovery.h \
 	cli/move/reinit.c \
-	cli/move/request.c \
-	cli/move/request.h \
 	cli/move/restart.c \
 	cli/move/restart_turn.c \
 	cli/move/restart_turn.h \

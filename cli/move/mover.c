@@ -11,18 +11,63 @@
 #include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
 #include "move.h"
 #include "not_ready.h"
 #include "outage.h"
-#include "request.h"
 
 #define LOOK_MS       400 /* a look costs a tenth of a second of a processor */
 #define LAST_WRITE_MS 10000
 #define NORTHD_MS     5000
 #define NORTHD_LOCK   "ovn_northd"
+
+struct move {
+    const struct ovnha_cli_cluster *cluster; /* before it */
+    const char *to, *leaving;
+    /* Unless NULL, it runs before the constraint is removed, and does not renew it. */
+    const struct ovnha_cli_sequel *held;
+    struct ovnha_cli_constraint guard;
+    ovnha_msec renew_at; /* for a lease */
+};
+
+/*
+ * The constraint that requests the promotion.
+ */
+
+/* The time beyond the command's deadline.  It allows for clocks that differ, but is short
+ * if no other node may serve until then. */
+#define MARGIN_MS (120L * 1000)
+#define BARRED_MS 5000
+
+/* Elsewhere, the rule applies only while the target has a promotion score.  A rule for a
+ * container cannot see that score, which is an attribute of the host.  The return of a
+ * lost target would therefore demote the active node. */
+static bool has_lease(const struct move *m)
+{
+    return ovnha_cli_in_bundle(m->cluster) && !m->held;
+}
+
+static ovnha_msec lifetime(const struct ovnha_cli_work *work, const struct move *m)
+{
+    if (has_lease(m)) {
+        return OVNHA_CLI_LEASE_MS;
+    }
+    return ovnha_deadline_left(work->deadline, ovnha_now()) +
+           (ovnha_cli_move_bars_others(m->cluster, m->to) ? BARRED_MS : MARGIN_MS);
+}
+
+static bool format_request(struct ovnha_cli_work *work, struct move *m,
+                           char xml[OVNHA_CLI_MOVE_XML_SIZE])
+{
+    char until[OVNHA_STAMP_SIZE];
+
+    ovnha_cli_expiry(work, m->cluster, lifetime(work, m), until);
+    m->renew_at = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_RENEW_MS);
+    return ovnha_cli_move_xml(m->cluster, &m->guard.ids, m->to, until, xml);
+}
 
 /*
  * Watching it.
@@ -30,19 +75,22 @@
 
 /* Until it is over, one way or another; a view that cannot be had is no view.  `why` says
  * what is missing unless it is MOVED. */
-static enum ovnha_cli_move_state watch_move(struct ovnha_cli_work *work,
-                                            struct ovnha_cli_request *request,
+static enum ovnha_cli_move_state watch_move(struct ovnha_cli_work *work, struct move *m,
                                             char why[300])
 {
-    const struct ovnha_cli_cluster *before = request->cluster;
-    const char *to = request->to;
+    const struct ovnha_cli_cluster *before = m->cluster;
+    const char *to = m->to;
+    char xml[OVNHA_CLI_MOVE_XML_SIZE];
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
     struct ovnha_cli_cluster earlier = {0}, now = {0};
 
     snprintf(why, 300, "the cluster status has not been read yet");
     ovnha_activity_step("Switching over to %s", to);
     while (state == OVNHA_CLI_MOVING && ovnha_cli_pause(work, LOOK_MS)) {
-        ovnha_cli_request_renew(work, request);
+        if (has_lease(m) && ovnha_deadline_passed(m->renew_at, ovnha_now()) &&
+            format_request(work, m, xml)) {
+            ovnha_cli_constraint_renew(work, xml);
+        }
         if (ovnha_cli_glance(work, &now)) {
             ovnha_cli_move_events(earlier.documents ? &earlier : before, &now,
                                   ovnha_cli_tell, work);
@@ -378,69 +426,64 @@ static bool is_promoted(struct ovnha_cli_work *work, const char *node)
 }
 
 /* An exit code. */
-static int check_result(struct ovnha_cli_work *work,
-                        const struct ovnha_cli_cluster *cluster, const char *to,
-                        const char *leaving, struct clients *clients)
+static int check_result(struct ovnha_cli_work *work, const struct move *m,
+                        struct clients *clients)
 {
-    bool fine = await_others(work, cluster, to, leaving);
+    bool fine = await_others(work, m->cluster, m->to, m->leaving);
 
     fine = end_clients(work, clients, LAST_WRITE_MS) && fine;
-    fine = check_northd(work, cluster) && fine;
+    fine = check_northd(work, m->cluster) && fine;
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : fine ? EXIT_OK : EXIT_WARNING;
 }
 
-/* `held`, unless it is NULL, runs before the constraint is removed. */
-static int move_now(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
-                    const char *to, const char *leaving,
-                    const struct ovnha_cli_sequel *held)
+static int move_now(struct ovnha_cli_work *work, struct move *m)
 {
-    struct ovnha_cli_constraint guard;
     struct ovnha_err err = {""};
-    struct ovnha_cli_request request = {
-        .cluster = cluster, .ids = &guard.ids, .to = to, .is_held = held != NULL};
     struct clients clients;
-    char why[300] = "";
+    char why[300] = "", xml[OVNHA_CLI_MOVE_XML_SIZE];
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
     int code = EXIT_OK;
 
-    if (!ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)) {
+    if (!ovnha_cli_constraint_begin(work, m->cluster, OVNHA_CLI_TO_MOVE, &m->guard)) {
         return EXIT_CRITICAL;
     }
-    begin_clients(work, cluster, &clients);
-    ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", to,
-                   guard.ids.constraint);
-    const enum ovnha_result result = ovnha_cli_request_add(work, &request, &err);
+    begin_clients(work, m->cluster, &clients);
+    ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", m->to,
+                   m->guard.ids.constraint);
+    const enum ovnha_result result =
+        format_request(work, m, xml)
+            ? ovnha_cli_constraint_add(work, xml, &err)
+            : ovnha_fail(&err, OVNHA_ERR_INVALID,
+                         "cannot build a location constraint for node '%s'", m->to);
 
     if (result == OVNHA_OK) {
-        state = watch_move(work, &request, why);
+        state = watch_move(work, m, why);
     }
-    if (state == OVNHA_CLI_MOVED && held) {
-        code = check_result(work, cluster, to, leaving, &clients);
-        if (code == EXIT_WARNING && !is_promoted(work, to)) {
+    if (state == OVNHA_CLI_MOVED && m->held) {
+        code = check_result(work, m, &clients);
+        if (code == EXIT_WARNING && !is_promoted(work, m->to)) {
             code = EXIT_CRITICAL;
         }
-        code = held->run(work, code, held->aux);
+        code = m->held->run(work, code, m->held->aux);
     }
-    const bool removed = ovnha_cli_constraint_end(work, &guard);
+    const bool removed = ovnha_cli_constraint_end(work, &m->guard);
 
     if (removed && result == OVNHA_OK) {
-        ovnha_cli_tell(work, "removed constraint %s", guard.ids.constraint);
+        ovnha_cli_tell(work, "removed constraint %s", m->guard.ids.constraint);
     }
     if (state != OVNHA_CLI_MOVED) {
         end_clients(work, &clients, 0);
-        return result == OVNHA_OK ? report_failure(work, state, to, why)
-                                  : report_refusal(work, &guard, result, &err);
+        return result == OVNHA_OK ? report_failure(work, state, m->to, why)
+                                  : report_refusal(work, &m->guard, result, &err);
     }
-    if (!held) {
-        code = check_result(work, cluster, to, leaving, &clients);
+    if (!m->held) {
+        code = check_result(work, m, &clients);
     }
     return code == EXIT_OK && !removed ? EXIT_WARNING : code;
 }
 
-/* The checks of `before` are out of date. */
-static int move_after_wait(struct ovnha_cli_work *work,
-                           const struct ovnha_cli_cluster *before, const char *to,
-                           const char *leaving, const struct ovnha_cli_sequel *held)
+/* The checks of `m.cluster` are out of date. */
+static int move_after_wait(struct ovnha_cli_work *work, struct move m)
 {
     struct ovnha_cli_cluster now = {0};
     struct ovnha_findings findings = {0};
@@ -449,14 +492,13 @@ static int move_after_wait(struct ovnha_cli_work *work,
     ovnha_cli_renew_deadline(work);
     ovnha_activity_step("Repeating the checks");
     if (ovnha_cli_look_when_idle(work, &now)) {
-        ovnha_cli_preflight_again(before, &now, to, leaving, &findings);
+        ovnha_cli_preflight_again(m.cluster, &now, m.to, m.leaving, &findings);
         if (findings.n > 0) {
-            ovnha_cli_tell(work, "the cluster changed while %s was loading",
-                           to);
+            ovnha_cli_tell(work, "the cluster changed while %s was loading", m.to);
         }
         (void)ovnha_cli_tell_findings(work, &findings);
-        code = ovnha_cli_accepts(work, &findings) ? move_now(work, &now, to, leaving, held)
-                                                  : EXIT_CRITICAL;
+        m.cluster = &now;
+        code = ovnha_cli_accepts(work, &findings) ? move_now(work, &m) : EXIT_CRITICAL;
     }
     ovnha_cli_cluster_free(&now);
     return code;
@@ -466,6 +508,7 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
+    struct move m = {.cluster = cluster, .to = to, .leaving = leaving, .held = held};
     const char *awaited;
 
     if (other && !other->inactive) {
@@ -477,8 +520,7 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
-    return awaited ? move_after_wait(work, cluster, to, leaving, held)
-                   : move_now(work, cluster, to, leaving, held);
+    return awaited ? move_after_wait(work, m) : move_now(work, &m);
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

@@ -20,8 +20,6 @@ cli_ovnha_SOURCES += \
 	cli/move/cleanup.h \
 	cli/move/constraint.c \
 	cli/move/constraint.h \
-	cli/move/expiry.c \
-	cli/move/expiry.h \
 	cli/move/maintenance.c \
 	cli/move/manual.c \
 	cli/move/mover.c \

@@ -14,6 +14,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cleanup.h"
+#include "constraint.h"
 #include "move.h"
 #include "mover.h"
 
@@ -53,16 +54,12 @@ static int ban(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clus
     const char *top = ovnha_cli_top_of(cluster->db);
     const char *const of_clone[] = {"crm_resource", "--ban",  "--promoted", "--resource",
                                     top,            "--node", node,         NULL};
-    const char *const of_bundle[] = {"cibadmin", "--modify",    "--allow-create",
-                                     "--scope",  "constraints", "--xml-text",
-                                     xml,        NULL};
 
     if (!ovnha_cli_in_bundle(cluster)) {
         return ovnha_cli_tell_pacemaker(work, of_clone);
     }
-    return ovnha_cli_guest_ban_xml(cluster, node, xml)
-               ? ovnha_cli_tell_pacemaker(work, of_bundle)
-               : ovnha_cli_complain(work, "not done: invalid node name '%s': rename the node without spaces, quotes, <, > and &", node);
+    return ovnha_cli_put_ban(work, node,
+                             ovnha_cli_guest_ban_xml(cluster, node, xml) ? xml : NULL);
 }
 
 static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

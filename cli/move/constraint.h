@@ -4,6 +4,7 @@
 
 #include <sys/types.h>
 
+#include "cli/base/stamp.h"
 #include "move.h"
 #include "work.h"
 
@@ -22,6 +23,11 @@ struct ovnha_cli_constraint {
     pid_t pid;
 };
 
+/* Formats the time that is `lifetime` from now.  The first call asks the daemons. */
+void ovnha_cli_expiry(struct ovnha_cli_work *work,
+                      const struct ovnha_cli_cluster *cluster, ovnha_msec lifetime,
+                      char until[OVNHA_STAMP_SIZE]);
+
 /* Chooses the IDs for a constraint of `kind` (move.h), removes an expired one of that
  * kind, and starts the guard.  Returns false after reporting an error; otherwise
  * ovnha_cli_constraint_end() must follow. */
@@ -39,5 +45,9 @@ void ovnha_cli_constraint_renew(struct ovnha_cli_work *work, const char *xml);
 /* Removes the constraint if it exists.  Returns false after reporting that it remains. */
 bool ovnha_cli_constraint_end(struct ovnha_cli_work *work,
                               struct ovnha_cli_constraint *constraint);
+
+/* Creates or replaces a ban of `node` that has no guard, and returns an exit code.  `xml`
+ * is NULL if the node's name does not fit into a constraint. */
+int ovnha_cli_put_ban(struct ovnha_cli_work *work, const char *node, const char *xml);
 
 #endif

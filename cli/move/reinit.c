@@ -17,6 +17,7 @@
 #include "cli/base/verify_session.h"
 #include "cli/view/bundle.h"
 #include "cleanup.h"
+#include "constraint.h"
 #include "libovnha/protocol/reinit_request.h"
 #include "move.h"
 #include "mover.h"
@@ -111,21 +112,15 @@ static int ban(const struct reinit *reinit)
 {
     char one[OVNHA_CLI_MOVE_XML_SIZE], xml[sizeof one + 32], rule[NAME_SIZE + 8];
     char until[OVNHA_STAMP_SIZE];
-    const char *const argv[] = {"cibadmin", "--modify",    "--allow-create",
-                                "--scope",  "constraints", "--xml-text",
-                                xml,        NULL};
 
     ovnha_cli_expiry(reinit->work, reinit->before, BAN_MS, until);
     snprintf(rule, sizeof rule, "%s-rule", reinit->ban);
     if (!ovnha_cli_stop_xml(reinit->before, reinit->ban, rule, reinit->node, until,
                             one)) {
-        return ovnha_cli_complain(
-            reinit->work,
-            "not done: invalid node name '%s': rename the node without spaces, quotes, <, > and &",
-            reinit->node);
+        return ovnha_cli_put_ban(reinit->work, reinit->node, NULL);
     }
     snprintf(xml, sizeof xml, "<constraints>%s</constraints>", one);
-    return ovnha_cli_tell_pacemaker(reinit->work, argv);
+    return ovnha_cli_put_ban(reinit->work, reinit->node, xml);
 }
 
 /* The cleanup makes Pacemaker forget a failed start, and try again. */

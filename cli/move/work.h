@@ -8,8 +8,16 @@
 #include <ovnha/deadline.h>
 
 #include "cli/base/common.h"
-#include "expiry.h"
 #include "preflight.h"
+
+/* The DC evaluates the end of a temporary constraint by its own clock.  The other nodes
+ * must not take the constraint for expired either, so the end counts from the later of
+ * the DC's clock and this node's. */
+struct ovnha_cli_dc_clock {
+    char dc[OVNHA_NODE_SIZE]; /* "" until the first constraint */
+    bool is_known;            /* only a daemon on the DC can report it */
+    int64_t offset_ms;        /* from the monotonic clock */
+};
 
 /* A command that changes something, while it works: its deadline, what it says, what it
  * sees, and how it is interrupted. */

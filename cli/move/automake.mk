@@ -26,8 +26,6 @@ cli_ovnha_SOURCES += \
 	cli/move/mover.h \
 	cli/move/not_ready.c \
 	cli/move/not_ready.h \
-	cli/move/recovery.c \
-	cli/move/recovery.h \
 	cli/move/reinit.c \
 	cli/move/restart.c \
 	cli/move/restart_turn.c \

@@ -43,9 +43,9 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
     return false;
 }
 
-static bool has_other_replica(const struct ovnha_cli_cluster *cluster, const char *node)
+static bool is_only_replica(const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    return cluster->record.in_sync.n > 1 + (size_t)is_in_sync(cluster, node);
+    return is_in_sync(cluster, node) && cluster->record.in_sync.n <= 2;
 }
 
 void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
@@ -67,7 +67,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
     if (move && !move->inactive) {
         ovnha_find_move(f, OVNHA_CRITICAL, move);
     }
-    if (is_in_sync(cluster, node->name) && !has_other_replica(cluster, node->name)) {
+    if (is_only_replica(cluster, node->name)) {
         ovnha_say(f, OVNHA_WARNING,
                   "%s is the only replica in sync: no node can take over until it has "
                   "been rebuilt",
@@ -84,12 +84,9 @@ void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
     json_t *databases = json_object_get(answer, "databases"), *database;
 
     if (!databases) {
-        const bool is_last =
-            is_in_sync(cluster, node->name) && !has_other_replica(cluster, node->name);
-
-        ovnha_say(f, is_last ? OVNHA_CRITICAL : OVNHA_WARNING,
-                  "the database files of the active node %s could not be checked",
-                  active);
+        ovnha_say(
+            f, is_only_replica(cluster, node->name) ? OVNHA_CRITICAL : OVNHA_WARNING,
+            "the database files of the active node %s could not be checked", active);
         ovnha_advise(
             f, "run this command as root on %s, after upgrading ovnha there if needed",
             active);

@@ -8,7 +8,79 @@
 #include "cli/view/overview.h"
 #include "mover.h"
 #include "preflight.h"
-#include "recovery.h"
+
+#define POLL_MS   200
+#define ASK_MS    10000
+#define NORTHD_MS 60000
+
+/* The node's part of the status.  Returns a new reference, or NULL without a daemon. */
+static json_t *ask_node(const char *resource, const char *node)
+{
+    json_t *status = ovnha_cli_try_ask(resource, "ovnha/status", NULL, ASK_MS);
+    json_t *answer = json_incref(json_object_get(json_object_get(status, "nodes"), node));
+
+    json_decref(status);
+    return answer;
+}
+
+static bool awaits_northd(const json_t *answer)
+{
+    return json_is_true(
+        json_object_get(json_object_get(answer, "role-change"), "awaits_northd"));
+}
+
+static bool northd_is_failing(const json_t *answer)
+{
+    return json_is_true(
+        json_object_get(json_object_get(answer, "northd-stall"), "failing"));
+}
+
+static void report_time(struct ovnha_cli_work *work, const json_t *change,
+                        const char *key, const char *what)
+{
+    const json_t *ms = json_object_get(change, key);
+
+    if (work->json) {
+        json_object_set_new(work->json, key,
+                            json_is_integer(ms) ? json_deep_copy(ms) : json_null());
+    }
+    if (json_is_integer(ms)) {
+        ovnha_cli_tell(
+            work, "%s %lld ms after the %s", what, (long long)json_integer_value(ms),
+            json_is_integer(json_object_get(change, "duration_ms")) ? "demotion"
+                                                                    : "promotion");
+    }
+}
+
+/* After a switchover to `node`: reports how long ovn-northd needed to catch up and the
+ * first replica to get in sync, as that node's daemon has measured it for `ovnha
+ * history`.  Waits only while the daemon is still timing ovn-northd. */
+static void report_recovery(struct ovnha_cli_work *work, const char *resource,
+                            const char *node)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
+    json_t *answer = ask_node(resource, node);
+
+    ovnha_activity_step("Waiting for ovn-northd to catch up");
+    while (awaits_northd(answer) && !northd_is_failing(answer) &&
+           !ovnha_deadline_passed(deadline, ovnha_now()) &&
+           ovnha_cli_pause(work, POLL_MS)) {
+        json_decref(answer);
+        answer = ask_node(resource, node);
+    }
+    const json_t *change = json_object_get(answer, "role-change");
+
+    report_time(work, change, "northd_ms", "ovn-northd had caught up");
+    report_time(work, change, "in_sync_ms", "a replica was in sync");
+    if (northd_is_failing(answer)) {
+        ovnha_cli_tell(work, "ovn-northd cannot commit its changes: see 'ovnha status'");
+    } else if (awaits_northd(answer)) {
+        ovnha_cli_tell(work,
+                       "ovn-northd has not caught up yet: 'ovnha history' will have "
+                       "the time");
+    }
+    json_decref(answer);
+}
 
 static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
               const char *wanted)
@@ -48,7 +120,7 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
     const int code = ovnha_cli_move(work, cluster, preflight.to);
 
     if (code == EXIT_OK || code == EXIT_WARNING) {
-        ovnha_cli_report_recovery(work, resource, preflight.to);
+        report_recovery(work, resource, preflight.to);
     }
     return code;
 }

@@ -229,10 +229,13 @@ static void add_missing_places(const char *directory, struct ovnha_aside_store *
     }
 }
 
-static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
-                                         char resource[OVNHA_NODE_SIZE],
-                                         struct ovnha_err *err)
+static enum ovnha_result load(const struct ovnha_cli *cli, char resource[OVNHA_NODE_SIZE],
+                              struct ovnha_aside_store *store,
+                              struct ovnha_kept_list *list, struct ovnha_err *err)
 {
+    char directory[OVNHA_ASIDE_DIR_SIZE], aside[OVNHA_ASIDE_DIR_SIZE];
+    struct ovnha_err unreadable;
+
     if (cli->resource) {
         ovnha_text_copy(resource, OVNHA_NODE_SIZE, cli->resource);
     } else if (ovnha_cli_find_database_resources(resource) > 1) {
@@ -240,15 +243,6 @@ static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
                           "this node has data of several resources: select one with "
                           "--resource");
     }
-    return OVNHA_OK;
-}
-
-static enum ovnha_result load(const char *resource, struct ovnha_aside_store *store,
-                              struct ovnha_kept_list *list, struct ovnha_err *err)
-{
-    char directory[OVNHA_ASIDE_DIR_SIZE], aside[OVNHA_ASIDE_DIR_SIZE];
-    struct ovnha_err unreadable;
-
     ovnha_state_directory(ovnha_cli_durable_dir(), resource, directory);
     if (ovnha_cli_takes_root(directory)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
@@ -279,11 +273,8 @@ int ovnha_cli_kept(const struct ovnha_cli *cli)
     struct ovnha_aside_store store = {.n_places = 0};
     struct ovnha_kept_list list = {0};
     struct ovnha_err err;
-    enum ovnha_result result = choose_resource(cli, resource, &err);
+    const enum ovnha_result result = load(cli, resource, &store, &list, &err);
 
-    if (result == OVNHA_OK) {
-        result = load(resource, &store, &list, &err);
-    }
     if (result == OVNHA_OK || list.n > 0) {
         const bool replica = list.n > 0 && is_replica(resource);
 

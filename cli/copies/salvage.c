@@ -231,7 +231,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
         fprintf(stderr, "ovnha: %s\n", misuse(cli));
         return EXIT_UNKNOWN;
     }
-    struct ovnha_aside_list *list = calloc(1, sizeof *list);
+    static struct ovnha_aside_list list;
     struct ovnha_aside_store store;
     struct ovnha_err err;
     char resource[OVNHA_NODE_SIZE] = "";
@@ -243,23 +243,21 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     } else if (find_resources(resource) > 1) {
         fprintf(stderr, "ovnha: this node has data of several resources: select one with "
                         "--resource\n");
-        free(list);
         return EXIT_UNKNOWN;
     }
-    if (!list || load(resource, &store, list, &err) != OVNHA_OK) {
-        fprintf(stderr, "ovnha: %s\n", list ? err.text : "out of memory");
+    if (load(resource, &store, &list, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: %s\n", err.text);
         code = EXIT_UNKNOWN;
     } else if (cli->done && cli->n_operands == 0) {
         fprintf(stderr, "ovnha: --done requires a name that 'ovnha salvage' lists\n");
         code = EXIT_UNKNOWN;
     } else if (cli->n_operands > 0) {
-        code = for_names(cli, resource, &store, list);
+        code = for_names(cli, resource, &store, &list);
     } else if (cli->json) {
-        print_json_list(resource, &store, list);
+        print_json_list(resource, &store, &list);
     } else {
-        print_preserved(&store, list);
+        print_preserved(&store, &list);
         print_previous(resource);
     }
-    free(list);
     return code;
 }

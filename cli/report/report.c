@@ -71,17 +71,6 @@ static enum ovnha_result check_tar(struct ovnha_err *err)
                : ovnha_fail(err, result, "%s; install tar and gzip", err->text);
 }
 
-static enum ovnha_result create_archive(const char *path, FILE **archive,
-                                        struct ovnha_err *err)
-{
-    *archive = fopen(path, "wxe");
-    return *archive ? OVNHA_OK
-                    : ovnha_fail(
-                          err, OVNHA_ERR_SYSTEM,
-                          "cannot create %s: %s; name a new file in a writable directory",
-                          path, strerror(errno));
-}
-
 /* The signals that end a command become readable, so that the files can be removed. */
 static int catch_signals(void)
 {
@@ -198,13 +187,15 @@ static enum ovnha_result fill(struct job *job, FILE *archive, struct ovnha_err *
 
 static enum ovnha_result write_report(struct job *job, struct ovnha_err *err)
 {
-    FILE *archive;
-    enum ovnha_result result = create_archive(job->path, &archive, err);
+    FILE *archive = fopen(job->path, "wxe");
 
-    if (result != OVNHA_OK) {
-        return result;
+    if (!archive) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM,
+                          "cannot create %s: %s; name a new file in a writable directory",
+                          job->path, strerror(errno));
     }
-    result = fill(job, archive, err);
+    enum ovnha_result result = fill(job, archive, err);
+
     if (fclose(archive) != 0 && result == OVNHA_OK) {
         result = ovnha_fail_errno(err, errno, "cannot write %s", job->path);
     }

@@ -400,16 +400,6 @@ void ovnha_log_set_visit(struct ovnha_log_set *set, ovnha_log_visitor *visit, vo
     }
 }
 
-static void add_event(void *events, char *line, time_t written)
-{
-    ovnha_events_add_line(events, line, written);
-}
-
-void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
-{
-    ovnha_log_set_visit(set, add_event, events);
-}
-
 void ovnha_log_set_clear(struct ovnha_log_set *set)
 {
     for (size_t i = 0; i < set->n; i++) {

@@ -40,7 +40,6 @@ bool ovnha_log_set_add_journal(struct ovnha_log_set *set, int64_t until);
 typedef void ovnha_log_visitor(void *aux, char *line, time_t written);
 void ovnha_log_set_visit(struct ovnha_log_set *set, ovnha_log_visitor *visit, void *aux);
 
-void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events);
 void ovnha_log_set_clear(struct ovnha_log_set *set);
 
 #endif

@@ -174,6 +174,11 @@ static int find_and_print(const struct ovnha_cli *cli, const struct ovnha_events
     return code;
 }
 
+static void add_event(void *events, char *line, time_t written)
+{
+    ovnha_events_add_line(events, line, written);
+}
+
 int ovnha_cli_timeline(const struct ovnha_cli *cli)
 {
     struct ovnha_events events = {.n = 0};
@@ -192,7 +197,7 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
             add_own_logs(&logs);
             ovnha_add_container_logs(&logs, events.bundle);
         }
-        ovnha_log_set_read(&logs, &events);
+        ovnha_log_set_visit(&logs, add_event, &events);
         ovnha_events_settle(&events);
         code = find_and_print(cli, &events, since);
     }

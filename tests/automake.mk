@@ -329,20 +329,31 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/test_simulation.c \
 	tests/simulation/view.c \
 	tests/simulation/volume_stories.c
-# Every parser, with damaged texts.
-fuzz_tests = \
+# Every parser, with damaged texts.  The fuzzers also run under libFuzzer: tests/fuzz/README.md.
+fuzzers = \
 	tests/fuzz/test_fuzz \
 	tests/fuzz/test_fuzz_feeder \
 	tests/fuzz/test_fuzz_gate \
-	tests/fuzz/test_fuzz_proxy \
-	tests/fuzz/test_fuzz_rows
+	tests/fuzz/test_fuzz_messages \
+	tests/fuzz/test_fuzz_rows \
+	tests/fuzz/test_fuzz_state
+fuzz_tests = $(fuzzers) tests/fuzz/test_fuzz_proxy
+fuzz_driver = tests/fuzz/fuzz.c tests/fuzz/fuzz.h
+tests_fuzz_test_fuzz_SOURCES = tests/fuzz/test_fuzz.c $(fuzz_driver)
 tests_fuzz_test_fuzz_LDADD = $(cli_libs) $(LDADD)
+tests_fuzz_test_fuzz_feeder_SOURCES = tests/fuzz/test_fuzz_feeder.c $(fuzz_driver)
+tests_fuzz_test_fuzz_gate_SOURCES = tests/fuzz/test_fuzz_gate.c $(fuzz_driver)
+tests_fuzz_test_fuzz_messages_SOURCES = tests/fuzz/test_fuzz_messages.c $(fuzz_driver) $(neighbours)
+tests_fuzz_test_fuzz_rows_SOURCES = tests/fuzz/test_fuzz_rows.c $(fuzz_driver)
+tests_fuzz_test_fuzz_state_SOURCES = tests/fuzz/test_fuzz_state.c $(fuzz_driver)
+
+# For a build that is configured as `./bootstrap fuzz` does it.
+FUZZ_SECONDS = 10
+FUZZ_TARGETS = .*
 .PHONY: fuzz
-fuzz: $(fuzz_tests)
-	for test in $(fuzz_tests); do \
-		OVNHA_SRCDIR='$(abs_top_srcdir)' OVNHA_FUZZ_ROUNDS=2000000 \
-			OVNHA_FUZZ_SEED=$$(date +%s)0000000 $$test || exit; \
-	done
+fuzz:
+	$(MAKE) $(AM_MAKEFLAGS) LDFLAGS='$(LDFLAGS) -fsanitize=fuzzer' $(fuzzers)
+	OVNHA_SRCDIR='$(abs_top_srcdir)' $(srcdir)/tests/fuzz/run '$(FUZZ_SECONDS)' '$(FUZZ_TARGETS)' $(fuzzers)
 
 # Real ovsdb-server processes, no cluster; they skip where there is none.
 integration_tests = \
@@ -516,7 +527,10 @@ EXTRA_DIST += $(script_tests) \
 	tests/cluster \
 	tests/field \
 	tests/data \
-	tests/fuzz/damaged_rows.h \
+	tests/fuzz/README.md \
+	tests/fuzz/findings \
+	tests/fuzz/records.h \
+	tests/fuzz/run \
 	tests/integration/feeder_cases.py \
 	tests/integration/feeder_client_cases.py \
 	tests/integration/feeder_lab.py \
@@ -548,6 +562,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/db_text.h \
 	tests/lib/document.sh \
 	tests/lib/idl_client \
+	tests/lib/joined_daemon.h \
 	tests/lib/layers \
 	tests/lib/mock.h \
 	tests/lib/neutron.sh \

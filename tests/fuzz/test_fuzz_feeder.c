@@ -1,17 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Damaged records, messages, questions and answers for the feeder.
- *
- *   OVNHA_FUZZ_ROUNDS=N, OVNHA_FUZZ_SEED=N   as for test_fuzz */
-#include "damaged_rows.h"
-
-#include <nettle/base16.h>
+/* Records, messages, questions and answers for the feeder. */
+#include "records.h"
 
 #include <ovnha/text.h>
 
 #include "feeder/adapter.h"
 #include "feeder/answer.h"
 #include "feeder/session.h"
-#include "libovnha/base/digest.h"
 
 #define U3 "b0000000-0000-0000-0000-000000000003"
 
@@ -20,48 +15,17 @@ struct database {
     char path[32];
 };
 
-static void append_record(const struct database *database, const char *text,
-                          size_t length)
-{
-    uint8_t digest[SHA1_DIGEST_SIZE];
-    char hex[2 * SHA1_DIGEST_SIZE + 1] = "";
-    struct sha1_ctx sha1;
-
-    sha1_init(&sha1);
-    sha1_update(&sha1, length, (const uint8_t *)text);
-    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
-    base16_encode_update(hex, sizeof digest, digest);
-    assert_true(dprintf(database->fd, "OVSDB JSON %zu %s\n", length, hex) > 0);
-    assert_int_equal(write(database->fd, text, length), length);
-}
-
 /* `record` may be NULL. */
 static struct database database_of(const char *record)
 {
     struct database database = {.fd = memfd_create("database", 0)};
 
     snprintf(database.path, sizeof database.path, "/proc/self/fd/%d", database.fd);
-    append_record(&database, quoted(ALL_TYPES), strlen(ALL_TYPES));
+    append_record(database.fd, quoted(ALL_TYPES), strlen(ALL_TYPES));
     if (record) {
-        append_record(&database, quoted(record), strlen(record));
+        append_record(database.fd, quoted(record), strlen(record));
     }
     return database;
-}
-
-/* Runs `round` with each seed.  It returns whether its input was accepted. */
-static void run_rounds(bool (*round)(long seed))
-{
-    const char *rounds_text = getenv("OVNHA_FUZZ_ROUNDS"),
-               *seed_text = getenv("OVNHA_FUZZ_SEED");
-    const long first = seed_text ? strtol(seed_text, NULL, 10) : 1;
-    const long rounds = rounds_text ? strtol(rounds_text, NULL, 10) : 2000;
-    long n_accepted = 0;
-
-    for (long seed = first; seed < first + rounds; seed++) {
-        srand48(seed);
-        n_accepted += round(seed);
-    }
-    assert_true(rounds < 1000 || (n_accepted > 0 && n_accepted < rounds));
 }
 
 /*
@@ -78,7 +42,7 @@ static bool sum_rows(struct database database, uint64_t *sum)
 
     assert_true(feeder_file_open(&file, database.path, NULL, key));
     feeder_file_select(&file, file.first, file.log.size);
-    file.reader.read_ahead = 1 + (size_t)lrand48() % 40;
+    file.reader.read_ahead = 1 + fuzz_below(40);
     feeder_scan_init(&scan, &file, &rows, NULL);
     while (feeder_scan_step(&scan)) {
     }
@@ -119,7 +83,7 @@ static bool sum_compacted(const char *text, size_t length, uint64_t *sum)
         assert_int_equal(ovnha_row_store_visit(store, NULL, &visitor, NULL), OVNHA_OK);
         char *record = feeder_json_to_line(visitor.aux);
 
-        append_record(&database, record, strlen(record));
+        append_record(database.fd, record, strlen(record));
         assert_true(sum_rows(database, sum));
         free(record);
     }
@@ -128,34 +92,31 @@ static bool sum_compacted(const char *text, size_t length, uint64_t *sum)
     return ok;
 }
 
-static bool record_round(long seed)
+/* A file's hashes are those of the same file after a compaction, or it is refused. */
+static bool check_record(const char *bytes, size_t length)
 {
     const struct database database = database_of(sample);
-    char text[sizeof sample];
     uint64_t sum, expected;
 
-    memcpy(text, quoted(sample), sizeof text);
-    const size_t length = damage(text, sizeof text - 1);
-
-    append_record(&database, text, length);
+    append_record(database.fd, bytes, length);
     const bool accepted = sum_rows(database, &sum);
 
-    if (accepted && sum_compacted(text, length, &expected) && sum != expected) {
-        fail_msg("OVNHA_FUZZ_SEED=%ld: %.*s", seed, (int)length, text);
+    if (accepted && sum_compacted(bytes, length, &expected)) {
+        assert_int_equal(sum, expected);
     }
     return accepted;
 }
 
-/* A file's hashes are those of the same file after a compaction, or it is refused. */
-static void damaged_records(void **state)
-{
-    (void)state;
-    run_rounds(record_round);
-}
-
 /*
- * Sessions.
+ * Sessions.  An input replaces one line of a script.  Its first byte selects the line,
+ * from 'A' on.
  */
+
+#define FIRST_LINE 'A'
+
+/* Questions and answers depend on the session's random key, so they are not in the input.
+ * Any other text than this one damages them at random. */
+#define INTACT "intact"
 
 enum sender { REPLICA, ACTIVE, QUESTION, ANSWER };
 
@@ -170,13 +131,13 @@ static const struct {
     {REPLICA, "{'id':2,'method':'get_schema','params':['D']}"},
     {ACTIVE, "{'id':2,'result':" ALL_TYPES ",'error':null}"},
     {REPLICA, "{'id':3,'method':'monitor','params':['D','D',{}]}"},
-    {QUESTION, NULL},
-    {ANSWER, NULL},
+    {QUESTION, INTACT},
+    {ANSWER, INTACT},
     {ACTIVE, "{'id':'feeder-monitor','result':{},'error':null}"},
     {ACTIVE, "{'id':null,'method':'update','params':['D',{'T':{'" U3
              "':{'old':{},'new':" ROW "}}}]}{'id':'echo','method':'echo','params':[]}"},
-    {QUESTION, NULL},
-    {ANSWER, NULL},
+    {QUESTION, INTACT},
+    {ANSWER, INTACT},
     {ACTIVE, "{'id':'r1','method':'echo','params':[]}"},
     {ACTIVE,
      "{'id':'feeder-select','result':[{'rows':[" ROW "]},{'rows':[]}],'error':null}"},
@@ -189,7 +150,7 @@ static void deliver(struct feeder_session *session, enum sender sender, const ch
                     size_t length)
 {
     for (size_t n; length > 0; text += n, length -= n) {
-        n = 1 + (size_t)lrand48() % length;
+        n = 1 + fuzz_below(length);
         (sender == ACTIVE ? feeder_session_from_active
                           : feeder_session_from_replica)(session, text, n);
         while (feeder_session_work(session)) {
@@ -213,34 +174,30 @@ static void answer(const struct database *active, char *text, size_t size)
     }
 }
 
-static void play_line(struct feeder_session *session, const struct database *active,
-                      size_t i, bool is_damaged)
+static void relay(struct feeder_session *session, const struct database *active,
+                  enum sender sender, bool is_damaged)
 {
     static char text[4096], relayed[sizeof text];
-    const enum sender sender = script[i].sender;
     const char *question = feeder_session_question(session);
 
     ovnha_text_copy(text, sizeof text,
-                    sender == ANSWER     ? relayed
-                    : sender == QUESTION ? (question ? question : "none")
-                                         : quoted(script[i].text));
-    const size_t length = is_damaged ? damage(text, strlen(text)) : strlen(text);
-
-    text[length] = '\0';
+                    sender == ANSWER ? relayed : (question ? question : "none"));
+    if (is_damaged) {
+        fuzz_damage(text, strlen(text), sizeof text);
+    }
     if (sender == QUESTION) {
         snprintf(relayed, sizeof relayed, "%.4000s ", text);
         answer(active, relayed, sizeof relayed);
-    } else if (sender == ANSWER) {
+    } else {
         feeder_session_answer(session, text);
         while (feeder_session_work(session)) {
         }
-    } else {
-        deliver(session, sender, text, length);
     }
 }
 
-/* Returns whether the replica gets a reply. */
-static bool play(size_t damaged_line, long seed)
+/* A failure has a reason, and never blames the replica's intact file.  Returns whether
+ * the replica gets a reply. */
+static bool check_session(const char *bytes, size_t length)
 {
     const struct database replica = database_of(sample), active = database_of(sample);
     struct gate_buffer to_active = {0}, to_replica = {0};
@@ -250,14 +207,21 @@ static bool play(size_t damaged_line, long seed)
                                                 .to_replica = &to_replica}};
 
     for (size_t i = 0; i < N_LINES; i++) {
-        play_line(&session, &active, i, i == damaged_line);
+        const bool is_input = bytes[0] == (char)(FIRST_LINE + i);
+        const char *text = is_input ? bytes + 1 : quoted(script[i].text);
+
+        if (script[i].sender == QUESTION || script[i].sender == ANSWER) {
+            relay(&session, &active, script[i].sender, strcmp(text, INTACT) != 0);
+        } else {
+            deliver(&session, script[i].sender, text,
+                    is_input ? length - 1 : strlen(text));
+        }
     }
     const bool has_replied = session.state == FEEDER_STATE_APPLYING;
 
-    if (session.state == FEEDER_STATE_FAILED &&
-        (!session.err.text[0] || session.failure == FEEDER_DAMAGED)) {
-        fail_msg("OVNHA_FUZZ_SEED=%ld: line %zu: %s", seed, damaged_line,
-                 session.err.text);
+    if (session.state == FEEDER_STATE_FAILED) {
+        assert_true(session.err.text[0]);
+        assert_int_not_equal(session.failure, FEEDER_DAMAGED);
     }
     feeder_session_free(&session);
     gate_buffer_consume(&to_active, to_active.length);
@@ -268,21 +232,15 @@ static bool play(size_t damaged_line, long seed)
     return has_replied;
 }
 
-static bool session_round(long seed)
+static void seed_session(void)
 {
-    return play((size_t)lrand48() % N_LINES, seed);
-}
-
-/* A failure has a reason, and never blames the replica's intact file. */
-static void damaged_sessions(void **state)
-{
-    (void)state;
-    assert_true(play(N_LINES, 0));
-    run_rounds(session_round);
+    for (size_t i = 0; i < N_LINES; i++) {
+        fuzz_seed("%c%s", (char)(FIRST_LINE + i), quoted(script[i].text));
+    }
 }
 
 /*
- * The adapter.
+ * The adapter.  Its inputs have the same form.
  */
 
 #define UPDATES "{'T':{'" U3 "':{'old':{},'new':" ROW "}}}"
@@ -339,12 +297,11 @@ static void check_digest(struct feeder_ledger *ledger)
 
 /* Returns whether the relay follows the second session.  It is busy for a random number
  * of lines, whose changes are merged. */
-static bool play_adapter(size_t damaged_line)
+static bool check_adapter(const char *bytes, size_t length)
 {
-    const ovnha_msec step = lrand48() % 50;
+    const ovnha_msec step = (ovnha_msec)fuzz_below(50);
     struct gate_buffer to_relay = {0}, to_session = {0};
     struct feeder_adapter adapter;
-    char text[4096];
 
     feeder_adapter_init(&adapter, "D", true, &to_relay, &to_session);
     feeder_adapter_begin_session(&adapter);
@@ -354,10 +311,12 @@ static bool play_adapter(size_t damaged_line)
             feeder_adapter_begin_session(&adapter);
             continue;
         }
-        ovnha_text_copy(text, sizeof text, quoted(adapter_script[i].text));
-        gate_buffer_append(
-            adapter_script[i].from_relay ? &adapter.relay.bytes : &adapter.session.bytes,
-            text, i == damaged_line ? damage(text, strlen(text)) : strlen(text));
+        const bool is_input = bytes[0] == (char)(FIRST_LINE + i);
+        const char *text = is_input ? bytes + 1 : quoted(adapter_script[i].text);
+
+        gate_buffer_append(adapter_script[i].from_relay ? &adapter.relay.bytes
+                                                        : &adapter.session.bytes,
+                           text, is_input ? length - 1 : strlen(text));
         feeder_adapter_work(&adapter, step * (ovnha_msec)i);
     }
     const bool is_current = adapter.is_current;
@@ -376,24 +335,18 @@ static bool play_adapter(size_t damaged_line)
     return follows;
 }
 
-static bool adapter_round(long seed)
+static void seed_adapter(void)
 {
-    (void)seed;
-    return play_adapter((size_t)lrand48() % N_ADAPTER_LINES);
+    for (size_t i = 0; i < N_ADAPTER_LINES; i++) {
+        if (adapter_script[i].text) {
+            fuzz_seed("%c%s", (char)(FIRST_LINE + i), quoted(adapter_script[i].text));
+        }
+    }
 }
 
-static void damaged_adapter_input(void **state)
-{
-    (void)state;
-    assert_true(play_adapter(N_ADAPTER_LINES));
-    run_rounds(adapter_round);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {cmocka_unit_test(damaged_records),
-                                       cmocka_unit_test(damaged_sessions),
-                                       cmocka_unit_test(damaged_adapter_input)};
-
-    return cmocka_run_group_tests_name("fuzz_feeder", tests, NULL, NULL);
-}
+const struct fuzz_target fuzz_targets[] = {
+    {"feeder_record", check_record, seed_record, 2000},
+    {"feeder_session", check_session, seed_session, 2000},
+    {"feeder_adapter", check_adapter, seed_adapter, 2000},
+    {0},
+};

@@ -1,17 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Damaged input for the parsers of the gate.  The framer must agree with jansson, and a
- * session must forward everything except the real answer to a round.
- *
- *   OVNHA_FUZZ_ROUNDS=N, OVNHA_FUZZ_SEED=N   as for test_fuzz */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
+/* The parsers of the gate.  The framer must agree with jansson, and a session must
+ * forward everything except the real answer to a round. */
+#include "fuzz.h"
 
-#include <cmocka.h>
 #include <jansson.h>
 #include <openssl/pem.h>
 
@@ -20,11 +11,10 @@
 #include "gate/round.h"
 #include "gate/tls_context.h"
 
-#define TEXT_SIZE   2048
-#define REPLICA_ID  "\"r0000000000000002\""
-#define X16         "}]\\\"{[,:\\\\xxxxxx"
-#define X128        X16 X16 X16 X16 X16 X16 X16 X16
-#define PICK(array) (array)[below(sizeof(array) / sizeof((array)[0]))]
+#define REPLICA_ID   "\"r0000000000000002\""
+#define X16          "}]\\\"{[,:\\\\xxxxxx"
+#define X128         X16 X16 X16 X16 X16 X16 X16 X16
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const char *const messages[] = {
     "{\"id\":7,\"method\":\"monitor\",\"params\":[\"DB\",\"DB\",{\"T\":{}}]}",
@@ -34,54 +24,6 @@ static const char *const messages[] = {
     "{ \"params\" : [{\"id\":" REPLICA_ID "}] ,\n\"method\":\"update\",\"id\":null} ",
 };
 
-static size_t below(size_t limit)
-{
-    return (size_t)lrand48() % limit;
-}
-
-/* Copies `sample` to `text` with up to three defects, and returns the length. */
-static size_t damage(char *text, const char *sample)
-{
-    static const char bytes[] = "\"\\{}[],:%+-. 019\n\xc3";
-    size_t length = (size_t)snprintf(text, TEXT_SIZE, "%s", sample);
-
-    for (size_t n = below(4); n > 0 && length > 0; n--) {
-        const size_t at = below(length), span = 1 + below(length - at) % 8;
-
-        switch (below(4)) {
-        case 0:
-            text[at] = PICK(bytes);
-            break;
-        case 1:
-            text[at] = (char)lrand48();
-            break;
-        case 2:
-            memmove(text + at + span, text + at, length - at + 1);
-            length += span;
-            break;
-        default:
-            memmove(text + at, text + at + span, length - at - span + 1);
-            length -= span;
-        }
-    }
-    return length;
-}
-
-static void fuzz(bool (*holds)(void), long divisor)
-{
-    const char *rounds_text = getenv("OVNHA_FUZZ_ROUNDS");
-    const char *seed_text = getenv("OVNHA_FUZZ_SEED");
-    const long first = seed_text ? strtol(seed_text, NULL, 10) : 1;
-    const long rounds = rounds_text ? strtol(rounds_text, NULL, 10) : 20000;
-
-    for (long seed = first; seed <= first + rounds / divisor; seed++) {
-        srand48(seed);
-        if (!holds()) {
-            fail_msg("OVNHA_FUZZ_SEED=%ld", seed);
-        }
-    }
-}
-
 /* Returns the length of the first message, or 0. */
 static size_t frame_in_pieces(struct gate_framer *framer, const char *text, size_t length)
 {
@@ -89,7 +31,7 @@ static size_t frame_in_pieces(struct gate_framer *framer, const char *text, size
     size_t at = 0;
 
     for (size_t used; at < length && frame == GATE_FRAME_PARTIAL; at += used) {
-        frame = gate_framer_scan(framer, text + at, 1 + below(length - at), &used);
+        frame = gate_framer_scan(framer, text + at, 1 + fuzz_below(length - at), &used);
     }
     return frame == GATE_FRAME_COMPLETE ? at : 0;
 }
@@ -105,32 +47,31 @@ static bool token_agrees(const struct gate_token *token, const json_t *expected)
     return agrees;
 }
 
-static bool framer_agrees_with_jansson(void)
+static bool check_framer(const char *text, size_t length)
 {
     static const char *const keys[] = {"id", "method", "params", "result", "error"};
-    char text[TEXT_SIZE];
-    const size_t length = damage(text, PICK(messages));
     struct gate_framer framer = {0};
     const size_t framed = frame_in_pieces(&framer, text, length);
     json_error_t error;
     json_t *message = json_loadb(text, length, JSON_DISABLE_EOF_CHECK, &error);
-    bool agrees = true;
 
     /* jansson overlooks a NUL after a number or a literal. */
     if (json_is_object(message) && strlen(text) == length) {
-        agrees = framed == (size_t)error.position;
+        assert_int_equal(framed, error.position);
         for (size_t i = 0; i < GATE_N_MEMBERS; i++) {
-            agrees &= token_agrees(&framer.members[i], json_object_get(message, keys[i]));
+            assert_true(
+                token_agrees(&framer.members[i], json_object_get(message, keys[i])));
         }
     }
     json_decref(message);
-    return agrees;
+    return framed > 0;
 }
 
-static void test_framer(void **state)
+static void seed_framer(void)
 {
-    (void)state;
-    fuzz(framer_agrees_with_jansson, 1);
+    for (size_t i = 0; i < COUNT(messages); i++) {
+        fuzz_seed("%s", messages[i]);
+    }
 }
 
 /* While the stage stays the same, the output and the kept head are exactly the input. */
@@ -157,67 +98,82 @@ static bool forwards(struct gate_round *round, bool from_replica, const char *te
     return ok;
 }
 
-static size_t n_confirmed;
-
-static bool session_is_sound(void)
+/* Each '<' in the input starts a piece from the replica, and each '>' one from the
+ * server. Returns whether the round is confirmed. */
+static bool check_session(const char *bytes, size_t length)
 {
-    struct gate_buffer to_replica = {0}, to_server = {0};
+    struct gate_buffer to_replica = {0}, to_server = {0}, answers = {0};
     struct gate_round round;
-    bool ok = true, is_open = true, sent_id = false;
+    bool is_open = true;
 
     gate_round_init(&round, "DB", &to_replica, &to_server);
     round.monitoring = true;
     gate_round_start(&round, 1, 1, 2);
     gate_buffer_consume(&to_server, to_server.length);
-    for (int i = 0; i < 12 && ok && is_open; i++) {
-        char text[TEXT_SIZE];
-        const size_t length = damage(text, PICK(messages));
-        const bool from_replica = below(2);
+    for (size_t at = 0, n; at + 1 < length && is_open; at += 1 + n) {
+        const bool from_replica = bytes[at] == '<';
+        const char *text = bytes + at + 1;
 
-        sent_id |= from_replica && round.stage == GATE_ASKED_REPLICA &&
-                   memmem(text, length, REPLICA_ID, strlen(REPLICA_ID));
-        ok = forwards(&round, from_replica, text, length, &is_open) &&
-             (round.confirmed == 0 || sent_id);
+        n = 1 + strcspn(text + 1, "<>");
+        if (from_replica && round.stage == GATE_ASKED_REPLICA) {
+            gate_buffer_append(&answers, text, n);
+        }
+        assert_true(forwards(&round, from_replica, text, n, &is_open));
     }
-    n_confirmed += round.confirmed;
-    return ok;
+    assert_true(!round.confirmed ||
+                (answers.length > 0 &&
+                 memmem(answers.memory, answers.length, REPLICA_ID, strlen(REPLICA_ID))));
+    gate_buffer_consume(&answers, answers.length);
+    gate_buffer_consume(&to_replica, to_replica.length);
+    gate_buffer_consume(&to_server, to_server.length);
+    return round.confirmed;
 }
 
-static void test_session(void **state)
+/* Another message comes from both sides before each answer of the round.  A monitor
+ * request would void the round, so it comes afterwards. */
+static void seed_session(void)
 {
-    (void)state;
-    fuzz(session_is_sound, 1);
-    assert_true(n_confirmed > 0 || getenv("OVNHA_FUZZ_ROUNDS"));
+    fuzz_seed(">%s<%s<%s>%s", messages[2], messages[3], messages[0], messages[1]);
+    for (size_t i = 1; i < COUNT(messages); i++) {
+        fuzz_seed("<%s>%s>%s<%s>%s<%s", messages[i], messages[i], messages[2],
+                  messages[i], messages[i], messages[3]);
+    }
 }
 
-static bool arguments_are_sound(void)
+static bool check_argument(const char *text, size_t length)
+{
+    struct gate_address address, backend;
+    struct gate_ids ids = {0};
+    uint64_t disabled;
+    const bool is_address = gate_address_parse(text, &address);
+    const bool is_backend = gate_address_parse_backend(text, &backend);
+    const bool is_ids = gate_ids_parse(&ids, text);
+    const bool is_protocols = gate_tls_parse_protocols(text, &disabled);
+
+    (void)length;
+    assert_true(!is_address || address.in.sin_port != 0);
+    assert_true(!is_backend || backend.length > 0);
+    assert_true(!is_ids || !text[strspn(text, "0123456789, ")]);
+    assert_true(!is_protocols || disabled & SSL_OP_NO_SSLv3);
+    return is_address || is_backend || is_ids || is_protocols;
+}
+
+static void seed_argument(void)
 {
     static const char *const samples[] = {
         "127.0.0.1:6641",        "[::1]:6641",
         "[fe80::1%1]:1",         "unix:/run/" X16 X16 X16 X16 X16 X16,
         "1,22 9007199254740991", "TLSv1.1-TLSv1.2,TLSv1.3+"};
-    char text[TEXT_SIZE];
-    struct gate_address address;
-    struct gate_ids ids = {0};
-    uint64_t disabled;
 
-    damage(text, PICK(samples));
-    return (!gate_address_parse(text, &address) || address.in.sin_port != 0) &&
-           (!gate_address_parse_backend(text, &address) || address.length > 0) &&
-           (!gate_ids_parse(&ids, text) || !text[strspn(text, "0123456789, ")]) &&
-           (!gate_tls_parse_protocols(text, &disabled) || disabled & SSL_OP_NO_SSLv3);
-}
-
-static void test_arguments(void **state)
-{
-    (void)state;
-    fuzz(arguments_are_sound, 1);
+    for (size_t i = 0; i < COUNT(samples); i++) {
+        fuzz_seed("%s", samples[i]);
+    }
 }
 
 /* A key and a certificate for it, as PEM text. */
-static char pem[TEXT_SIZE / 2];
+static char pem[1024];
 
-static void make_credentials(void)
+static void seed_credentials(void)
 {
     static const unsigned char secret[32] = {1};
     EVP_PKEY *key = EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, NULL, secret, 32);
@@ -234,42 +190,32 @@ static void make_credentials(void)
     BIO_free(bio);
     X509_free(certificate);
     EVP_PKEY_free(key);
+    fuzz_seed("%s", pem);
 }
 
-static bool credentials_are_sound(void)
+static bool check_credentials(const char *text, size_t length)
 {
-    char text[TEXT_SIZE];
     const char *parts[] = {pem, pem, pem};
     struct ovnha_err err = {""};
 
-    damage(text, pem);
-    PICK(parts) = text;
+    (void)length;
+    parts[fuzz_below(COUNT(parts))] = text;
     const struct gate_credentials credentials = {parts[0], parts[1], parts[2]};
     SSL_CTX *context =
         gate_tls_context_new(&credentials, &(struct gate_tls_policy){0}, &err);
-    const bool ok = context ? SSL_CTX_check_private_key(context) &&
-                                  SSL_CTX_get_verify_mode(context) & SSL_VERIFY_PEER
-                            : err.text[0] && strcmp(text, pem) != 0;
+    const bool ok = context != NULL;
 
+    assert_true(ok ? SSL_CTX_check_private_key(context) &&
+                         SSL_CTX_get_verify_mode(context) & SSL_VERIFY_PEER
+                   : err.text[0]);
     SSL_CTX_free(context);
     return ok;
 }
 
-static void test_credentials(void **state)
-{
-    (void)state;
-    make_credentials();
-    fuzz(credentials_are_sound, 200);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_framer),
-        cmocka_unit_test(test_session),
-        cmocka_unit_test(test_arguments),
-        cmocka_unit_test(test_credentials),
-    };
-
-    return cmocka_run_group_tests(tests, NULL, NULL);
-}
+const struct fuzz_target fuzz_targets[] = {
+    {"gate_framer", check_framer, seed_framer, 20000},
+    {"gate_session", check_session, seed_session, 20000},
+    {"gate_argument", check_argument, seed_argument, 20000},
+    {"gate_credentials", check_credentials, seed_credentials, 100},
+    {0},
+};

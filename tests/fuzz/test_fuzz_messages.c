@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The messages of other daemons, and the replication record that they contain. */
+#include "fuzz.h"
+
+#include "agent/host/listeners/client_sessions.h"
+#include "agent/state/role_change.h"
+#include "tests/lib/joined_daemon.h"
+
+/* A record that was understood is written as one with the same meaning. */
+static bool check_record(const char *bytes, size_t length)
+{
+    struct ovnha_repl_state record, again;
+    struct ovnha_err err = {""};
+
+    (void)length;
+    if (!fuzz_is_ok(ovnha_repl_parse(bytes, &record, &err), &err)) {
+        return false;
+    }
+    char *written = ovnha_repl_format(&record);
+
+    assert_non_null(written);
+    assert_int_equal(ovnha_repl_parse(written, &again, &err), OVNHA_OK);
+    assert_true(ovnha_repl_same(&record, &again));
+    free(written);
+    return true;
+}
+
+static void seed_record(void)
+{
+    struct ovnha_repl_state full = {.voters = {.n = 0}};
+
+    ovnha_repl_attempt(&full, "node1", "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
+    ovnha_repl_open(&full);
+    ovnha_repl_join(&full, "node2", "t2");
+    ovnha_voters_put(&full.voters, "node1", "a");
+    ovnha_voters_put(&full.voters, "node2", "b");
+    char *text = ovnha_repl_format(&full);
+
+    fuzz_seed("%s", text);
+    free(text);
+}
+
+/* Without a running daemon, the callback does not reach the parsers of these members. */
+static void parse_members(json_t *message)
+{
+    const json_t *clients = json_object_get(message, "clients");
+    struct ovnha_role_change change;
+    struct ovnha_client client;
+
+    (void)ovnha_role_change_parse(json_object_get(message, "role-change"), &change);
+    for (size_t i = 0; i < json_array_size(clients); i++) {
+        (void)ovnha_client_from_json(json_array_get(clients, i), &client);
+    }
+}
+
+/* Each line has the sender's node ID and a message.  Returns whether both peers became
+ * known. */
+static bool check_messages(const char *bytes, size_t length)
+{
+    void *state;
+
+    set_up(&state);
+    r->instance->facts.settings.db[0].database = ovnha_database_find("sb");
+    for (size_t at = 0; at < length; at += strcspn(bytes + at, "\n") + 1) {
+        char *text;
+        const uint32_t nodeid = (uint32_t)strtoul(bytes + at, &text, 10);
+        json_t *message = json_loadb(text, strcspn(text, "\n"), 0, NULL);
+
+        if (nodeid && json_is_object(message)) {
+            callbacks->message(nodeid, message, r);
+            parse_members(message);
+        }
+        json_decref(message);
+    }
+    const size_t n_peers = ovnha_peers_count(r);
+
+    assert_true(n_peers <= OVNHA_NODES_MAX);
+    tear_down(&state);
+    return n_peers == 2;
+}
+
+static void seed_messages(void)
+{
+    fuzz_seed_files("", "released/{.,*}/daemon-messages");
+}
+
+const struct fuzz_target fuzz_targets[] = {
+    {"replication_record", check_record, seed_record, 2000},
+    {"daemon_messages", check_messages, seed_messages, 1000},
+    {0},
+};

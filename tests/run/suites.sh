@@ -131,6 +131,7 @@ plan_check_deep() {
 	group 1 # each uses all CPUs
 	entry test "all linters" "$SOURCE/tests/lint/run" deep
 	entry step "unsigned char" make -C "$BUILD/unsigned-char" -j"$(nproc)" check-quick
+	entry step "libFuzzer" make -C "$BUILD/fuzzing" -j"$(nproc)" fuzz
 	# The tests of the tarball are those of the clone; test_dist.sh proves that.
 	entry step "make distcheck" make -C "$BUILD/gcc" -j"$(nproc)" distcheck TESTS= check_PROGRAMS= \
 		DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O0

@@ -405,7 +405,7 @@ const struct fuzz_target fuzz_targets[] = {
     {"database_record", check_record, seed_record, 2000},
     {"database_framing", check_framing, seed_framing, 2000},
     {"database_file", check_database, seed_database, 1000},
-    {"salvage", check_salvage, seed_server, 500},
-    {"undo", check_undo, seed_server, 500},
+    {"salvage", check_salvage, seed_server, 1000},
+    {"undo", check_undo, seed_server, 1000},
     {0},
 };

@@ -503,3 +503,18 @@ enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,
                               *found == ',' ? "a comma" : "a space, tab or newline")
                  : OVNHA_OK;
 }
+
+/* All paths that are about one database are of its TLS. */
+const char *ovnha_params_tls_file(const struct ovnha_params *params,
+                                  const struct ovnha_param *param)
+{
+    const size_t row = param->database - 1;
+    const char *path;
+
+    if (!param->database || param->type != OVNHA_PARAM_PATH ||
+        !(params->databases & 1U << row) || params->given[row].protocol != OVNHA_SSL) {
+        return "";
+    }
+    memcpy(&path, (const char *)params + param->offset, sizeof path);
+    return path;
+}

@@ -29,7 +29,7 @@ enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,
                                             const char *splitters,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The path in `param` if that is a TLS file in use, and otherwise "" (params_host.c). */
+/* The path in `param` if that is a TLS file in use, and otherwise "". */
 const char *ovnha_params_tls_file(const struct ovnha_params *params,
                                   const struct ovnha_param *param);
 

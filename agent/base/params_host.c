@@ -58,21 +58,6 @@ static enum ovnha_ocf check_file(const struct ovnha_param *param, const char *pa
     return OVNHA_OCF_SUCCESS;
 }
 
-/* All paths that are about one database are of its TLS. */
-const char *ovnha_params_tls_file(const struct ovnha_params *params,
-                                  const struct ovnha_param *param)
-{
-    const size_t row = param->database - 1;
-    const char *path;
-
-    if (!param->database || param->type != OVNHA_PARAM_PATH ||
-        !(params->databases & 1U << row) || params->given[row].protocol != OVNHA_SSL) {
-        return "";
-    }
-    memcpy(&path, (const char *)params + param->offset, sizeof path);
-    return path;
-}
-
 enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
                                        struct ovnha_err *err)
 {

@@ -22,9 +22,7 @@ agent_libagent_a_SOURCES += \
 	agent/host/preserve/quarantine.h \
 	agent/host/preserve/set_aside.c \
 	agent/host/preserve/set_aside.h \
+	agent/host/preserve/succession.c \
+	agent/host/preserve/succession.h \
 	agent/host/preserve/undo_store.c \
 	agent/host/preserve/undo_store.h
-
-agent_libhelper_a_SOURCES += \
-	agent/host/preserve/succession.c \
-	agent/host/preserve/succession.h

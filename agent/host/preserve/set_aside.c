@@ -26,6 +26,7 @@
 #include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/salvage_plan.h"
+#include "succession.h"
 #include "previous_files.h"
 #include "quarantine.h"
 
@@ -72,7 +73,7 @@ static json_t *ask(const struct ovnha_context *context, size_t i, json_t *operat
 
 static bool read_marks(const struct ovnha_context *context, size_t i,
                        char generation[OVNHA_UUID_SIZE],
-                       char complete[OVNHA_COMPLETE_SIZE])
+                       char complete[OVNHA_COMPLETE_SIZE], char *barrier)
 {
     const struct ovnha_settings *settings = &context->params.settings;
     const struct ovnha_database *database = settings->db[i].database;
@@ -83,6 +84,9 @@ static bool read_marks(const struct ovnha_context *context, size_t i,
 
     ovnha_marks_read_complete(database, settings->resource, results, complete);
     ovnha_text_copy(generation, OVNHA_UUID_SIZE, marks.generation);
+    if (barrier) {
+        ovnha_text_copy(barrier, OVNHA_UUID_SIZE, marks.barrier);
+    }
     json_decref(results);
     return ok;
 }
@@ -92,7 +96,7 @@ static bool all_have_generations(const struct ovnha_context *context)
     char generation[OVNHA_UUID_SIZE], complete[OVNHA_COMPLETE_SIZE];
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (!read_marks(context, i, generation, complete) || !generation[0]) {
+        if (!read_marks(context, i, generation, complete, NULL) || !generation[0]) {
             return false;
         }
     }
@@ -160,7 +164,7 @@ static bool make_mark(const struct ovnha_context *context, const struct ovnha_fa
     char complete[OVNHA_COMPLETE_SIZE];
 
     memset(mark, 0, sizeof *mark);
-    read_marks(context, i, aside->generation, complete);
+    read_marks(context, i, aside->generation, complete, NULL);
     aside->guarded = ovnha_facts_guarded(facts);
     aside->doubted = ovnha_aside_is_doubted(store, store->place[i].db);
     aside->opened_here = is_opened_here(context, i, facts, aside->generation);
@@ -415,9 +419,11 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
                                          struct ovnha_err *err)
 {
     char generation[OVNHA_UUID_SIZE], complete[OVNHA_COMPLETE_SIZE];
+    char barrier[OVNHA_UUID_SIZE];
     enum ovnha_result result = OVNHA_OK;
 
-    if (!has_new_content(context, i) || !read_marks(context, i, generation, complete)) {
+    if (!has_new_content(context, i) ||
+        !read_marks(context, i, generation, complete, barrier)) {
         return OVNHA_OK;
     }
     for (size_t n = 0; n < list->n && result == OVNHA_OK; n++) {
@@ -425,6 +431,11 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
 
         if (strcmp(entry->mark.db, store->place[i].db) != 0) {
             continue;
+        }
+        if (!entry->copied && entry->mark.kind == OVNHA_ASIDE_ACTIVE &&
+            ovnha_marks_complete_has(complete, entry->mark.generation) &&
+            !ovnha_has_handed_over(context, entry, barrier)) {
+            entry->mark.kind = OVNHA_ASIDE_DOUBTED;
         }
         if (!entry->copied &&
             ovnha_aside_is_contained(&entry->mark, generation, complete)) {

@@ -2,9 +2,14 @@
 /* Records how much of its parent a new generation has. */
 #include "succession.h"
 
+#include <fcntl.h>
+
 #include <ovnha/marks.h>
 
 #include "agent/host/database/ask.h"
+#include "libovnha/base/close.h"
+#include "libovnha/base/json_member.h"
+#include "libovnha/ovsdb/db_log.h"
 
 /* A server that does not respond must not block the daemon's main loop. */
 #define ANSWER_MS 500
@@ -59,4 +64,20 @@ enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
         result = renew(context, i, parent, generation, err);
     }
     return result;
+}
+
+bool ovnha_has_handed_over(const struct ovnha_context *context,
+                           const struct ovnha_aside_entry *entry, const char *barrier)
+{
+    json_t *final = ovnha_context_load(context, OVNHA_STATE_FINAL_STATE);
+    struct ovnha_db_log log = {.fd = open(entry->path, O_RDONLY | O_CLOEXEC),
+                               .size = (off_t)entry->mark.size};
+    const bool has = !barrier[0] ||
+                     strcmp(ovnha_json_string_or_empty(final, "generation"),
+                            entry->mark.generation) == 0 ||
+                     ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) >= 0;
+
+    ovnha_close(log.fd);
+    json_decref(final);
+    return has;
 }

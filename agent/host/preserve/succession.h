@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_HOST_SUCCESSION_H
 #define OVNHA_AGENT_HOST_SUCCESSION_H
 
+#include <ovnha/aside_store.h>
+
 #include "agent/base/context.h"
 
 /* Records in the databases how much of its parent a new generation has, so that other
@@ -13,5 +15,11 @@
 enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
                                          const char *parent, const char *generation,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Whether the former active node's file `entry` reached the handover of its generation:
+ * it has the present `barrier`, or the node stored that handover when it stopped.  A host
+ * that was reverted to an earlier time has neither, and may have written on. */
+bool ovnha_has_handed_over(const struct ovnha_context *context,
+                           const struct ovnha_aside_entry *entry, const char *barrier);
 
 #endif

@@ -267,7 +267,7 @@ void ovnha_socket_walk_end(struct ovnha_socket_walk *walk)
     ovnha_close(walk->pidfd);
 }
 
-void ovnha_socket_keep_alive(pid_t pid, uint32_t inode)
+bool ovnha_socket_keep_alive(pid_t pid, uint32_t inode)
 {
     struct ovnha_socket_walk walk = ovnha_socket_walk_begin(pid);
     const int fd = ovnha_socket_walk_borrow(&walk, inode), one = 1;
@@ -278,6 +278,7 @@ void ovnha_socket_keep_alive(pid_t pid, uint32_t inode)
         (void)setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &one, sizeof one);
         close(fd);
     }
+    return fd >= 0;
 }
 
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode)

@@ -90,8 +90,8 @@ struct ovnha_socket_walk ovnha_socket_walk_begin(pid_t pid);
 int ovnha_socket_walk_borrow(struct ovnha_socket_walk *walk, uint32_t inode);
 void ovnha_socket_walk_end(struct ovnha_socket_walk *walk);
 
-/* Has the kernel test that TCP connection whenever it is idle for a second, if this
- * process may trace `pid`.  A peer that has rebooted then resets it. */
-void ovnha_socket_keep_alive(pid_t pid, uint32_t inode);
+/* Has the kernel test that TCP connection whenever it is idle for a second, and returns
+ * true, if this process may trace `pid`.  A peer that has rebooted then resets it. */
+bool ovnha_socket_keep_alive(pid_t pid, uint32_t inode);
 
 #endif

@@ -6,6 +6,7 @@
  * others' doubt before it gives way. */
 #define DOUBT_MS    1000
 #define GIVE_WAY_MS 4000
+#define BRIDGE_MS   5000 /* longer than the pause between two attempts of a replica */
 
 /* A carrier is trusted again after this time.  It doubles with each further loss as the
  * active node, so that a location preference cannot bring the role back to a bad link. */
@@ -45,18 +46,22 @@ void ovnha_carrier_observe(struct ovnha_carrier *carrier, bool is_down, bool is_
     }
 }
 
-/* A success may be from before the loss, so it must last. */
+/* A success may be from before the loss, and a bond needs time to fail over, so either
+ * result must last. */
 void ovnha_bridge_observe(struct ovnha_bridge *bridge, unsigned n_down_ports,
                           enum ovnha_tristate is_reached, ovnha_msec now)
 {
-    if (n_down_ports <= bridge->n_harmless ||
+    if (!bridge->is_counted || n_down_ports <= bridge->n_harmless ||
         has_lasted(bridge->worked_since, STEADY_MS, now)) {
-        *bridge = (struct ovnha_bridge){.n_harmless = n_down_ports};
-    } else if (is_reached != OVNHA_YES) {
+        *bridge = (struct ovnha_bridge){.n_harmless = n_down_ports, .is_counted = true};
+    } else if (is_reached == OVNHA_YES) {
+        bridge->worked_since = bridge->worked_since ? bridge->worked_since : now;
+        bridge->failed_since = 0;
+        bridge->is_down = false;
+    } else if (is_reached == OVNHA_NO) {
+        bridge->failed_since = bridge->failed_since ? bridge->failed_since : now;
         bridge->worked_since = 0;
-        bridge->is_down |= is_reached == OVNHA_NO;
-    } else if (!bridge->worked_since) {
-        bridge->worked_since = now;
+        bridge->is_down = has_lasted(bridge->failed_since, BRIDGE_MS, now);
     }
 }
 

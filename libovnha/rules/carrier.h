@@ -26,7 +26,8 @@ void ovnha_carrier_observe(struct ovnha_carrier *carrier, bool is_down, bool is_
 struct ovnha_bridge {
     unsigned n_harmless;     /* the ports that were down while that still worked */
     ovnha_msec worked_since; /* with more of them down; or 0 */
-    bool is_down;
+    ovnha_msec failed_since; /* likewise */
+    bool is_counted, is_down;
 };
 
 void ovnha_bridge_observe(struct ovnha_bridge *bridge, unsigned n_down_ports,

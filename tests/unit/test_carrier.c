@@ -50,10 +50,13 @@ static void a_bridge_is_down_if_the_nodes_fail_after_a_port(void **state)
     struct ovnha_bridge bridge = {0};
 
     (void)state;
-    assert_false(bridge_is_down_after(&bridge, 20, 1, OVNHA_YES)); /* an unused port */
-    assert_false(bridge_is_down_after(&bridge, 20, 1, OVNHA_NO));  /* a firewall */
-    assert_false(bridge_is_down_after(&bridge, 3, 2, OVNHA_YES));  /* an old success */
-    assert_true(bridge_is_down_after(&bridge, 1, 2, OVNHA_NO));
+    assert_false(bridge_is_down_after(&bridge, 20, 1, OVNHA_NO)); /* an unused port */
+    assert_false(bridge_is_down_after(&bridge, 3, 2, OVNHA_YES)); /* an old success */
+    assert_false(bridge_is_down_after(&bridge, 4, 2, OVNHA_NO));  /* a bond fails over */
+    assert_false(bridge_is_down_after(&bridge, 1, 2, OVNHA_YES));
+    assert_true(bridge_is_down_after(&bridge, 6, 2, OVNHA_NO));
+    assert_false(bridge_is_down_after(&bridge, 1, 2, OVNHA_YES));
+    assert_true(bridge_is_down_after(&bridge, 6, 2, OVNHA_NO));
     assert_true(bridge_is_down_after(&bridge, 60, 2, OVNHA_UNKNOWN));
     assert_false(bridge_is_down_after(&bridge, 1, 1, OVNHA_UNKNOWN));
 }

@@ -96,13 +96,14 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES;
     /* A session whose TLS handshake has failed does not last. */
     const bool is_open = !seen->has_live && (has_reply || was_there) &&
+                         !socket->message->idiag_retrans &&
                          socket->message->idiag_state == OVNHA_TCP_ESTABLISHED;
     const ovnha_msec watched_ms = ovnha_now() - arrivals->opened_at;
-    const bool is_live =
-        is_open && !socket->message->idiag_retrans &&
-        (info.tcpi_last_ack_recv <= watched_ms || info.tcpi_last_data_recv <= watched_ms);
+    const bool is_live = is_open && (info.tcpi_last_ack_recv <= watched_ms ||
+                                     info.tcpi_last_data_recv <= watched_ms);
 
-    if (is_open && !is_live && arrivals->n_silent++ == arrivals->turn) {
+    if (is_open && !is_live && !ovnha_client_address_is_here(socket->remote) &&
+        arrivals->n_silent++ == arrivals->turn) {
         seen->silent = socket->message->idiag_inode;
     }
     if ((is_new || is_real || is_live) && !ovnha_client_address_is_here(socket->remote)) {

@@ -101,15 +101,18 @@ void ovnha_relay_unmute(const char *pidfile)
     ovnha_socket_walk_end(&walk);
 }
 
-void ovnha_relay_keep_alive(const struct ovnha_params *params, uint32_t inode)
+bool ovnha_relay_keep_alive(const struct ovnha_params *params, uint32_t inode)
 {
     glob_t pidfiles = {0};
+    bool is_set = false;
 
     ovnha_glob_prefix(params->ovn_rundir, "/relay-*.pid", 0, &pidfiles);
     for (size_t i = 0; i < pidfiles.gl_pathc; i++) {
-        ovnha_socket_keep_alive(ovnha_pidfile_holder(pidfiles.gl_pathv[i]), inode);
+        is_set |=
+            ovnha_socket_keep_alive(ovnha_pidfile_holder(pidfiles.gl_pathv[i]), inode);
     }
     globfree(&pidfiles);
+    return is_set;
 }
 
 bool ovnha_relay_is_muted(const struct ovnha_socket *session)

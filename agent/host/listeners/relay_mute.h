@@ -20,6 +20,6 @@ void ovnha_relay_unmute(const char *pidfile);
 bool ovnha_relay_is_muted(const struct ovnha_socket *session);
 
 /* ovnha_socket_keep_alive() for a session of any relay. */
-void ovnha_relay_keep_alive(const struct ovnha_params *params, uint32_t inode);
+bool ovnha_relay_keep_alive(const struct ovnha_params *params, uint32_t inode);
 
 #endif

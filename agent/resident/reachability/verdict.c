@@ -104,18 +104,16 @@ static bool lacks_listener(const struct resident *r, const struct resident_port 
                                      settings->listen_on_master_ip_only, owner);
 }
 
-/* A client without inactivity probes shows that it is served only if it is asked. */
-static void ask_silent_client(const struct resident *r, const struct resident_port *port)
+/* A client without inactivity probes shows that it is served only if it is asked.  One
+ * that cannot be asked, as without CAP_SYS_PTRACE, keeps the benefit of the doubt. */
+static void ask_silent_client(const struct resident *r, struct resident_port *port)
 {
-    const struct ovnha_clients_seen *seen = &port->verdict.watch.seen;
+    struct ovnha_clients_seen *seen = &port->verdict.watch.seen;
 
-    if (seen->has_live || !seen->silent) {
-        return;
-    }
-    if (port->is_relay) {
-        ovnha_relay_keep_alive(&r->context->params, seen->silent);
-    } else {
-        ovnha_socket_keep_alive(find_owner(r, port), seen->silent);
+    if (!seen->has_live && seen->silent) {
+        seen->has_live =
+            port->is_relay ? !ovnha_relay_keep_alive(&r->context->params, seen->silent)
+                           : !ovnha_socket_keep_alive(find_owner(r, port), seen->silent);
     }
 }
 
@@ -138,8 +136,9 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
         struct ovnha_witness *replica = &facts->replica[facts->n_replicas];
 
         /* Without a carrier, a replica fails whatever the active node does. */
-        if (ovnha_peers_at(r, p)->impediments & OVNHA_LACKS_CARRIER ||
-            !ovnha_reports_witness(r, p, port, replica, &error)) {
+        if (!ovnha_reports_witness(r, p, port, replica, &error) ||
+            (ovnha_peers_at(r, p)->impediments & OVNHA_LACKS_CARRIER &&
+             replica->attempt != OVNHA_ATTEMPT_SERVED)) {
             continue;
         }
         facts->n_replicas++;

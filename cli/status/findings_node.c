@@ -431,11 +431,14 @@ static void judge_resume(const char *node, const struct ovnha_overview_db *db,
                      "or set resync=full");
     }
     if (db->lacks_log) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_LOG, node,
-                           "the %s server on %s has no log file, in which a replica "
-                           "reports the changes that it has skipped",
-                           db->name, node);
-        ovnha_advise(f, "let ovn-ctl pass it a regular file, then: ovnha restart");
+        ovnha_findings_add(
+            f, OVNHA_WARNING, OVNHA_FINDING_NO_LOG, node,
+            "the %s server on %s cannot write a log file, in which a replica "
+            "reports the changes that it has skipped",
+            db->name, node);
+        ovnha_advise(
+            f,
+            "free space for the log; or let ovn-ctl pass a regular file, then: ovnha restart");
     }
 }
 

@@ -16,7 +16,7 @@
 
 #define LIBRARY_SIZE 40
 
-/* Stores " (NAME)" for a mapped library that was deleted, or "". */
+/* Stores " (NAME)" for another package's mapped library that was deleted, or "". */
 static void find_library(pid_t pid, char library[LIBRARY_SIZE])
 {
     char path[32], line[512];
@@ -28,7 +28,8 @@ static void find_library(pid_t pid, char library[LIBRARY_SIZE])
     while (maps && !library[0] && fgets(line, sizeof line, maps)) {
         const char *name = strstr(line, " (deleted)\n") ? strrchr(line, '/') : NULL;
 
-        if (name && strstr(line, " r-xp ") && strstr(name, ".so")) {
+        if (name && strstr(line, " r-xp ") && strstr(name, ".so") &&
+            !strstr(name, "ovnha")) {
             snprintf(library, LIBRARY_SIZE, " (%.*s)", (int)strcspn(name + 1, " "),
                      name + 1);
         }

@@ -299,9 +299,11 @@ static enum ovnha_result load_again(struct ovnha_file_repair *r, struct ovnha_er
              name);
     (void)unlink(other);
     const enum ovnha_result result =
-        link(path, other) == 0 ? ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv},
-                                                 &ran, r->context->deadline, err)
-                               : ovnha_fail_errno(err, errno, "cannot create %s", other);
+        link(path, other) == 0
+            ? ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran,
+                              ovnha_deadline_part(r->context->deadline, ovnha_now(), 50),
+                              err)
+            : ovnha_fail_errno(err, errno, "cannot create %s", other);
 
     r->found->skipped_record = result == OVNHA_OK && strstr(ran.output, SKIPPED);
     (void)unlink(other);
@@ -331,7 +333,7 @@ static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err
     if ((ovnha_server_log_enable(r->context, r->db, "ovsdb_server",
                                  r->context->deadline) == OVNHA_NO ||
          strcmp(used, path) != 0) &&
-        load_again(r, &why) != OVNHA_OK) {
+        !r->found->skipped_record && load_again(r, &why) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "cannot tell whether all of %s was loaded: %s",
                   r->found->path, why.text);
     }

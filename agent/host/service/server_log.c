@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
@@ -67,15 +68,18 @@ enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context,
                                                                      : OVNHA_YES;
 }
 
-/* Other messages can quote a client's text, so the match begins at the module's name. */
+/* Other messages can quote a client's text, so a line in the default pattern must have
+ * the right module.  In any other pattern, the message alone has to do. */
 static void check_line(const char *line, char table[OVNHA_LOGGED_TABLE_SIZE])
 {
-    int end = 0;
+    const char *message = strstr(line, "unexpected ovsdb error: consistency violation");
+    char module[32] = "ovsdb_error";
 
-    (void)sscanf(line, "%*[^|]|%*[^|]|ovsdb_error|ERR|%*[^:]: consistency violation%n",
-                 &end);
-    if (end > 0) {
-        const char *name = strstr(line + end, " table ");
+    if (message) {
+        (void)sscanf(line, "%*[-0-9:.TZ]|%*[0-9]|%31[^|(]", module);
+    }
+    if (message && strcmp(module, "ovsdb_error") == 0) {
+        const char *name = strstr(message, " table ");
 
         if (!name || sscanf(name, " table %63[A-Za-z0-9_]", table) != 1) {
             ovnha_text_copy(table, OVNHA_LOGGED_TABLE_SIZE, "unknown");
@@ -131,6 +135,7 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
     const struct ovnha_server_log before = *log;
     char path[OVNHA_PATH_SIZE], note[OVNHA_PATH_SIZE], text[POSITION_SIZE];
     struct stat file;
+    struct statvfs room;
 
     table[0] = '\0';
     ovnha_server_log_locate(context, i, server, path);
@@ -155,7 +160,9 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
         (void)read_lines(log, table);
     }
     log->server = server;
-    log->is_missing = exists ? !S_ISREG(file.st_mode) : !log->inode;
+    log->is_missing =
+        (exists ? !S_ISREG(file.st_mode) : !log->inode) ||
+        (log->inode && fstatvfs(log->fd, &room) == 0 && room.f_blocks && !room.f_bavail);
     if (log->inode &&
         (fd >= 0 || log->offset != before.offset || server != before.server)) {
         snprintf(text, sizeof text, "%d %llu %lld", (int)server,

@@ -16,7 +16,7 @@ struct ovnha_server_log {
     int fd;
     pid_t server;
     off_t offset;
-    bool is_missing; /* the server logs to no regular file */
+    bool is_missing; /* the server logs to no regular file, or to a full disk */
 };
 
 /* The log file of process `server`, for which a wrapper of ovn-ctl may have chosen

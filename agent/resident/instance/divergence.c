@@ -128,10 +128,13 @@ static bool has_been_silent(struct resident *r, size_t i)
          strcmp(r->instance->marks[i].barrier, r->instance->barrier_seen) == 0)) {
         return false;
     }
+    const enum ovnha_tristate was_on =
+        ovnha_server_log_enable(r->context, i, "ovsdb_error", r->context->deadline);
+
     check->due = ovnha_deadline_after(ovnha_now(), CHECK_LOG_MS);
-    return ovnha_server_log_enable(r->context, i, "ovsdb_error", r->context->deadline) ==
-               OVNHA_NO &&
-           ovnha_instance_attachment(r)[0];
+    check->has_failed = was_on == OVNHA_UNKNOWN;
+    return was_on == OVNHA_NO &&
+           r->instance->facts.server[i].sync.link == OVNHA_LINK_REPLICATING;
 }
 
 /* Each reload costs the active server, so the pause before it grows if that recurs. */
@@ -159,13 +162,15 @@ void ovnha_divergence_read_logs(struct resident *r)
         const bool has_violation = ovnha_server_log_read(
             r->context, i, facts->server[i].pid, &r->instance->log[i], table);
 
-        if (is_replica && (has_violation || was_silent) &&
-            !(is_logged(r, i) && !r->instance->divergence.reloaded[i])) {
+        r->instance->log_check[i].has_failed &= is_replica;
+        if (is_replica && (has_violation || was_silent)) {
             ovnha_resident_withdraw(
                 r, has_violation
                        ? "its server has logged a consistency violation"
                        : "its server's log was set to hide consistency violations");
-            delay_reload(&r->instance->log_check[i]);
+            if (!is_logged(r, i) || r->instance->divergence.reloaded[i]) {
+                delay_reload(&r->instance->log_check[i]);
+            }
             add_finding(r, i, json_pack("[s]", has_violation ? table : "unknown"), true);
         }
     }

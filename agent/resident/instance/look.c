@@ -212,8 +212,9 @@ static void confirm_attachment(struct resident *r)
 /* In every database, or it has not got through. */
 static void see_barrier(struct resident *r)
 {
-    for (size_t i = 1; i < r->instance->facts.settings.n_dbs; i++) {
-        if (strcmp(r->instance->marks[i].barrier, r->instance->marks[0].barrier) != 0) {
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        if (strcmp(r->instance->marks[i].barrier, r->instance->marks[0].barrier) != 0 ||
+            r->instance->log_check[i].has_failed) {
             return;
         }
     }

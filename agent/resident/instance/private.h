@@ -170,6 +170,7 @@ struct resident_instance {
         ovnha_msec due;       /* of the next check of the levels */
         ovnha_msec reload_at; /* after the last violation, or 0 */
         ovnha_msec pause_ms;
+        bool has_failed; /* the last check got no answer */
     } log_check[OVNHA_DB_MAX];
 
     /* follow.c */

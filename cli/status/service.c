@@ -6,7 +6,7 @@
 
 #include "cli/view/judge.h"
 
-static void find_unserved(struct ovnha_findings *f,
+static void find_unserved(struct ovnha_findings *f, const struct ovnha_overview *o,
                           const struct ovnha_overview_node *node,
                           const struct ovnha_overview_db *db)
 {
@@ -35,7 +35,16 @@ static void find_unserved(struct ovnha_findings *f,
     if (node->has_unfit_tls && strncmp(db->service.address, "ssl:", 4) == 0) {
         ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
     }
-    if (db->service.is_overloaded) {
+    if (db->service.lacks_address &&
+        (node->seen->maintenance || o->cluster.maintenance_mode)) {
+        ovnha_by_managing(f, &o->cluster, node->seen);
+        ovnha_advise(f, "%.64s has lost the virtual IP; let Pacemaker restore it",
+                     node->name);
+    } else if (db->service.lacks_address) {
+        ovnha_advise(
+            f, "wait for Pacemaker to restore the virtual IP on %.64s: crm_mon -1 -rf",
+            node->name);
+    } else if (db->service.is_overloaded) {
         ovnha_advise(f, "%s", OVNHA_SEE("Overloaded server"));
     } else if (db->service.is_relay) {
         ovnha_advise(
@@ -118,7 +127,7 @@ void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_ov
         const struct ovnha_overview_node *node = &o->node[i];
 
         for (size_t d = 0; d < node->n_dbs; d++) {
-            find_unserved(f, node, &node->db[d]);
+            find_unserved(f, o, node, &node->db[d]);
         }
         if (node->stays[0]) {
             ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_ROLE_STAYS, node->name,

@@ -84,7 +84,7 @@ struct ovnha_overview_service {
     char state[OVNHA_OVERVIEW_WORD]; /* "served", "busy", "not-served" or "unknown" */
     char address[OVNHA_METHOD_SIZE];
     char error[OVNHA_OVERVIEW_TEXT];
-    bool is_overloaded, is_relay; /* the known cause */
+    bool is_overloaded, is_relay, lacks_address; /* the known cause */
     bool is_doubtful; /* connected clients are served, so the replicas may be at fault */
 };
 

@@ -304,6 +304,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(json_object_get(from, "service"), "address", db->service.address);
     WORD(json_object_get(from, "service"), "error", db->service.error);
     db->service.is_overloaded = flag(json_object_get(from, "service"), "overloaded");
+    db->service.lacks_address = flag(json_object_get(from, "service"), "no-address");
     db->service.is_relay = flag(json_object_get(from, "service"), "relay");
     db->service.is_doubtful = flag(json_object_get(from, "service"), "doubtful");
     db->pid = number(from, "pid");

@@ -438,7 +438,8 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
     if (!worst || !ovnha_resident_may_acknowledge(r)) {
         return NULL;
     }
-    return json_pack("{s:b,s:b,s:b,s:s,s:s,s:o*}", "overloaded",
+    return json_pack("{s:b,s:b,s:b,s:b,s:s,s:s,s:o*}", "no-address",
+                     worst->verdict.fault == OVNHA_FAULT_ADDRESS, "overloaded",
                      worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
                      worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED,
                      "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS, "state",

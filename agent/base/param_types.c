@@ -41,7 +41,8 @@ static const char *const expects[] = {
     [OVNHA_PARAM_PERIOD] =
         "an integer with the unit s (the default), min, h or d, from 0 to 7d, "
         "such as 24h",
-    [OVNHA_PARAM_REMOTES] = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas",
+    [OVNHA_PARAM_REMOTES] =
+        "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas, with IPv6 addresses in brackets",
     [OVNHA_PARAM_ANY_REMOTES] =
         "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated by commas",
     [OVNHA_PARAM_USER] = "USER or USER:GROUP, as names",

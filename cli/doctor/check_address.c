@@ -261,7 +261,8 @@ void ovnha_check_address_agent(const struct ovnha_doctor_facts *facts,
             !ovnha_is(ovnha_cli_pairs_get(&one->params, "preferred_lft"), "0")) {
             ovnha_say(findings, OVNHA_WARNING,
                       "%s can become the source address of replication, which then ends "
-                      "when that address moves",
+                      "when that address moves; connections keep their source, so run "
+                      "'ovnha switchover' after the change",
                       one->id);
             ovnha_by_parameter(findings, one->id, "preferred_lft", "0");
         }

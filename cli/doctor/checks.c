@@ -60,7 +60,7 @@ const struct ovnha_check ovnha_checks[] = {
     {"address-agent",
      "With this node's IPaddr2, an address stays stopped after all nodes have lost their "
      "carrier, or a floating IPv6 address becomes the source of replication.",
-     CLUSTER, ovnha_check_address_agent},
+     NODE, ovnha_check_address_agent},
     {"parameters",
      "The agent would reject a parameter value, for example a port that is used "
      "twice.",

@@ -43,7 +43,8 @@ static void a_relay_checks_only_the_remotes_that_it_uses(void **state)
         OVNHA_ERR_INVALID);
     assert_string_equal(err.text,
                         "sb_db: 'bad' is not a database address: expected "
-                        "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas");
+                        "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas, "
+                        "with IPv6 addresses in brackets");
     ovnha_relay_params_parse_leniently(get, GIVEN("sb_db", "tcp:a:1,bad"), &params);
     assert_string_equal(params.source, "");
 }

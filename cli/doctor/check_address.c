@@ -221,8 +221,9 @@ void ovnha_doctor_look_at_address_agent(struct ovnha_doctor_host *host)
                                        "ocf:heartbeat:IPaddr2", NULL};
     char *text = NULL;
 
-    if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, 256 * 1024,
-                            ovnha_deadline_after(ovnha_now(), 5000), NULL) == OVNHA_OK) {
+    if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text,
+                            (size_t)256 * 1024, ovnha_deadline_after(ovnha_now(), 5000),
+                            NULL) == OVNHA_OK) {
         host->address_needs_carrier = is_true_by_default(text, "\"check_link_status\"");
         host->address_is_no_source = is_true_by_default(text, "\"lvs_ipv6_addrlabel\"");
     }

@@ -16,6 +16,7 @@
 
 #define CHECK_LOG_MS 2000
 #define PAUSE_MAX_MS 60000
+#define QUIET_MS     120000 /* without a reload, after which there is no pause */
 
 static json_t *finding_of(const struct resident *r, size_t i)
 {
@@ -142,12 +143,11 @@ static void delay_reload(struct resident_log_check *check)
 {
     const ovnha_msec longer = 2 * check->pause_ms + 1000;
 
-    check->pause_ms =
-        !check->reload_at ||
-                ovnha_deadline_passed(check->reload_at + 2 * PAUSE_MAX_MS, ovnha_now())
-            ? 0
-        : longer < PAUSE_MAX_MS ? longer
-                                : PAUSE_MAX_MS;
+    check->pause_ms = !check->reload_at || ovnha_deadline_passed(
+                                               check->reload_at + QUIET_MS, ovnha_now())
+                          ? 0
+                      : longer < PAUSE_MAX_MS ? longer
+                                              : PAUSE_MAX_MS;
     check->reload_at = ovnha_deadline_after(ovnha_now(), check->pause_ms);
 }
 

@@ -117,7 +117,10 @@ follow_status() {
 		((SECONDS < deadline)) || { echo "the next steps do not restore the service"; return 1; }
 		command=$(choose_command)
 		if [[ $command ]]; then
-			((n_commands++ <= ${#pending[@]})) && run_advised "$command" || { echo "this step does not help: $next"; return 1; }
+			if ((n_commands++ > ${#pending[@]})) || ! run_advised "$command"; then
+				echo "this step does not help: $next"
+				return 1
+			fi
 			sleep 1
 		elif ! wait_for $((LIMIT / 3)) is_served_or_has_new_step "$next" && ! is_served_within "$GRACE"; then
 			echo "clients are not served, and the first next step is: ${next:-missing}"

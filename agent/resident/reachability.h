@@ -46,6 +46,8 @@ bool ovnha_reachability_has_given_way(const struct resident *r, const char *node
 enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r);
 /* Whether a client port of this active node may be failing. */
 bool ovnha_reachability_is_in_doubt(const struct resident *r);
+/* Whether only the nodes' own attempts have ever connected to this client port. */
+bool ovnha_reachability_is_unused(const struct resident *r, uint16_t number);
 
 /* Why this replica's TLS files would not serve clients, or NULL. */
 const char *ovnha_resident_rejected_by_tls(const struct resident *r);

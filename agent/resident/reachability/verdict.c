@@ -376,6 +376,16 @@ bool ovnha_reachability_is_in_doubt(const struct resident *r)
            ovnha_reachability_crosses_network(r) == OVNHA_NO;
 }
 
+bool ovnha_reachability_is_unused(const struct resident *r, uint16_t number)
+{
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        if (r->reachability->port[k].number == number) {
+            return !r->reachability->port[k].was_used;
+        }
+    }
+    return false;
+}
+
 void ovnha_verdict_reset(struct resident_port *port)
 {
     ovnha_watch_stop(&port->verdict.watch);

@@ -92,8 +92,12 @@ static void add_dropped(struct resident *r, json_t *list)
     }
     for (size_t i = 0;
          i < n_told - n_expired && json_array_size(list) < OVNHA_CLIENTS_MAX; i++) {
-        if (!has_key(set, json_array_get(clients->told, i))) {
-            json_array_append(list, json_array_get(clients->told, i));
+        json_t *told = json_array_get(clients->told, i);
+        struct ovnha_client client;
+
+        if (!has_key(set, told) && ovnha_client_from_json(told, &client) &&
+            !ovnha_reachability_is_unused(r, client.server_port)) {
+            json_array_append(list, told);
         }
     }
     if (has_worked || n_told == 0) {

@@ -377,9 +377,16 @@ expect 2 monitor 190 "^nb cannot replicate: Used .* is a root table" "${as_unpro
 
 # --- an unattended upgrade, and a crash -----------------------------------------------------
 
-lost_rows() { # of node1's preserved Northbound databases
+salvage() {
 	OVNHA_DURABLE_DIR=$(state_dir 1) LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs \
-		"$OVNHA_BUILDDIR/cli/ovnha" salvage | awk '/^nb-/ { print $3 }'
+		"$OVNHA_BUILDDIR/cli/ovnha" salvage "$@"
+}
+
+# Without a daemon, nothing proves which transactions were replicated, so the other differences are uncertain.
+lost_rows() { # of node1's preserved Northbound database
+	local report
+	report=$(salvage --json "$(salvage | awk '/^nb-/ { print $1 }')") || return
+	grep -c '"skipped": false' <<<"$report" || true
 }
 
 crashes_and_returns_upgraded() { # [UNREPLICATED-SWITCH]
@@ -407,7 +414,7 @@ crashes_and_returns_upgraded() { # [UNREPLICATED-SWITCH]
 
 expecting="nothing was lost"
 crashes_and_returns_upgraded
-is "later changes on the active node are not reported as lost" "$(lost_rows)" ""
+is "later changes on the active node are not reported as lost" "$(lost_rows)" 0
 expecting="one switch was lost"
 crashes_and_returns_upgraded unreplicated
 is "[data-loss] exactly that switch is reported" "$(lost_rows)" 1

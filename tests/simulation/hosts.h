@@ -108,6 +108,7 @@ struct host {
     bool is_unplugged;            /* ... or its network does not work after all */
     bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
+    ovnha_msec mounted_at;        /* when a volume replaced its state directory */
     bool is_stuck;                /* its databases' connections stand still */
     bool has_stuck_southbound;    /* only that connection does */
     bool is_loading;      /* its servers have connected, and do not replicate yet */

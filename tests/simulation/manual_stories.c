@@ -170,6 +170,9 @@ void one_of_two_forced_promotes_wins(void **state)
         pass(lead_ms);
         begin_action(others[1], "promote", false, &outcome[1]);
         pass(ACTION_MS);
+        if (outcome[0].code < 0 || outcome[1].code < 0) {
+            pass(SETTLE_MS); /* the loser has the higher attempt, as in the next story */
+        }
         assert_int_equal(outcome[0].code + outcome[1].code, OVNHA_OCF_ERR_GENERIC);
         assert_replicas_follow_without_pacemaker(others[outcome[1].code == 0]);
         tear_down(state);

@@ -256,6 +256,25 @@ static bool is_holding(const struct host *host)
             (synchronous_mode == STRICTLY_SYNCHRONOUS && host->gate.n_held > 0));
 }
 
+/* In synchronous mode, a replica whose Southbound stalls stays in sync until another one
+ * keeps up. */
+static bool has_only_stalled_southbounds(const struct host *active)
+{
+    bool has_one = false;
+
+    for (size_t i = 0; i < n_hosts && active->gate.pid && active->helper; i++) {
+        const struct model_server *server = hosts[i].world.server;
+
+        if (&hosts[i] != active && is_in_sync(active, &hosts[i])) {
+            if (server[0].process != UP || server[1].process != HUNG) {
+                return false;
+            }
+            has_one = true;
+        }
+    }
+    return has_one;
+}
+
 static void watch_writes(const struct host *host, size_t *n_writable)
 {
     const ovnha_msec now = ovnha_now();
@@ -271,7 +290,10 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
-        recorded_at = is_recorded(host) || is_holding(host) ? now : recorded_at;
+        recorded_at =
+            is_recorded(host) || is_holding(host) || has_only_stalled_southbounds(host)
+                ? now
+                : recorded_at;
         watch_knowledge(host);
         (*n_writable)++;
     }

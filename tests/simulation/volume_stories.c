@@ -77,6 +77,7 @@ static void mount_volume(struct host *host)
     volumes[host - hosts].is_mounted = true;
     if (volumes[host - hosts].has_state) {
         move_directory(host, "volume", "lib");
+        host->mounted_at = ovnha_now();
     }
 }
 

@@ -112,7 +112,8 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 %{_libexecdir}/ovnha/ovnha-feeder
 %{_libexecdir}/ovnha/ovnha-gate
 %{_libexecdir}/ovnha/ovnha-helper
-%{_libexecdir}/ovnha/ovnha_*.so
+%{_libexecdir}/ovnha/ovnha_cluster.so
+%{_libexecdir}/ovnha/ovnha_tls.so
 %{_mandir}/man7/ovnha-alert.7*
 %{_mandir}/man7/ovnha_cluster-proxy.7*
 %{_mandir}/man7/ovnha_ovn-northd.7*

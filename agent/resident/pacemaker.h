@@ -59,6 +59,8 @@ void ovnha_resident_cancel_job(struct resident *r);
 /* Ends the job at once.  The caller is responsible for the state of the servers. */
 void ovnha_resident_abort_job(struct resident *r);
 void ovnha_resident_release_job(struct resident *r);
+/* At the exit.  The callers get no answer, so they ask the next daemon. */
+void ovnha_pacemaker_forget_calls(struct resident *r);
 
 /* The promotion score and the informational node attributes.  Children write both. */
 

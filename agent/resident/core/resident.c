@@ -102,6 +102,7 @@ static void tear_down(struct resident *r)
     ovnha_resident_forget_nodes(r);
     ovnha_view_stop(r);
     r->cluster->ops->close(&r->core->cluster);
+    ovnha_pacemaker_forget_calls(r);
     ovnha_loop_timer_close(r->base->timer);
     if (r->core->lock >= 0) {
         close(r->core->lock);

@@ -514,3 +514,10 @@ void ovnha_resident_let_go(struct resident *r, struct ovnha_request *request)
     }
     ovnha_request_reply(request, "");
 }
+
+void ovnha_pacemaker_forget_calls(struct resident *r)
+{
+    while (r->pacemaker->calls.n > 0) {
+        (void)take_request(r, 0);
+    }
+}

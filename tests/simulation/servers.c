@@ -734,17 +734,10 @@ MOCK(bool, ovnha_worker_end, const struct ovnha_worker *worker, int ms)
 }
 
 enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
-                                            const char *module, ovnha_msec deadline)
+                                            const char *module, const char *fields)
 {
-    (void)context, (void)i, (void)module, (void)deadline;
+    (void)context, (void)i, (void)module, (void)fields;
     return OVNHA_YES;
-}
-
-void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_t server,
-                             char path[OVNHA_PATH_SIZE])
-{
-    (void)context, (void)i, (void)server;
-    path[0] = '\0';
 }
 
 bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t server,

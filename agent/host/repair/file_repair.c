@@ -19,7 +19,6 @@
 #include "agent/host/service/ovn_ctl.h"
 #include "agent/host/service/server_log.h"
 #include "agent/host/preserve/overwrite.h"
-#include "libovnha/ovsdb/file_lock.h"
 #include "fatal_record.h"
 #include "promotion_ban.h"
 #include "set_correction.h"
@@ -315,13 +314,9 @@ static enum ovnha_result load_again(struct ovnha_file_repair *r, struct ovnha_er
  * logs that.  It logs no other error under this name while it starts. */
 static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err *err)
 {
-    char path[OVNHA_PATH_SIZE], used[OVNHA_PATH_SIZE];
-    struct ovnha_err why;
+    char path[OVNHA_PATH_SIZE], kept[OVNHA_QUARANTINE_PATH_SIZE];
 
-    (void)err;
     name_log(r, path);
-    ovnha_server_log_locate(r->context, r->db,
-                            ovnha_pidfile_holder(r->context->paths.pidfile[r->db]), used);
     struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC),
                                .size = (off_t)ovnha_database_file_size(path)};
 
@@ -330,12 +325,15 @@ static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err
     if (log.fd >= 0) {
         close(log.fd);
     }
-    if ((ovnha_server_log_enable(r->context, r->db, "ovsdb_server",
-                                 r->context->deadline) == OVNHA_NO ||
-         strcmp(used, path) != 0) &&
-        !r->found->skipped_record && load_again(r, &why) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "cannot tell whether all of %s was loaded: %s",
-                  r->found->path, why.text);
+    if ((ovnha_server_log_enable(r->context, r->db, "ovsdb_server", "|%c%T|%p|") ==
+             OVNHA_NO ||
+         log.size <= r->log_size) &&
+        !r->found->skipped_record && load_again(r, err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING,
+                  "cannot tell whether all of %s was loaded, so a copy is kept: %s",
+                  r->found->path, err->text);
+        (void)!ovnha_quarantine_add(r->context, r->db, r->found->path,
+                                    OVNHA_QUARANTINE_DAMAGED, false, kept, NULL);
     }
     if (r->found->skipped_record) {
         r->verdict = (struct ovnha_integrity_verdict){

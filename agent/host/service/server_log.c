@@ -13,6 +13,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/ask.h"
+#include "agent/host/database/open_file.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "agent/state/record_file.h"
@@ -24,8 +25,11 @@
 
 #define POSITION_SIZE 80
 
-void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_t server,
-                             char path[OVNHA_PATH_SIZE])
+#define DEFAULT_PATTERN "%D{%Y-%m-%dT%H:%M:%S.###Z}|%05N|%c%T|%p|%m"
+
+/* A wrapper of ovn-ctl may have chosen another name. */
+static void locate(const struct ovnha_context *context, size_t i, pid_t server,
+                   char path[OVNHA_PATH_SIZE])
 {
     static const char option[] = "--log-file=";
     char *word = NULL;
@@ -47,25 +51,53 @@ void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_
 }
 
 /* The list has a line "MODULE CONSOLE SYSLOG FILE" with the levels of each module. */
+static bool hides_errors(const char *list, const char *module)
+{
+    char start[32], level[8];
+
+    snprintf(start, sizeof start, "\n%s ", module);
+    return strstr(list, start) &&
+           sscanf(strstr(list, start), "%*s %*s %*s %7s", level) == 1 &&
+           (strcmp(level, "OFF") == 0 || strcmp(level, "EMER") == 0);
+}
+
+/* The file's pattern is the last in the list.  Between braces, "%m" is the month. */
+static bool has_fields(const char *list, const char *fields)
+{
+    const char *rest = strstr(list, "\nFILE ");
+
+    while (rest && *rest && strncmp(rest, fields, strlen(fields)) != 0) {
+        rest = *rest == '{' ? strchr(rest, '}') : rest + 1;
+    }
+    return !rest || *rest;
+}
+
 enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
-                                            const char *module, ovnha_msec deadline)
+                                            const char *module, const char *fields)
 {
     static const struct ovnha_unixctl_command commands[] = {
         {.method = "vlog/list"},
+        {.method = "vlog/list-pattern"},
         {"vlog/set", {"ovsdb_error:file:err"}},
-        {"vlog/disable-rate-limit", {"ovsdb_error"}}};
-    char *list = NULL, start[32], level[8] = "";
+        {"vlog/disable-rate-limit", {"ovsdb_error"}},
+        {"vlog/set", {"PATTERN:file:" DEFAULT_PATTERN}}};
+    const char *control = context->paths.control[i];
+    char *replies[4] = {NULL};
+    enum ovnha_tristate was_on = OVNHA_UNKNOWN;
 
-    snprintf(start, sizeof start, "\n%s ", module);
-    if (ovnha_ask_daemon(context->paths.control[i], commands, 3, &list, deadline, NULL) ==
+    if (ovnha_ask_daemon_all(control, commands, 4, replies, context->deadline, NULL) ==
             OVNHA_OK &&
-        strstr(list, start)) {
-        (void)sscanf(strstr(list, start), "%*s %*s %*s %7s", level);
+        (has_fields(replies[1], "%m") ||
+         ovnha_ask_daemon(control, &commands[4], 1, NULL, context->deadline, NULL) ==
+             OVNHA_OK)) {
+        was_on = !hides_errors(replies[0], module) && has_fields(replies[1], fields)
+                     ? OVNHA_YES
+                     : OVNHA_NO;
     }
-    free(list);
-    return !level[0]                                                 ? OVNHA_UNKNOWN
-           : strcmp(level, "OFF") == 0 || strcmp(level, "EMER") == 0 ? OVNHA_NO
-                                                                     : OVNHA_YES;
+    for (size_t k = 0; k < 4; k++) {
+        free(replies[k]);
+    }
+    return was_on;
 }
 
 /* Other messages can quote a client's text, so a line in the default pattern must have
@@ -128,6 +160,14 @@ static off_t first_offset(const char *note, pid_t server, const struct stat *fil
     return strtoull(rest, &rest, 10) == file->st_ino ? strtoll(rest, NULL, 10) : 0;
 }
 
+/* A server closes its log at "vlog/close". */
+static bool is_written(const struct ovnha_context *context, size_t i,
+                       const struct stat *file)
+{
+    return S_ISREG(file->st_mode) &&
+           ovnha_server_has_open(context->paths.pidfile[i], file) != OVNHA_NO;
+}
+
 bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t server,
                            struct ovnha_server_log *log,
                            char table[OVNHA_LOGGED_TABLE_SIZE])
@@ -138,7 +178,7 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
     struct statvfs room;
 
     table[0] = '\0';
-    ovnha_server_log_locate(context, i, server, path);
+    locate(context, i, server, path);
     ovnha_context_db_path(context, OVNHA_STATE_LOG_POSITION, i, note);
 
     /* The server may write to a rotated file for as long as the new one is empty. */
@@ -161,8 +201,10 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
     }
     log->server = server;
     log->is_missing =
-        (exists ? !S_ISREG(file.st_mode) : !log->inode) ||
-        (log->inode && fstatvfs(log->fd, &room) == 0 && room.f_blocks && !room.f_bavail);
+        !(exists && is_written(context, i, &file)) &&
+        !(log->inode && fstat(log->fd, &file) == 0 && is_written(context, i, &file));
+    log->is_missing |=
+        log->inode && fstatvfs(log->fd, &room) == 0 && room.f_blocks && !room.f_bavail;
     if (log->inode &&
         (fd >= 0 || log->offset != before.offset || server != before.server)) {
         snprintf(text, sizeof text, "%d %llu %lld", (int)server,

@@ -16,18 +16,13 @@ struct ovnha_server_log {
     int fd;
     pid_t server;
     off_t offset;
-    bool is_missing; /* the server logs to no regular file, or to a full disk */
+    bool is_missing; /* the server has no regular log file open, or its disk is full */
 };
 
-/* The log file of process `server`, for which a wrapper of ovn-ctl may have chosen
- * another name. */
-void ovnha_server_log_locate(const struct ovnha_context *context, size_t i, pid_t server,
-                             char path[OVNHA_PATH_SIZE]);
-
-/* Has the server log every violation from now on.  Returns whether the errors of `module`
- * have gone to its log file until now. */
+/* Has the server log every violation from now on.  Returns whether its settings for the
+ * file have included the errors of `module`, and `fields` in the pattern, until now. */
 enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
-                                            const char *module, ovnha_msec deadline);
+                                            const char *module, const char *fields);
 
 /* Reads the new lines in the log of database `i`, across rotations.  Returns true, and
  * stores the table's name, if they report a violation.  The first call continues where an

@@ -130,12 +130,11 @@ static bool has_been_silent(struct resident *r, size_t i)
         return false;
     }
     const enum ovnha_tristate was_on =
-        ovnha_server_log_enable(r->context, i, "ovsdb_error", r->context->deadline);
+        ovnha_server_log_enable(r->context, i, "ovsdb_error", "%m");
 
     check->due = ovnha_deadline_after(ovnha_now(), CHECK_LOG_MS);
     check->has_failed = was_on == OVNHA_UNKNOWN;
-    return was_on == OVNHA_NO &&
-           r->instance->facts.server[i].sync.link == OVNHA_LINK_REPLICATING;
+    return was_on == OVNHA_NO;
 }
 
 /* Each reload costs the active server, so the pause before it grows if that recurs. */
@@ -158,16 +157,19 @@ void ovnha_divergence_read_logs(struct resident *r)
 
     for (size_t i = 0; i < facts->settings.n_dbs && !r->instance->waits_for_disk; i++) {
         const bool is_replica = !ovnha_resident_is_serving(r);
-        const bool was_silent = is_replica && has_been_silent(r, i);
-        const bool has_violation = ovnha_server_log_read(
-            r->context, i, facts->server[i].pid, &r->instance->log[i], table);
+        struct ovnha_server_log *log = &r->instance->log[i];
+        const bool was_off = is_replica && has_been_silent(r, i);
+        const bool was_missing = log->is_missing && log->server == facts->server[i].pid;
+        const bool has_violation =
+            ovnha_server_log_read(r->context, i, facts->server[i].pid, log, table);
+        const bool was_silent = (was_off || (was_missing && !log->is_missing)) &&
+                                facts->server[i].sync.link == OVNHA_LINK_REPLICATING;
 
         r->instance->log_check[i].has_failed &= is_replica;
         if (is_replica && (has_violation || was_silent)) {
             ovnha_resident_withdraw(
-                r, has_violation
-                       ? "its server has logged a consistency violation"
-                       : "its server's log was set to hide consistency violations");
+                r, has_violation ? "its server has logged a consistency violation"
+                                 : "its server's log may lack a consistency violation");
             if (!is_logged(r, i) || r->instance->divergence.reloaded[i]) {
                 delay_reload(&r->instance->log_check[i]);
             }

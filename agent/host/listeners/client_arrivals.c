@@ -21,7 +21,7 @@
 #define PLAIN_REPLY_BYTES 3
 #define TLS_REPLY_BYTES   12000
 
-/* More than a daemon's probe or a health check receives without TLS. */
+/* More than a health check receives without TLS.  A probe sends more than it receives. */
 #define PROBE_BYTES 256
 
 struct ovnha_arrivals {
@@ -93,7 +93,8 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     const bool was_there = is_old(arrivals, socket);
     const bool has_reply = sent >= arrivals->reply_bytes;
     const bool is_new = !seen->has_new && has_reply && !was_there;
-    const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES;
+    const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES &&
+                         (sent >= TLS_REPLY_BYTES || sent > info.tcpi_bytes_received);
     /* A session whose TLS handshake has failed does not last. */
     const bool is_open = !seen->has_live && (has_reply || was_there) &&
                          !socket->message->idiag_retrans &&

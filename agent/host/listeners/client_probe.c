@@ -19,6 +19,10 @@
 /* A busy local server must not make the attempt overdue. */
 #define ROWS_MS 500
 
+/* With this many queries, the reply fills a jumbo frame.  The request is larger still. */
+#define LARGE_OPERATIONS 140
+#define LARGE_MS         1000
+
 static const struct ovnha_database *database_of(const struct ovnha_client_probe *probe)
 {
     return probe->params->settings.db[probe->db].database;
@@ -144,6 +148,22 @@ static enum ovnha_protocol protocol_of(const struct ovnha_client_probe *probe)
     return strncmp(probe->method, "ssl:", 4) == 0 ? OVNHA_SSL : OVNHA_TCP;
 }
 
+/* A wrong MTU lets small messages pass.  A TLS handshake is large already. */
+static bool loses_large_packets(const struct ovnha_client_probe *probe, json_t *query)
+{
+    json_t *operations = json_array(), *results = NULL;
+
+    for (size_t i = 0; i < LARGE_OPERATIONS; i++) {
+        json_array_extend(operations, query);
+    }
+    const enum ovnha_result result =
+        ovnha_ask_database(probe->method, database_of(probe)->schema, operations,
+                           &results, ovnha_deadline_after(ovnha_now(), LARGE_MS), NULL);
+
+    json_decref(results);
+    return result == OVNHA_ERR_TIMEOUT;
+}
+
 static void attempt(const struct ovnha_client_probe *probe,
                     const struct ovnha_tls_files *tls, ovnha_msec deadline,
                     struct ovnha_probe_result *out)
@@ -163,6 +183,8 @@ static void attempt(const struct ovnha_client_probe *probe,
         ovnha_fail(&out->err, result, "no response");
     } else if (json_array_size(json_object_get(json_array_get(results, 0), "rows"))) {
         out->attempt = OVNHA_ATTEMPT_SERVED;
+        out->loses_large_packets =
+            probe->tries_large_packets && loses_large_packets(probe, operations);
     } else if (result == OVNHA_OK) {
         ovnha_fail(&out->err, OVNHA_ERR_PROTOCOL,
                    "the server that answers does not have this cluster's database");

@@ -13,7 +13,7 @@ struct ovnha_client_probe {
     size_t db; /* an index of params->settings.db */
     const char *method;
     uint16_t port;
-    bool is_relay;
+    bool is_relay, tries_large_packets;
     const char *local[OVNHA_DB_MAX]; /* this node's servers, for their rows; or NULL */
     const char *generation;
     int stop_fd; /* ends an attempt over TLS when it becomes readable; 0: none */
@@ -33,7 +33,8 @@ struct ovnha_probe_result {
     enum ovnha_attempt attempt; /* OVNHA_ATTEMPT_NONE if this host could not try */
     bool distrusts_itself; /* after a TLS failure: its CA rejects its own certificate */
     bool is_own_fault;     /* its TLS files are unusable, or unfit for a client */
-    uint64_t tls_stamp;    /* for the caller */
+    bool loses_large_packets;
+    uint64_t tls_stamp; /* for the caller */
     struct ovnha_err err;
 };
 

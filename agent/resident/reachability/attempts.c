@@ -46,6 +46,15 @@ static const struct ovnha_task_class attempt_task = {
     .run = try_port,
     .data_size = sizeof(struct ovnha_probe_result)};
 
+/* A replica does that once in each period, and again while it fails. */
+static bool tries_large_packets(const struct resident *r,
+                                const struct resident_port *port)
+{
+    return !ovnha_port_is_tls(port) && !ovnha_resident_may_acknowledge(r) &&
+           (port->attempts.lossy_since ||
+            port->attempts.started_at / RARELY_MS != ovnha_now() / RARELY_MS);
+}
+
 static void start(struct resident *r, struct resident_port *port)
 {
     struct ovnha_client_probe probe = {.params = &r->context->params,
@@ -53,6 +62,8 @@ static void start(struct resident *r, struct resident_port *port)
                                        .method = port->method,
                                        .port = port->number,
                                        .is_relay = port->is_relay,
+                                       .tries_large_packets =
+                                           tries_large_packets(r, port),
                                        .generation = r->reachability->generation};
 
     for (size_t i = 0; i < probe.params->settings.n_dbs; i++) {
@@ -109,6 +120,8 @@ static void collect(struct resident_attempts *attempts)
     }
     (void)ovnha_resident_lasts(&attempts->failing_since,
                                ovnha_attempt_has_failed(attempts->last.attempt), 0);
+    attempts->is_lossy = ovnha_resident_lasts(
+        &attempts->lossy_since, attempts->last.loses_large_packets, REFUTED_MS);
 }
 
 static void set_reach(struct resident *r, struct resident_port *port,
@@ -223,6 +236,10 @@ json_t *ovnha_reachability_describe_loss(const struct resident *r)
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
         const struct resident_port *port = &r->reachability->port[i];
 
+        if (port->attempts.is_lossy) {
+            return json_sprintf("%s: large packets are lost, so check the MTU",
+                                port->method);
+        }
         if (port->lost_at && !port->is_rejected && port->attempts.failing_since &&
             !ovnha_deadline_passed(port->lost_at + RESIDENT_WARN_MS, ovnha_now())) {
             return json_sprintf("%s: %s", port->method, port->attempts.last.err.text);

@@ -26,6 +26,8 @@ struct resident_attempts {
     struct ovnha_probe_result last;
     ovnha_msec failing_since; /* or 0 */
     ovnha_msec refuted_since; /* the active node reports the port as served; or 0 */
+    ovnha_msec lossy_since;   /* only small messages are answered; or 0 */
+    bool is_lossy;            /* that has lasted */
 };
 
 /* What the active node has seen of a port's real clients. */

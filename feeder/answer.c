@@ -73,6 +73,7 @@ static void find_changes(struct feeder_file *file, struct feeder_rows *changed)
             struct feeder_row *row = feeder_rows_get(changed, &file->tables.id);
 
             row->found.is_wanted = true;
+            row->is_present = file->row.length > 0;
             row->is_dangled_at |= file->row.length == 0;
         }
     }
@@ -86,12 +87,20 @@ static bool skip_prefix(struct feeder_file *file, const struct feeder_prefix *pr
     return is_same(&file->read, prefix);
 }
 
-static const struct feeder_row *find_row(const struct feeder_rows *rows,
-                                         const struct feeder_row *row)
+static struct feeder_row_id id_of(const struct feeder_rows *rows,
+                                  const struct feeder_row *row)
 {
     struct feeder_row_id id = {.table = feeder_rows_table(rows, row)};
 
     memcpy(id.uuid, row->uuid, sizeof id.uuid);
+    return id;
+}
+
+static const struct feeder_row *find_row(const struct feeder_rows *rows,
+                                         const struct feeder_row *row)
+{
+    const struct feeder_row_id id = id_of(rows, row);
+
     return feeder_rows_find(rows, &id);
 }
 
@@ -112,9 +121,22 @@ static bool leaves_dangling(const struct feeder_kept *kept,
     return false;
 }
 
+/* The hash of a changed row is unknown, so it gets a wrong one. */
+static void add_changes(struct feeder_rows *rows, const struct feeder_rows *changed)
+{
+    for (size_t i = 0; i < changed->n; i++) {
+        const struct feeder_row_id id = id_of(changed, &changed->row[i]);
+        struct feeder_row *row = feeder_rows_get(rows, &id);
+
+        row->is_present = row->is_uncertain = changed->row[i].is_present;
+        row->is_dangled_at |= changed->row[i].is_dangled_at && id.table->is_weak_target;
+        row->hash++;
+    }
+}
+
 /* Each changed row counts `factor` times. */
-static bool is_usable(const struct feeder_kept *kept, struct feeder_file *file,
-                      size_t factor)
+static bool is_usable(struct feeder_kept *kept, struct feeder_file *file, size_t factor,
+                      bool adds_changes)
 {
     struct feeder_rows changed = {.schema = &file->schema};
 
@@ -127,8 +149,26 @@ static bool is_usable(const struct feeder_kept *kept, struct feeder_file *file,
                         n * CHANGED_SHARE <= count_in_file(&kept->rows) &&
                         !leaves_dangling(kept, &changed);
 
+    if (usable && adds_changes) {
+        add_changes(&kept->rows, &changed);
+    }
     feeder_rows_free(&changed);
     return usable;
+}
+
+size_t feeder_rows_from_kept(struct feeder_file *file, const uint8_t key[FEEDER_KEY_SIZE],
+                             struct feeder_rows *rows)
+{
+    struct feeder_kept kept = {.rows = *rows};
+
+    if (feeder_kept_load(&kept, file->kept, key) && is_usable(&kept, file, 1, true)) {
+        *rows = kept.rows;
+        kept.rows = (struct feeder_rows){0};
+    } else {
+        feeder_file_select(file, file->first, file->log.size);
+    }
+    feeder_kept_free(&kept);
+    return count_in_file(rows);
 }
 
 enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
@@ -139,7 +179,7 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
     int error = 0;
 
     file->trusted = kept.prefix.offset;
-    if (!is_loaded || !is_usable(&kept, file, RENEWAL_FACTOR)) {
+    if (!is_loaded || !is_usable(&kept, file, RENEWAL_FACTOR, false)) {
         file->trusted = 0;
         hash_file(file, &kept, NULL, true);
         error = file->result == OVNHA_OK ? feeder_kept_store(&kept, file->kept, key) : 0;
@@ -155,8 +195,8 @@ static json_t *answer_sums(const struct feeder_question *question,
                            struct feeder_file *file)
 {
     struct feeder_kept kept = {.rows.schema = &file->schema};
-    const bool is_kept =
-        feeder_kept_load(&kept, file->kept, question->key) && is_usable(&kept, file, 1);
+    const bool is_kept = feeder_kept_load(&kept, file->kept, question->key) &&
+                         is_usable(&kept, file, 1, false);
 
     if (!is_kept) {
         hash_file(file, &kept, NULL, false);

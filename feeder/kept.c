@@ -112,7 +112,7 @@ static bool read_rest(int fd, struct contents *contents, struct feeder_kept *kep
 
     feeder_kept_free(kept);
     kept->prefix = contents->header.prefix;
-    kept->rows.n = contents->header.n_rows;
+    kept->rows.n = kept->rows.capacity = contents->header.n_rows;
     kept->rows.row = gate_alloc(kept->rows.n * sizeof *kept->rows.row);
     kept->references.n = contents->header.n_references;
     kept->references.item =
@@ -159,7 +159,9 @@ bool feeder_kept_find_key(const char *stem, uint8_t key[FEEDER_KEY_SIZE])
     struct contents contents = {0};
     const bool found = load(NULL, stem, NULL, &contents);
 
-    memcpy(key, contents.header.key, FEEDER_KEY_SIZE);
+    if (found) {
+        memcpy(key, contents.header.key, FEEDER_KEY_SIZE);
+    }
     return found;
 }
 

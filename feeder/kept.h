@@ -9,7 +9,7 @@
 /* Initialize `rows.schema` and leave the rest zero. */
 struct feeder_kept {
     struct feeder_prefix prefix; /* that was scanned */
-    struct feeder_rows rows;     /* which cannot be searched after a load */
+    struct feeder_rows rows;     /* after a load, only feeder_rows_get() finds them */
     struct feeder_references references;
 };
 

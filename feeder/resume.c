@@ -8,10 +8,12 @@
 
 #include <ovnha/text.h>
 
+#include "answer.h"
 #include "gate/ids.h"
 #include "gate/log.h"
 #include "gate/random.h"
 #include "gate/round.h"
+#include "kept.h"
 #include "libovnha/base/spool.h"
 
 #define MAX_ATTEMPTS    3
@@ -22,6 +24,10 @@
 
 /* The reply is written only as fast as the replica reads it. */
 #define REPLY_QUEUE_LIMIT (256 * (size_t)1024)
+
+/* Only a scan can tell whether a row that was deleted after the kept hashes has left a
+ * dangling reference.  This asks the next resume for one. */
+static bool needs_scan;
 
 static void fail(struct feeder_resume *resume, enum feeder_failure failure)
 {
@@ -124,7 +130,13 @@ static void evaluate_answer(struct feeder_resume *resume)
 
 static void hash_some(struct feeder_resume *resume)
 {
-    if (feeder_scan_step(&resume->scan)) {
+    if (resume->file.kept) {
+        resume->scan.n_rows = feeder_rows_from_kept(
+            &resume->file, resume->compare.question.key, &resume->rows);
+        resume->summary.is_kept = resume->scan.n_rows > 0;
+        resume->file.kept = NULL;
+    }
+    if (!resume->summary.is_kept && feeder_scan_step(&resume->scan)) {
         return;
     }
     feeder_scan_free(&resume->scan);
@@ -154,7 +166,8 @@ static void refuse_dangling_target(struct feeder_resume *resume)
                        "again",
                        resume->config.path, uuid,
                        feeder_rows_table(&resume->rows, row)->name.bytes);
-            fail(resume, FEEDER_NEEDS_RELOAD);
+            needs_scan = resume->summary.is_kept;
+            fail(resume, needs_scan ? FEEDER_TRANSIENT : FEEDER_NEEDS_RELOAD);
             return;
         }
     }
@@ -424,9 +437,7 @@ static void begin_with_file(struct feeder_resume *resume, json_t *active_schema)
     struct feeder_file *file = &resume->file;
 
     resume->rows.schema = resume->fetch.hash.schema = &file->schema;
-    if (resume->config.key) {
-        memcpy(resume->compare.question.key, resume->config.key, FEEDER_KEY_SIZE);
-    }
+    (void)feeder_kept_find_key(resume->config.hashes, resume->compare.question.key);
     if (!feeder_file_open(file, resume->config.path, active_schema,
                           resume->compare.question.key)) {
         fail_with_file(resume);
@@ -443,6 +454,8 @@ static void begin_with_file(struct feeder_resume *resume, json_t *active_schema)
     };
     feeder_scan_init(&resume->scan, &resume->file, &resume->rows, NULL);
     if (resume->summary.method == FEEDER_BY_COMPARING) {
+        /* A row's hash depends on the columns that the active server has. */
+        file->kept = file->schema.has_new || needs_scan ? NULL : resume->config.hashes;
         start_attempt(resume);
     }
 }

@@ -45,6 +45,7 @@ struct feeder_summary {
     ino_t inode;
     off_t offset;
     size_t rows, fetched;
+    bool is_kept; /* the replica's hashes */
     struct feeder_changes changes;
 };
 
@@ -52,7 +53,7 @@ struct feeder_summary {
 struct feeder_config {
     const char *path, *database;
     const struct feeder_ledger *ledger; /* or NULL; with one, `path` is only a name */
-    const uint8_t *key;                 /* for a file, or NULL for a new key */
+    const char *hashes;                 /* the stem of the kept hashes, or NULL */
     bool hold, full;
     struct gate_buffer *to_active, *to_replica;
 };

@@ -35,7 +35,9 @@ static uint32_t *find_slot(const struct feeder_rows *rows,
 static void grow(struct feeder_rows *rows)
 {
     free(rows->slots);
-    rows->n_slots = rows->n_slots ? 2 * rows->n_slots : FIRST_SLOTS;
+    for (rows->n_slots = FIRST_SLOTS; rows->n >= rows->n_slots / 2;) {
+        rows->n_slots *= 2;
+    }
     rows->slots = gate_alloc(rows->n_slots * sizeof *rows->slots);
     for (size_t i = 0; i < rows->n; i++) {
         *find_slot(rows, &rows->row[i]) = (uint32_t)i + 1;

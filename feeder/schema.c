@@ -58,7 +58,7 @@ static bool accepts_default(json_t *type, const struct feeder_column *column)
             json_object_size(json_object_get(type, "value")) <= 1);
 }
 
-static bool add_column(const struct feeder_schema *schema, struct feeder_table *table,
+static bool add_column(struct feeder_schema *schema, struct feeder_table *table,
                        const char *name, json_t *json, json_t *active)
 {
     struct feeder_column *column = &table->columns[table->n_columns++];
@@ -74,6 +74,7 @@ static bool add_column(const struct feeder_schema *schema, struct feeder_table *
         return false;
     }
     write_default(column);
+    schema->has_new |= column->is_new;
     table->has_ephemeral |= column->is_ephemeral;
     table->can_reset &= !column->is_new || accepts_default(type, column);
     return true;

@@ -38,6 +38,7 @@ struct feeder_schema {
     struct aes128_ctx key;
     struct feeder_table *tables;
     size_t n_tables;
+    bool has_new; /* columns, which the active server lacks */
 };
 
 /* `active` is the active server's schema, which is `json` on the active node.  Returns

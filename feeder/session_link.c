@@ -18,7 +18,6 @@
 #include "gate/random.h"
 #include "gate/tcp.h"
 #include "gate/tls.h"
-#include "kept.h"
 #include "position.h"
 
 #define READ_SIZE (64 * (size_t)1024)
@@ -56,8 +55,6 @@ static const struct feeder_options *options;
 static const char *database_name;
 static void (*notify)(void);
 static struct ovnha_loop_timer *work_timer, *tick_timer;
-static uint8_t kept_key[FEEDER_KEY_SIZE];
-static bool has_kept_key;
 
 static struct link *current; /* or NULL */
 static uint64_t next_id, n_resumes;
@@ -384,7 +381,7 @@ static void open_session(int replica, int active, const struct feeder_ledger *le
     link->session.config = (struct feeder_config){
         .path = ledger ? "the relay" : options->database,
         .ledger = ledger,
-        .key = has_kept_key ? kept_key : NULL,
+        .hashes = options->hashes,
         .database = database_name,
         .hold = options->hold,
         .full = options->full && n_resumes == 0,
@@ -437,7 +434,6 @@ void feeder_session_link_open(const struct feeder_options *given, const char *da
 {
     options = given;
     timeout = options->timeout;
-    has_kept_key = feeder_kept_find_key(options->hashes, kept_key);
     database_name = database;
     notify = changed;
     next_id = 1 + gate_random() % (GATE_MAX_ID / 2);

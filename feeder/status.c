@@ -73,7 +73,7 @@ static json_t *summary_to_json(const struct feeder_summary *summary, ovnha_msec 
     const struct feeder_changes *changes = &summary->changes;
 
     /* clang-format off */
-    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:b, s:I, s:I}",
+    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:b, s:I, s:b, s:I}",
                      "method", methods[summary->method],
                      "device", (json_int_t)summary->device,
                      "inode", (json_int_t)summary->inode,
@@ -84,6 +84,7 @@ static json_t *summary_to_json(const struct feeder_summary *summary, ovnha_msec 
                      "deleted", (json_int_t)changes->deleted,
                      "discards", changes->updated + changes->deleted > 0,
                      "fetched", (json_int_t)summary->fetched,
+                     "kept", summary->is_kept,
                      "ms", (json_int_t)ms);
     /* clang-format on */
 }

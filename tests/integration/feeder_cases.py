@@ -605,6 +605,45 @@ def a_replica_reloads_if_the_target_of_a_dangling_reference_returns(lab):
     same((status["failure"], replica.names()), ("reload", ["common"]))
 
 
+def with_kept_hashes(*nodes):
+    for node in nodes:
+        node.write(*(put("row %d" % n) for n in range(500)))
+        node.keep_hashes()
+
+
+@case
+def a_replica_adds_its_later_changes_to_its_kept_hashes(lab):
+    active, replica = lab.pair()
+    with_kept_hashes(active, replica)
+    replica.write(change("row 1", data="ahead"), drop("row 2"), put("extra"))
+    active.write(change("row 3", data="behind"), drop("row 2"), put("new"))
+    status = replica.follow(active).reach()
+    same((status["resume"]["kept"], counts(status)), (True, ("compare", 1, 2, 1)))
+    assert_equal_dumps(replica, active)
+    replica.ctl("ovsdb-server/compact")
+    same(replica.follow(active).reach()["resume"]["kept"], False)
+
+
+@case
+def a_replica_scans_if_a_weak_target_returns_that_its_kept_hashes_have(lab):
+    active, replica = lab.pair()
+    with_kept_hashes(active, replica)
+    replica.write(drop("row 2"))
+    status = replica.follow(active).reach()
+    same((status["resume"]["kept"], counts(status)), (False, ("compare", 1, 0, 0)))
+
+
+@case
+def kept_hashes_do_not_hide_a_dangling_reference(lab):
+    active, replica = holders(lab)
+    with_kept_hashes(active, replica)
+    leave_dangling(replica, "held")
+    feeder = replica.follow(active)
+    while (status := feeder.until(lambda s: s["question"] or s["failure"] or s["resume"]))["question"]:
+        feeder.answer()
+    same(status["failure"], "reload")
+
+
 @case
 def a_set_that_left_its_default_is_equal_after_either_server_has_loaded_it(lab):
     active, replica = holders(lab)

@@ -80,6 +80,10 @@ def record(body):
     return b"OVSDB JSON %d %s\n%s" % (len(text), hashlib.sha1(text).hexdigest().encode(), text)
 
 
+def hashes_of(node):
+    return {**os.environ, "OVNHA_FEEDER_HASHES": node.directory + "/hashes"}
+
+
 class Node(Server):
     def __init__(self, lab, name, *options, schema=SCHEMA):
         with open(lab.path(name + ".schema"), "w") as file:
@@ -89,6 +93,10 @@ class Node(Server):
 
     def feeder_options(self):
         return "--database", self.file
+
+    def keep_hashes(self):
+        subprocess.run([FEEDER, "--keep", "A" * 22 + "==", "--database", self.file], check=True,
+                       timeout=LIMIT, env=hashes_of(self))
 
     def restart(self):
         self.start(self.process.args)
@@ -139,7 +147,7 @@ class Feeder(Process):
                      "--control", self.control, "--pidfile", self.socket + ".pid",
                      "--answer-timeout=%d" % (LIMIT * 1000), *options]
         with open(self.log, "a") as log:
-            self.start(self.argv, stderr=log)
+            self.start(self.argv, stderr=log, env=hashes_of(node))
         self.lab.feeders.append(self)
         self.wait_until_ready("feeder/status")
 
@@ -174,7 +182,7 @@ class Feeder(Process):
     def ask(self, question, code=0):
         done = subprocess.run([FEEDER, "--answer", question, "--database", self.active.file,
                                "--server", self.active.unix], capture_output=True, text=True,
-                              timeout=LIMIT)
+                              timeout=LIMIT, env=hashes_of(self.active))
         same((done.returncode, done.stderr), (code, ""))
         assert len(question) <= 4000 and len(done.stdout) <= 256000, "a message is too long"
         return done.stdout

@@ -64,13 +64,18 @@ def trial(lab, seed):
     nodes = [Node(lab, name) for name in "abc"]
     # A larger file has more buckets, so that a changed row is rarely listed by chance.
     ballast = 400000 if seed % 4 else 0
+    keeps = seed % 3 == 0  # Kept hashes serve only while few of the rows have changed.
     for node in nodes:
         node.write(*map(put, NAMES[::2]), put("ballast", data="x" * ballast))
+        if keeps:
+            node.write(*(put("row %d" % n) for n in range(5000)))
     for _ in range(ROLE_CHANGES):
         rng.shuffle(nodes)
         active, *replicas = nodes
         for node in nodes:
             node.detach()
+            if keeps and rng.random() < 0.8:
+                node.keep_hashes()
             disturb(node, rng)
         write_some(active, rng, rng.choice([0, 30]))
         for node in replicas:

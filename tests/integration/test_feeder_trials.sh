@@ -10,4 +10,4 @@ set -eu
 PATH=$PATH:/usr/sbin:/sbin
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 command -v ovsdb-server >/dev/null || skip_all "Open vSwitch is not installed"
-exec python3 -B "$OVNHA_SRCDIR/tests/integration/feeder_trials.py" 1 2
+exec python3 -B "$OVNHA_SRCDIR/tests/integration/feeder_trials.py" 2 3

@@ -72,10 +72,12 @@ bool ovnha_has_handed_over(const struct ovnha_context *context,
     json_t *final = ovnha_context_load(context, OVNHA_STATE_FINAL_STATE);
     struct ovnha_db_log log = {.fd = open(entry->path, O_RDONLY | O_CLOEXEC),
                                .size = (off_t)entry->mark.size};
-    const bool has = !barrier[0] ||
-                     strcmp(ovnha_json_string_or_empty(final, "generation"),
-                            entry->mark.generation) == 0 ||
-                     ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) >= 0;
+    const char *generation = entry->mark.generation;
+    const bool has =
+        strcmp(ovnha_json_string_or_empty(final, "generation"), generation) == 0 ||
+        (barrier[0] &&
+         ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) >
+             ovnha_db_log_find(&log, 0, log.size, generation, strlen(generation)));
 
     ovnha_close(log.fd);
     json_decref(final);

@@ -17,8 +17,8 @@ enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Whether the former active node's file `entry` reached the handover of its generation:
- * it has the present `barrier`, or the node stored that handover when it stopped.  A host
- * that was reverted to an earlier time has neither, and may have written on. */
+ * the present `barrier` follows the generation's marker, or the node stored the handover
+ * when it stopped.  A reverted host has neither, and may have written on. */
 bool ovnha_has_handed_over(const struct ovnha_context *context,
                            const struct ovnha_aside_entry *entry, const char *barrier);
 

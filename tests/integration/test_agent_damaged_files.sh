@@ -49,7 +49,7 @@ cp "$work/good" "$nb"
 insert_bad_record "$nb" "$middle"
 cp "$nb" "$work/damaged"
 quarantine=$(state_dir 1)/ovndb/quarantine
-for option in "" --ovn-nb-log=-vfile:off --ovn-nb-logfile=/dev/null; do
+for option in "" --ovn-nb-log=-v{file:off,PATTERN:file:%m} --ovn-nb-logfile=/dev/null; do
 	printf '#!/bin/sh\nexec %s %s "$@"\n' "$ovn_ctl" "$option" >"$work/wrapper"
 	chmod +x "$work/wrapper"
 	cp "$work/damaged" "$nb"

@@ -87,11 +87,9 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
-	agent/resident/reachability/clients.c \
 	agent/resident/reachability/ports.c \
 	agent/resident/reachability/private.h \
 	agent/resident/reachability/reachability.c \
-	agent/resident/reachability/relay_port.c \
 	agent/resident/reachability/reports.c \
 	agent/resident/reachability/search.c \
 	agent/resident/reachability/verdict.c \

@@ -118,6 +118,14 @@ ovnha_port_public_state(const struct resident_port *port)
                : port->verdict.state;
 }
 
+/* The port of the relays, or NULL. */
+static inline struct resident_port *ovnha_ports_relay(struct resident_reachability *self)
+{
+    return self->n_ports > 0 && self->port[self->n_ports - 1].is_relay
+               ? &self->port[self->n_ports - 1]
+               : NULL;
+}
+
 /* ports.c */
 void ovnha_ports_save(struct resident *r);
 /* Does nothing if `number` is 0. */
@@ -127,21 +135,13 @@ void ovnha_port_set_protocol(const struct resident *r, struct resident_port *por
                              enum ovnha_protocol protocol);
 bool ovnha_port_is_tls(const struct resident_port *port);
 
-/* relay_port.c */
-void ovnha_relay_port_follow(struct resident *r);
-
 /* attempts.c */
 void ovnha_attempts_run(struct resident *r, struct resident_port *port);
 void ovnha_attempts_reset(struct resident_port *port);
 
-/* clients.c */
-void ovnha_watch_run(const struct resident *r, struct resident_port *port, bool is_wanted,
-                     bool is_urgent);
-void ovnha_watch_restart(const struct resident *r, struct resident_port *port);
-void ovnha_watch_stop(struct resident_client_watch *watch);
-
 /* verdict.c */
 void ovnha_verdicts_update(struct resident *r);
+void ovnha_verdict_check_clients(const struct resident *r, struct resident_port *port);
 void ovnha_verdict_reset(struct resident_port *port);
 
 /* search.c */

@@ -8,11 +8,18 @@
 
 #include "agent/resident/peers.h"
 
+#define RELAY_LOOK_MS 1000
+
+static void reset_port(struct resident_port *port)
+{
+    ovnha_attempts_reset(port);
+    ovnha_verdict_reset(port);
+}
+
 static void reset_ports(struct resident_reachability *self)
 {
     for (size_t i = 0; i < self->n_ports; i++) {
-        ovnha_attempts_reset(&self->port[i]);
-        ovnha_verdict_reset(&self->port[i]);
+        reset_port(&self->port[i]);
     }
 }
 
@@ -28,12 +35,11 @@ void ovnha_reachability_destroy(struct resident_reachability *self)
 
 static const char *served_generation(const struct resident *r)
 {
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-    const struct resident_peer *active = ovnha_resident_peer(r, record->active);
+    const struct resident_peer *active = ovnha_peers_active(r);
 
     return ovnha_resident_phase(r) == RESIDENT_SERVING ||
                    (active && active->state.present && active->beat.serves)
-               ? record->generation.uuid
+               ? ovnha_sync_record(r)->generation.uuid
                : "";
 }
 
@@ -47,13 +53,39 @@ static void follow_rows(const struct resident *r, struct resident_port *port)
     }
     port->rows = port->attempts.last.rows;
     if (ovnha_port_is_tls(port) != (port->rows.protocol == OVNHA_SSL)) {
-        ovnha_attempts_reset(port);
-        ovnha_watch_restart(r, port); /* notes its last clients */
-        ovnha_verdict_reset(port);
+        ovnha_verdict_check_clients(r, port); /* notes its last ones */
+        reset_port(port);
         ovnha_port_set_protocol(r, port, port->rows.protocol);
         port->has_new_protocol = true;
         port->is_rejected = false;
         port->lost_at = 0;
+    }
+}
+
+/* The port counts while any node has such a relay, so that the active node notices the
+ * loss of its own. */
+static void follow_relay(struct resident *r)
+{
+    const struct ovnha_params *params = &r->context->params;
+    const struct ovnha_relay_ports own = ovnha_relay_ports_find(params->ovn_rundir);
+    const struct ovnha_relay_port wanted =
+        own.n > 0 ? own.port[0] : ovnha_reports_relay(r);
+    struct resident_reachability *self = r->reachability;
+    struct resident_port *port = ovnha_ports_relay(self);
+
+    self->relay = own.n > 0 ? wanted : (struct ovnha_relay_port){.number = 0};
+    if (port) {
+        if (port->number == wanted.number &&
+            ovnha_port_is_tls(port) == (wanted.protocol == OVNHA_SSL)) {
+            return;
+        }
+        reset_port(port);
+        self->n_ports--;
+    }
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        if (params->settings.db[i].database == ovnha_database_find("sb")) {
+            ovnha_ports_add(r, i, wanted.protocol, wanted.number, true);
+        }
     }
 }
 
@@ -62,7 +94,11 @@ void ovnha_reachability_run(struct resident *r)
     struct resident_reachability *self = r->reachability;
     const char *generation = served_generation(r);
 
-    ovnha_relay_port_follow(r);
+    if (ovnha_deadline_passed(self->relay_due, ovnha_now())) {
+        self->relay_due = ovnha_deadline_after(ovnha_now(), RELAY_LOOK_MS);
+        follow_relay(r);
+        ovnha_reports_compare_relays(r);
+    }
     if (strcmp(generation, self->generation) != 0) {
         ovnha_text_copy(self->generation, sizeof self->generation, generation);
         reset_ports(self);

@@ -125,16 +125,14 @@ unsigned ovnha_reachability_impediments(const struct resident *r)
 static bool successor_needs_relay(const struct resident *r)
 {
     const struct resident_reachability *self = r->reachability;
-    const struct resident_port *last =
-        &self->port[self->n_ports > 0 ? self->n_ports - 1 : 0];
+    const struct resident_port *relay = ovnha_ports_relay(r->reachability);
 
-    if (self->n_ports == 0 || !last->is_relay ||
-        (!last->was_used &&
-         (last->verdict.is_spare || last->verdict.fault != OVNHA_FAULT_DIAGNOSED))) {
+    if (!relay || (!relay->was_used && (relay->verdict.is_spare ||
+                                        relay->verdict.fault != OVNHA_FAULT_DIAGNOSED))) {
         return false;
     }
     for (size_t i = 0; i < self->n_ports; i++) {
-        if (last->verdict.is_confirmed && self->port[i].verdict.is_confirmed &&
+        if (relay->verdict.is_confirmed && self->port[i].verdict.is_confirmed &&
             self->port[i].verdict.fault == OVNHA_FAULT_PATH) {
             return false;
         }

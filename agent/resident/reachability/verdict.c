@@ -29,6 +29,9 @@
 /* A failing port's sessions are listed for each judgement. */
 #define JUDGE_MS 400
 
+/* Otherwise they are listed rarely, because that takes the kernel some milliseconds. */
+#define CALM_MS 5000
+
 /* A gate that holds replies for longer is waiting for a replica. */
 #define HELD_MS 1000
 
@@ -172,6 +175,44 @@ static bool has_failing_port(const struct resident *r, bool with_spare)
     return false;
 }
 
+void ovnha_verdict_check_clients(const struct resident *r, struct resident_port *port)
+{
+    struct resident_client_watch *watch = &port->verdict.watch;
+
+    if (watch->arrivals) {
+        watch->seen = ovnha_arrivals_check(watch->arrivals);
+        watch->arrived_at = watch->seen.has_new ? ovnha_now() : watch->arrived_at;
+        watch->due = ovnha_deadline_after(ovnha_now(), CALM_MS);
+        ovnha_port_note_use(r, port, watch->seen.has_any);
+    }
+}
+
+static void stop_watch(struct resident_client_watch *watch)
+{
+    ovnha_arrivals_close(watch->arrivals);
+    watch->arrivals = NULL;
+}
+
+/* A port is watched until its first client, and while any port fails. */
+static void run_watch(const struct resident *r, struct resident_port *port)
+{
+    struct resident_client_watch *watch = &port->verdict.watch;
+    const bool awaits_client = port->verdict.is_in_doubt && !watch->seen.has_new;
+
+    if (port->was_used && !awaits_client && !has_failing_port(r, true)) {
+        stop_watch(watch);
+        return;
+    }
+    if (!watch->arrivals) {
+        watch->arrivals = ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip,
+                                              port->number, ovnha_port_is_tls(port));
+    }
+    if ((awaits_client && !is_harmless(&port->verdict)) || has_failing_port(r, false) ||
+        ovnha_deadline_passed(watch->due, ovnha_now())) {
+        ovnha_verdict_check_clients(r, port);
+    }
+}
+
 /* A new client refutes the failures until they end, or until this node's own attempts
  * begin to fail.  A busy server has to serve one again and again. */
 static void add_clients(const struct resident *r, struct resident_port *port,
@@ -184,15 +225,13 @@ static void add_clients(const struct resident *r, struct resident_port *port,
     if (is_in_doubt != verdict->is_in_doubt ||
         (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED) ||
         (facts->is_busy && verdict->watch.seen.has_new)) {
-        ovnha_watch_restart(r, port);
+        ovnha_verdict_check_clients(r, port);
+        stop_watch(&verdict->watch);
+        verdict->watch.seen = (struct ovnha_clients_seen){.has_new = false};
     }
     verdict->is_in_doubt = is_in_doubt;
     verdict->own = own;
-    const bool awaits_client = is_in_doubt && !verdict->watch.seen.has_new;
-
-    ovnha_watch_run(r, port, awaits_client || has_failing_port(r, true),
-                    (awaits_client && !is_harmless(verdict)) ||
-                        has_failing_port(r, false));
+    run_watch(r, port);
     facts->has_new_client = verdict->watch.seen.has_new;
     facts->is_starved =
         ovnha_resident_lasts(&verdict->busy_since, facts->is_busy && !is_held(r, port),
@@ -388,7 +427,7 @@ bool ovnha_reachability_is_unused(const struct resident *r, uint16_t number)
 
 void ovnha_verdict_reset(struct resident_port *port)
 {
-    ovnha_watch_stop(&port->verdict.watch);
+    stop_watch(&port->verdict.watch);
     port->verdict = (struct resident_verdict){.state = OVNHA_PORT_UNKNOWN};
 }
 
@@ -416,7 +455,7 @@ json_t *ovnha_reachability_describe_spare(const struct resident *r)
     for (size_t k = 0; k < r->reachability->n_ports; k++) {
         const struct resident_port *port = &r->reachability->port[k];
 
-        if (port->verdict.is_confirmed && port->verdict.is_spare &&
+        if (is_harmless(&port->verdict) &&
             !ovnha_deadline_passed(port->verdict.failed_since + RESIDENT_WARN_MS,
                                    ovnha_now())) {
             return json_sprintf("%s: %s", port->method, port->verdict.cause.text);

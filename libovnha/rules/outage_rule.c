@@ -20,25 +20,19 @@ bool ovnha_port_is_spare(const struct ovnha_outage_facts *facts, size_t i)
 static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *facts,
                                             const struct ovnha_port_use *port)
 {
-    switch (port->fault) {
-    case OVNHA_FAULT_NONE:
-        return OVNHA_NO_OUTAGE;
-    case OVNHA_FAULT_ADDRESS:
-        return OVNHA_STAY_ADDRESS;
-    case OVNHA_FAULT_LOAD:
-        return OVNHA_STAY_LOAD;
-    case OVNHA_FAULT_TLS:
-        return OVNHA_STAY_TLS;
-    case OVNHA_FAULT_ROWS:
-        return OVNHA_STAY_ROWS;
-    case OVNHA_FAULT_PATH:
-    case OVNHA_FAULT_DIAGNOSED:
-        break;
-    }
+    static const enum ovnha_outage_verdict verdicts[] = {
+        [OVNHA_FAULT_NONE] = OVNHA_NO_OUTAGE,
+        [OVNHA_FAULT_PATH] = OVNHA_MAY_MOVE,
+        [OVNHA_FAULT_DIAGNOSED] = OVNHA_MAY_MOVE,
+        [OVNHA_FAULT_TLS] = OVNHA_STAY_TLS,
+        [OVNHA_FAULT_LOAD] = OVNHA_STAY_LOAD,
+        [OVNHA_FAULT_ADDRESS] = OVNHA_STAY_ADDRESS,
+        [OVNHA_FAULT_ROWS] = OVNHA_STAY_ROWS};
+
     return port->fault == OVNHA_FAULT_PATH &&
                    (port->is_unproven || (facts->is_new && !facts->was_reached))
                ? OVNHA_STAY_NEW
-               : OVNHA_MAY_MOVE;
+               : verdicts[port->fault];
 }
 
 /* A move ends every session.  If a port refuses new clients for a reason that the next

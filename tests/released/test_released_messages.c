@@ -140,7 +140,7 @@ static void check_reach(size_t p, const json_t *reach)
     const char *error;
 
     assert_int_equal(ovnha_reports_witness(r, p, &port, &witness, &error), entry != NULL);
-    assert_text(entry ? ovnha_reach_name(witness.reach) : "", entry, "reach");
+    assert_text(entry ? ovnha_reach_names[witness.reach] : "", entry, "reach");
     assert_number(ovnha_reachability_peer_trial(r, p).turn, reach, "turn");
     assert_flag(ovnha_reports_doubts_tls(r, p), reach, "tls-doubt");
 }

@@ -120,8 +120,8 @@ static void collect(struct resident_attempts *attempts)
     }
     (void)ovnha_resident_lasts(&attempts->failing_since,
                                ovnha_attempt_has_failed(attempts->last.attempt), 0);
-    attempts->is_lossy = ovnha_resident_lasts(
-        &attempts->lossy_since, attempts->last.loses_large_packets, REFUTED_MS);
+    (void)ovnha_resident_lasts(&attempts->lossy_since, attempts->last.loses_large_packets,
+                               0);
 }
 
 static void set_reach(struct resident *r, struct resident_port *port,
@@ -236,7 +236,8 @@ json_t *ovnha_reachability_describe_loss(const struct resident *r)
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
         const struct resident_port *port = &r->reachability->port[i];
 
-        if (port->attempts.is_lossy) {
+        if (port->attempts.lossy_since &&
+            ovnha_deadline_passed(port->attempts.lossy_since + REFUTED_MS, ovnha_now())) {
             return json_sprintf("%s: large packets are lost, so check the MTU",
                                 port->method);
         }

@@ -69,7 +69,7 @@ static enum ovnha_result save(const struct ovnha_task_call *call)
         const struct resident_port *port = &r->reachability->port[i];
 
         json_object_set_new(ports, port->method,
-                            json_string(ovnha_reach_name(port->reach)));
+                            json_string(ovnha_reach_names[port->reach]));
         json_object_set_new(used, port->method, json_boolean(port->was_used));
     }
     json_t *file = json_pack("{s:i,s:o,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports",

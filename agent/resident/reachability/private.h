@@ -27,7 +27,6 @@ struct resident_attempts {
     ovnha_msec failing_since; /* or 0 */
     ovnha_msec refuted_since; /* the active node reports the port as served; or 0 */
     ovnha_msec lossy_since;   /* only small messages are answered; or 0 */
-    bool is_lossy;            /* that has lasted */
 };
 
 /* What the active node has seen of a port's real clients. */
@@ -148,9 +147,8 @@ void ovnha_verdict_reset(struct resident_port *port);
 void ovnha_search_update(struct resident *r);
 
 /* reports.c */
-const char *ovnha_reach_name(enum ovnha_reach reach);
+extern const char *const ovnha_reach_names[], *const ovnha_port_state_names[];
 enum ovnha_reach ovnha_reach_parse(const json_t *name);
-const char *ovnha_port_state_name(enum ovnha_port_state state);
 struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,
                                                const struct resident_port *port);
 /* Returns false unless peer `p` is trying the port.  *error is "" after a success. */
@@ -161,11 +159,10 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
 struct ovnha_relay_port ovnha_reports_relay(const struct resident *r);
 void ovnha_reports_compare_relays(struct resident *r);
 /* Whether the relay of peer `p` is current, whether its servers may hold an expired
- * certificate, and whether its version obeys ovnha_reachability_release(). */
+ * certificate, and whether it is active without the virtual IP. */
 bool ovnha_reports_has_relay(const struct resident *r, size_t p);
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
-bool ovnha_reports_lack_address(const struct resident *r); /* on the active node */
-bool ovnha_reports_can_release(const struct resident *r, size_t p);
+bool ovnha_reports_lacks_address(const struct resident *r, size_t p);
 /* Whether the peer that was tried first in this outage served the port. */
 bool ovnha_reports_was_served_first(const struct resident *r,
                                     const struct resident_port *port);

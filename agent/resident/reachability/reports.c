@@ -22,14 +22,15 @@ static const char *const attempt_names[N_NAMES] = {[OVNHA_ATTEMPT_NONE] = "none"
                                                    [OVNHA_ATTEMPT_FAILED] = "failed",
                                                    [OVNHA_ATTEMPT_TLS_FAILED] =
                                                        "tls-failed"};
-static const char *const reach_names[N_NAMES] = {[OVNHA_REACH_NEVER] = "never",
-                                                 [OVNHA_REACH_LOCAL] = "local",
-                                                 [OVNHA_REACH_REMOTE] = "remote",
-                                                 [OVNHA_REACH_LOST] = "lost"};
-static const char *const state_names[N_NAMES] = {[OVNHA_PORT_UNKNOWN] = "unknown",
-                                                 [OVNHA_PORT_SERVED] = "served",
-                                                 [OVNHA_PORT_BUSY] = "busy",
-                                                 [OVNHA_PORT_NOT_SERVED] = "not-served"};
+const char *const ovnha_reach_names[N_NAMES] = {[OVNHA_REACH_NEVER] = "never",
+                                                [OVNHA_REACH_LOCAL] = "local",
+                                                [OVNHA_REACH_REMOTE] = "remote",
+                                                [OVNHA_REACH_LOST] = "lost"};
+const char *const ovnha_port_state_names[N_NAMES] = {[OVNHA_PORT_UNKNOWN] = "unknown",
+                                                     [OVNHA_PORT_SERVED] = "served",
+                                                     [OVNHA_PORT_BUSY] = "busy",
+                                                     [OVNHA_PORT_NOT_SERVED] =
+                                                         "not-served"};
 
 /* An unknown name gives the first value, which claims nothing. */
 static int parse(const char *const names[N_NAMES], const json_t *name)
@@ -42,19 +43,9 @@ static int parse(const char *const names[N_NAMES], const json_t *name)
     return 0;
 }
 
-const char *ovnha_reach_name(enum ovnha_reach reach)
-{
-    return reach_names[reach];
-}
-
 enum ovnha_reach ovnha_reach_parse(const json_t *name)
 {
-    return (enum ovnha_reach)parse(reach_names, name);
-}
-
-const char *ovnha_port_state_name(enum ovnha_port_state state)
-{
-    return state_names[state];
+    return (enum ovnha_reach)parse(ovnha_reach_names, name);
 }
 
 static const char *own_relay_state(const struct resident *r)
@@ -70,13 +61,14 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
     for (size_t i = 0; i < self->n_ports; i++) {
         const struct resident_port *port = &self->port[i];
 
-        json_object_set_new(ports, port->method,
-                            json_pack("{s:s,s:s,s:s,s:o*,s:b,s:b}", "attempt",
-                                      attempt_names[ovnha_port_evidence(port)], "reach",
-                                      reach_names[port->reach], "state",
-                                      state_names[ovnha_port_public_state(port)], "error",
-                                      json_string(port->attempts.last.err.text), "used",
-                                      port->was_used, "failed", port->has_failed_trial));
+        json_object_set_new(
+            ports, port->method,
+            json_pack("{s:s,s:s,s:s,s:o*,s:b,s:b}", "attempt",
+                      attempt_names[ovnha_port_evidence(port)], "reach",
+                      ovnha_reach_names[port->reach], "state",
+                      ovnha_port_state_names[ovnha_port_public_state(port)], "error",
+                      json_string(port->attempts.last.err.text), "used", port->was_used,
+                      "failed", port->has_failed_trial));
     }
     return json_pack("{s:s,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation",
                      self->generation, "turn", (json_int_t)self->search.trial.turn,
@@ -115,6 +107,12 @@ static json_t *fresh_report(const struct resident *r, size_t p)
     return report->json;
 }
 
+/* The index of a peer that is in the table. */
+static size_t index_of(const struct resident *r, const struct resident_peer *peer)
+{
+    return (size_t)(peer - ovnha_peers_at(r, 0));
+}
+
 static const json_t *find_port(const struct resident *r, size_t p,
                                const struct resident_port *port)
 {
@@ -137,15 +135,13 @@ struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
 
 static enum ovnha_relay_state relay_state(const struct resident *r, const char *node)
 {
-    const char *name =
-        strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+    const char *own = strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
 
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
-            name = ovnha_json_string_or_empty(fresh_report(r, p), "relay-state");
-        }
-    }
-    return ovnha_relay_state_parse(name);
+    return ovnha_relay_state_parse(
+        peer ? ovnha_json_string_or_empty(fresh_report(r, index_of(r, peer)),
+                                          "relay-state")
+             : own);
 }
 
 bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node)
@@ -227,20 +223,9 @@ bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
     return json_is_true(json_object_get(fresh_report(r, p), "tls-doubt"));
 }
 
-bool ovnha_reports_lack_address(const struct resident *r)
+bool ovnha_reports_lacks_address(const struct resident *r, size_t p)
 {
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (json_is_true(json_object_get(fresh_report(r, p), "no-address"))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Both came with version 1.0.0. */
-bool ovnha_reports_can_release(const struct resident *r, size_t p)
-{
-    return json_object_get(fresh_report(r, p), "tls-doubt") != NULL;
+    return json_is_true(json_object_get(fresh_report(r, p), "no-address"));
 }
 
 static bool is_current(const struct resident *r, size_t p)
@@ -275,6 +260,26 @@ bool ovnha_reports_was_served_first(const struct resident *r,
 bool ovnha_reachability_is_withheld(const struct resident *r, size_t p)
 {
     return json_is_true(json_object_get(r->reachability->report[p].json, "eligible"));
+}
+
+bool ovnha_reachability_has_given_way(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && ovnha_reachability_peer_trial(r, index_of(r, peer)).turn > 0;
+}
+
+/* The release and "tls-doubt" both came with version 1.0.0. */
+bool ovnha_reachability_can_release(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    if (!peer) {
+        return strcmp(node, ovnha_instance_node(r)) == 0 &&
+               ovnha_decision(r)->is_withheld;
+    }
+    return !peer->offered && ovnha_reachability_is_withheld(r, index_of(r, peer)) &&
+           json_object_get(fresh_report(r, index_of(r, peer)), "tls-doubt");
 }
 
 struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,
@@ -330,12 +335,12 @@ enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r)
 enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                                           const struct resident_port *port)
 {
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (strcmp(ovnha_peers_at(r, p)->state.node, ovnha_sync_record(r)->active) == 0 &&
-            is_current(r, p)) {
-            return (enum ovnha_port_state)parse(
-                state_names, json_object_get(find_port(r, p, port), "state"));
-        }
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    if (!active || !is_current(r, index_of(r, active))) {
+        return ovnha_port_public_state(port);
     }
-    return ovnha_port_public_state(port);
+    return (enum ovnha_port_state)parse(
+        ovnha_port_state_names,
+        json_object_get(find_port(r, index_of(r, active), port), "state"));
 }

@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "agent/resident/peers.h"
 #include "agent/resident/view.h"
@@ -11,44 +10,6 @@
 static bool is_active(const struct resident *r)
 {
     return ovnha_resident_may_acknowledge(r) && !ovnha_decision(r)->has_given_way;
-}
-
-static uint32_t last_turn(const struct resident *r)
-{
-    uint32_t last = 0;
-
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const uint32_t turn = ovnha_reachability_peer_trial(r, p).turn;
-
-        last = turn > last ? turn : last;
-    }
-    return last;
-}
-
-static uint32_t failed_by_active(const struct resident *r)
-{
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (ovnha_peers_at(r, p) == ovnha_resident_serving_peer(r)) {
-            return ovnha_reachability_peer_trial(r, p).n_failed;
-        }
-    }
-    return 0;
-}
-
-/* A node that fails a port which the first one served is worse for those clients, however
- * many other ports it serves. */
-static uint32_t count_failing(const struct resident *r)
-{
-    uint32_t n = 0;
-
-    for (size_t i = 0; i < r->reachability->n_ports; i++) {
-        const struct resident_port *port = &r->reachability->port[i];
-
-        if (ovnha_reports_state(r, port) == OVNHA_PORT_NOT_SERVED) {
-            n += ovnha_reports_was_served_first(r, port) ? RESIDENT_PORTS_MAX + 1 : 1;
-        }
-    }
-    return n;
 }
 
 static void note_failures(struct resident_reachability *self)
@@ -72,20 +33,31 @@ void ovnha_search_update(struct resident *r)
     struct resident_reachability *self = r->reachability;
     struct ovnha_search_facts facts = {
         .is_active = is_active(r),
-        .n_failing = count_failing(r),
         .may_move = self->outage == OVNHA_MAY_MOVE &&
                     r->context->params.move_if_not_served && !ovnha_view_is_unmanaged(r),
-        .has_active = self->generation[0] != '\0',
-        .last_turn = last_turn(r),
-        .n_failed = failed_by_active(r)};
+        .has_active = self->generation[0] != '\0'};
 
-    for (size_t i = 0; i < self->n_ports; i++) {
-        facts.has_active =
-            facts.has_active && ovnha_reports_state(r, &self->port[i]) != OVNHA_PORT_BUSY;
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct ovnha_trial trial = ovnha_reachability_peer_trial(r, p);
+
+        facts.last_turn = trial.turn > facts.last_turn ? trial.turn : facts.last_turn;
+        if (ovnha_peers_at(r, p) == ovnha_resident_serving_peer(r)) {
+            facts.n_failed = trial.n_failed;
+        }
+        /* Pacemaker may need this node's score to recover the virtual IP. */
+        self->search.is_released |= ovnha_reports_lacks_address(r, p);
     }
-    /* Pacemaker may need this node's score to recover the virtual IP. */
-    if (ovnha_reports_lack_address(r)) {
-        self->search.is_released = true;
+    for (size_t i = 0; i < self->n_ports; i++) {
+        const struct resident_port *port = &self->port[i];
+        const enum ovnha_port_state state = ovnha_reports_state(r, port);
+
+        facts.has_active = facts.has_active && state != OVNHA_PORT_BUSY;
+        /* A node that fails a port which the first one served is worse for those clients,
+         * however many other ports it serves. */
+        if (state == OVNHA_PORT_NOT_SERVED) {
+            facts.n_failing +=
+                ovnha_reports_was_served_first(r, port) ? RESIDENT_PORTS_MAX + 1 : 1;
+        }
     }
     ovnha_search_observe(&self->search, &facts, ovnha_now());
     note_failures(self);
@@ -169,29 +141,6 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
  * Reports.
  */
 
-bool ovnha_reachability_has_given_way(const struct resident *r, const char *node)
-{
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
-            return ovnha_reachability_peer_trial(r, p).turn > 0;
-        }
-    }
-    return false;
-}
-
-bool ovnha_reachability_can_release(const struct resident *r, const char *node)
-{
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const struct resident_peer *peer = ovnha_peers_at(r, p);
-
-        if (strcmp(peer->state.node, node) == 0) {
-            return !peer->offered && ovnha_reachability_is_withheld(r, p) &&
-                   ovnha_reports_can_release(r, p);
-        }
-    }
-    return strcmp(node, ovnha_instance_node(r)) == 0 && ovnha_decision(r)->is_withheld;
-}
-
 json_t *ovnha_reachability_list_withheld(const struct resident *r)
 {
     const struct ovnha_members *in_sync = &ovnha_sync_record(r)->in_sync;
@@ -207,23 +156,26 @@ json_t *ovnha_reachability_list_withheld(const struct resident *r)
 
 const char *ovnha_reachability_reason_to_stay(const struct resident *r)
 {
-    switch (is_active(r) ? r->reachability->outage : OVNHA_NO_OUTAGE) {
-    case OVNHA_NO_OUTAGE:
-        return "";
-    case OVNHA_STAY_LOAD:
-        return "a server or relay is busy or at its limit, and a move would only make all clients load again";
-    case OVNHA_STAY_TLS:
-        return "another node may have the same TLS fault, and then neither clients nor replicas could reconnect";
-    case OVNHA_STAY_ROWS:
-        return "every node has the same Connection and SSL rows: check them with get-connection and get-ssl";
-    case OVNHA_STAY_NEW:
-        return "no other host has reached the port yet, so a move would not help";
-    case OVNHA_STAY_CLIENTS:
-        return "connected clients are served, and might not be able to return after a move";
-    case OVNHA_STAY_ADDRESS:
-        return "the virtual IP is not on this node, which is for Pacemaker to recover";
-    case OVNHA_MAY_MOVE:
-        break;
+    static const char *const reasons[OVNHA_MAY_MOVE] = {
+        [OVNHA_NO_OUTAGE] = "",
+        [OVNHA_STAY_LOAD] =
+            "a server or relay is busy or at its limit, and a move would only make all clients load again",
+        [OVNHA_STAY_TLS] =
+            "another node may have the same TLS fault, and then neither clients nor replicas could reconnect",
+        [OVNHA_STAY_ROWS] =
+            "every node has the same Connection and SSL rows: check them with get-connection and get-ssl",
+        [OVNHA_STAY_NEW] =
+            "no other host has reached the port yet, so a move would not help",
+        [OVNHA_STAY_CLIENTS] =
+            "connected clients are served, and might not be able to return after a move",
+        [OVNHA_STAY_ADDRESS] =
+            "the virtual IP is not on this node, which is for Pacemaker to recover",
+    };
+    const enum ovnha_outage_verdict outage =
+        is_active(r) ? r->reachability->outage : OVNHA_NO_OUTAGE;
+
+    if (outage != OVNHA_MAY_MOVE) {
+        return reasons[outage];
     }
     return !r->context->params.move_if_not_served ? "move_if_not_served is off"
            : ovnha_view_is_unmanaged(r)           ? "the resource is unmanaged"

@@ -492,7 +492,7 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
                      worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
                      worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED,
                      "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS, "state",
-                     ovnha_port_state_name(reported_state(worst)), "address",
+                     ovnha_port_state_names[reported_state(worst)], "address",
                      worst->method, "error",
                      is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
 }

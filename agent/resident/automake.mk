@@ -87,7 +87,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
-	agent/resident/reachability/ports.c \
 	agent/resident/reachability/private.h \
 	agent/resident/reachability/reachability.c \
 	agent/resident/reachability/reports.c \

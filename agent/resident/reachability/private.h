@@ -125,13 +125,10 @@ static inline struct resident_port *ovnha_ports_relay(struct resident_reachabili
                : NULL;
 }
 
-/* ports.c */
-void ovnha_ports_save(struct resident *r);
+/* reachability.c */
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay);
-void ovnha_port_set_protocol(const struct resident *r, struct resident_port *port,
-                             enum ovnha_protocol protocol);
 bool ovnha_port_is_tls(const struct resident_port *port);
 
 /* attempts.c */

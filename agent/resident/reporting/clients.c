@@ -109,35 +109,30 @@ static void add_dropped(struct resident *r, json_t *list)
 
 static void tell_clients(struct resident *r)
 {
+    struct resident_clients *clients = &r->reporting->clients;
     const uint64_t accepted = ovnha_client_accepted();
-    /* A client that has disconnected since may stay on the list. */
-    const bool nobody_came = r->reporting->clients.told && accepted &&
-                             accepted == r->reporting->clients.accepted;
-    json_t *list =
-        nobody_came ? json_incref(r->reporting->clients.told) : list_clients(r);
-
-    if (!nobody_came) {
-        add_dropped(r, list);
-    }
-    const bool is_same =
-        r->reporting->clients.told && json_equal(list, r->reporting->clients.told);
+    /* If nobody came, a client that has disconnected since may stay on the list. */
+    bool is_same = clients->told && accepted && accepted == clients->accepted;
     struct ovnha_err err;
 
-    r->reporting->clients.listed_at = ovnha_now();
+    if (!is_same) {
+        json_t *list = list_clients(r);
+
+        add_dropped(r, list);
+        is_same = json_equal(list, clients->told);
+        json_decref(clients->told);
+        clients->told = list;
+    }
+    clients->listed_at = ovnha_now();
     /* While many come, the kernel may have counted one that it does not list yet: a list
      * holds when it came out the same twice. */
-    r->reporting->clients.accepted = is_same ? accepted : 0;
+    clients->accepted = is_same ? accepted : 0;
     if (is_same) {
-        json_decref(list);
         /* Corosync may have been too busy for the last one. */
-        if (r->cluster->ops->group_dispatch(r->reporting->clients.group) != OVNHA_OK) {
-            forget_told(&r->reporting->clients);
+        if (r->cluster->ops->group_dispatch(clients->group) != OVNHA_OK) {
+            forget_told(clients);
         }
-        return;
-    }
-    json_decref(r->reporting->clients.told);
-    r->reporting->clients.told = list;
-    if (ovnha_reporting_send_clients(r, &err) != OVNHA_OK) {
+    } else if (ovnha_reporting_send_clients(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s",
                err.text);
     }

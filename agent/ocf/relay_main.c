@@ -14,7 +14,6 @@
 #include "agent/host/checks/program_check.h"
 #include "agent/host/listeners/relay_feeder.h"
 #include "agent/host/listeners/relay_mute.h"
-#include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/relay_watcher.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"

@@ -34,8 +34,6 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/relay_mute.h \
 	agent/host/listeners/relay_ports.c \
 	agent/host/listeners/relay_ports.h \
-	agent/host/listeners/relay_progress.c \
-	agent/host/listeners/relay_progress.h \
 	agent/host/listeners/relay_watcher.c \
 	agent/host/listeners/relay_watcher.h \
 	agent/host/listeners/replica_listeners.c \

@@ -264,16 +264,26 @@ bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
     return is_running;
 }
 
-static enum ovnha_result check_gate(const struct ovnha_context *context,
-                                    const struct ovnha_facts *facts, size_t i,
-                                    bool *up_to_date, ovnha_msec deadline,
-                                    struct ovnha_err *err)
+enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
+                                          const struct ovnha_facts *facts, size_t i,
+                                          bool *up_to_date, ovnha_msec deadline,
+                                          struct ovnha_err *err)
 {
+    struct ovnha_gate_remotes remotes;
     struct ovnha_gate_config config;
-    enum ovnha_result result = ovnha_gate_config_read(
-        context, facts, i, ovnha_replica_port_address(&facts->server[i]), &config,
-        deadline, err);
+    enum ovnha_result result =
+        ovnha_gate_remotes_read(context, i, &remotes, deadline, err);
+    const bool is_bypassed = json_array_size(remotes.bypassing) > 0;
 
+    json_decref(remotes.bypassing);
+    *up_to_date = false;
+    if (result != OVNHA_OK || !remotes.has_clients || is_bypassed ||
+        !ovnha_socket_is_bound(context->paths.private_socket[i])) {
+        return result;
+    }
+    result = ovnha_gate_config_read(context, facts, i,
+                                    ovnha_replica_port_address(&facts->server[i]),
+                                    &config, deadline, err);
     if (result == OVNHA_OK && config.ports &&
         ovnha_gate_config_is_running(context, i, &config)) {
         const struct ovnha_listener_db db =
@@ -284,24 +294,5 @@ static enum ovnha_result check_gate(const struct ovnha_context *context,
         json_decref(db.rows);
     }
     ovnha_gate_config_clear(&config);
-    return result;
-}
-
-enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
-                                          const struct ovnha_facts *facts, size_t i,
-                                          bool *up_to_date, ovnha_msec deadline,
-                                          struct ovnha_err *err)
-{
-    struct ovnha_gate_remotes remotes;
-    enum ovnha_result result =
-        ovnha_gate_remotes_read(context, i, &remotes, deadline, err);
-
-    *up_to_date = false;
-    if (result == OVNHA_OK && remotes.has_clients &&
-        ovnha_socket_is_bound(context->paths.private_socket[i]) &&
-        !json_array_size(remotes.bypassing)) {
-        result = check_gate(context, facts, i, up_to_date, deadline, err);
-    }
-    json_decref(remotes.bypassing);
     return result;
 }

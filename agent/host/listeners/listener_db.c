@@ -136,24 +136,6 @@ enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
                    : ovnha_fail_errno(err, errno, "cannot write %s", path);
 }
 
-static json_t *select_listeners(void)
-{
-    return json_pack("[{s:s,s:s,s:[],s:[s,s,s,s]}]", "op", "select", "table",
-                     "Connection", "where", "columns", "target", "inactivity_probe",
-                     "role", "read_only");
-}
-
-static bool has_listeners(const struct ovnha_listener_db *db, json_t *results)
-{
-    const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
-    bool matches = json_array_size(rows) == json_array_size(db->rows);
-
-    for (size_t i = 0; matches && i < json_array_size(db->rows); i++) {
-        matches = ovnha_json_contains(rows, json_array_get(db->rows, i));
-    }
-    return matches;
-}
-
 static json_t *replace_listeners(const struct ovnha_listener_db *db)
 {
     json_t *operations =
@@ -179,11 +161,19 @@ enum ovnha_result ovnha_listener_db_check(const struct ovnha_listener_db *db,
                                           const char *server, bool *up_to_date,
                                           ovnha_msec deadline, struct ovnha_err *err)
 {
+    json_t *query =
+        json_pack("[{s:s,s:s,s:[],s:[s,s,s,s]}]", "op", "select", "table", "Connection",
+                  "where", "columns", "target", "inactivity_probe", "role", "read_only");
     json_t *results;
     const enum ovnha_result result =
-        ovnha_ask_database(server, db->name, select_listeners(), &results, deadline, err);
+        ovnha_ask_database(server, db->name, query, &results, deadline, err);
+    const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
 
-    *up_to_date = result == OVNHA_OK && has_listeners(db, results);
+    *up_to_date =
+        result == OVNHA_OK && json_array_size(rows) == json_array_size(db->rows);
+    for (size_t i = 0; *up_to_date && i < json_array_size(db->rows); i++) {
+        *up_to_date = ovnha_json_contains(rows, json_array_get(db->rows, i));
+    }
     json_decref(results);
     return result;
 }

@@ -33,27 +33,21 @@ static enum ovnha_result change_remote(const struct ovnha_context *context, size
                : result;
 }
 
-/* ovn-ctl gives the run directory to root whenever it starts another daemon as root. */
-static enum ovnha_result give_directory(const struct ovnha_context *context, size_t i,
-                                        struct ovnha_err *err)
-{
-    struct ovnha_server_user user;
-    const enum ovnha_result result = ovnha_listener_db_user(context, i, &user, err);
-
-    return result == OVNHA_OK
-               ? ovnha_server_files_give_directory(&user, context->params.ovn_rundir, err)
-               : result;
-}
-
 /* The server still has the remote if only the socket's file was deleted. */
 static enum ovnha_result open_socket(const struct ovnha_context *context, size_t i,
                                      const char *socket, ovnha_msec deadline,
                                      struct ovnha_err *err)
 {
     char remote[OVNHA_PATH_SIZE + 1];
-    enum ovnha_result result = give_directory(context, i, err);
+    struct ovnha_server_user user;
+    enum ovnha_result result = ovnha_listener_db_user(context, i, &user, err);
 
     snprintf(remote, sizeof remote, "p%s", socket);
+    /* ovn-ctl gives the directory to root whenever it starts another daemon as root. */
+    if (result == OVNHA_OK) {
+        result =
+            ovnha_server_files_give_directory(&user, context->params.ovn_rundir, err);
+    }
     if (result == OVNHA_OK) {
         result = change_remote(context, i, "ovsdb-server/remove-remote", remote, deadline,
                                err);

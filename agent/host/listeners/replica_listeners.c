@@ -40,27 +40,33 @@ json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
     return methods;
 }
 
-static json_t *list_rows(const struct ovnha_context *context,
-                         const struct ovnha_facts *facts, size_t i, const char *first)
+/* The caller releases `rows`. */
+static struct ovnha_listener_db describe(const struct ovnha_context *context,
+                                         const struct ovnha_facts *facts, size_t i,
+                                         const char *first)
 {
     const int probe_ms = facts->settings.replica_probe_ms;
+    const struct ovnha_listener_db db = {.name = OVNHA_REPLICA_LISTENERS_DB,
+                                         .rows = json_array()};
     char socket[OVNHA_PATH_SIZE];
 
     if (ovnha_params_is_synchronous(&context->params, i)) {
         ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
-        return json_pack("[o]", ovnha_listener_db_row(json_sprintf("punix:%s", socket),
-                                                      probe_ms, ROLE, true));
+        json_array_append_new(db.rows,
+                              ovnha_listener_db_row(json_sprintf("punix:%s", socket),
+                                                    probe_ms, ROLE, true));
+        return db;
     }
     json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
-    json_t *rows = json_array();
 
     for (size_t k = 0; k < json_array_size(methods); k++) {
         json_t *target = distinct_target(json_string_value(json_array_get(methods, k)));
 
-        json_array_append_new(rows, ovnha_listener_db_row(target, probe_ms, ROLE, true));
+        json_array_append_new(db.rows,
+                              ovnha_listener_db_row(target, probe_ms, ROLE, true));
     }
     json_decref(methods);
-    return rows;
+    return db;
 }
 
 /* Finds the server's user, and creates the directory of the socket if there is one. */
@@ -72,15 +78,6 @@ static enum ovnha_result prepare(const struct ovnha_context *context, size_t i,
     return result == OVNHA_OK && ovnha_params_is_synchronous(&context->params, i)
                ? ovnha_gate_make_directory(context, i, user, err)
                : result;
-}
-
-/* The caller releases `rows`. */
-static struct ovnha_listener_db describe(const struct ovnha_context *context,
-                                         const struct ovnha_facts *facts, size_t i,
-                                         const char *first)
-{
-    return (struct ovnha_listener_db){.name = OVNHA_REPLICA_LISTENERS_DB,
-                                      .rows = list_rows(context, facts, i, first)};
 }
 
 /* A symbolic link holds the first method, so that one system call reads it. */

@@ -81,4 +81,12 @@ void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid);
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* For a relay without a database: whether it, or its feeder, is connected to the source,
+ * or was so at a monitor in the last OVNHA_RELAY_NEW_S.  That lasts only while data
+ * arrives, with pauses of up to OVNHA_BUSY_MAX_MS for a source to compose its reply. */
+bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid);
+
+/* Removes what the monitors remember about its progress, in files beside its pidfile. */
+void ovnha_relay_forget_progress(const struct ovnha_relay *relay);
+
 #endif

@@ -112,29 +112,23 @@ static bool successor_needs_relay(const struct resident *r)
     return true;
 }
 
-static bool has_tls_failure(const struct resident *r)
-{
-    for (size_t i = 0; i < r->reachability->n_ports; i++) {
-        if (r->reachability->port[i].verdict.has_tls_failure) {
-            return true;
-        }
-    }
-    return false;
-}
-
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
 {
-    const unsigned trial = ovnha_impediment_if(
-        ovnha_reachability_peer_trial(r, p).n_failed > 0, OVNHA_WAS_TRIED);
+    unsigned found = ovnha_impediment_if(ovnha_reachability_peer_trial(r, p).n_failed > 0,
+                                         OVNHA_WAS_TRIED);
 
     if (!is_active(r)) {
-        return trial;
+        return found;
     }
-    return trial |
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        if (r->reachability->port[i].verdict.has_tls_failure &&
+            ovnha_reports_doubts_tls(r, p)) {
+            found |= OVNHA_DOUBTS_TLS;
+        }
+    }
+    return found |
            ovnha_impediment_if(successor_needs_relay(r) && !ovnha_reports_has_relay(r, p),
-                               OVNHA_LACKS_RELAY) |
-           ovnha_impediment_if(has_tls_failure(r) && ovnha_reports_doubts_tls(r, p),
-                               OVNHA_DOUBTS_TLS);
+                               OVNHA_LACKS_RELAY);
 }
 
 /*

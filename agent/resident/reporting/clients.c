@@ -276,21 +276,6 @@ static bool is_crowded(const struct resident *r, uint16_t port)
     return false;
 }
 
-static void put_prompt_clients_first(struct resident *r)
-{
-    struct resident_clients *clients = &r->reporting->clients;
-
-    clients->n_prompt = 0;
-    for (size_t k = 0; k < clients->n_heard; k++) {
-        const struct ovnha_client client = clients->heard[k];
-
-        if (!is_crowded(r, client.server_port)) {
-            clients->heard[k] = clients->heard[clients->n_prompt];
-            clients->heard[clients->n_prompt++] = client;
-        }
-    }
-}
-
 static void pass_on_relay_clients(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
@@ -310,13 +295,22 @@ static void pass_on_relay_clients(struct resident *r)
 
 static void begin_waking(struct resident *r)
 {
+    struct resident_clients *clients = &r->reporting->clients;
+
     pass_on_relay_clients(r);
     qb_log(LOG_NOTICE, "notifying %zu client%s that the virtual IP %s has moved",
-           r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
-           address_of(r));
-    r->reporting->clients.step = 1;
-    put_prompt_clients_first(r);
-    ovnha_loop_timer_set(r->reporting->clients.timer, WAKE_STEP_MS);
+           clients->n_heard, clients->n_heard == 1 ? "" : "s", address_of(r));
+    clients->step = 1;
+    clients->n_prompt = 0;
+    for (size_t k = 0; k < clients->n_heard; k++) {
+        const struct ovnha_client client = clients->heard[k];
+
+        if (!is_crowded(r, client.server_port)) {
+            clients->heard[k] = clients->heard[clients->n_prompt];
+            clients->heard[clients->n_prompt++] = client;
+        }
+    }
+    ovnha_loop_timer_set(clients->timer, WAKE_STEP_MS);
 }
 
 /*

@@ -22,8 +22,6 @@ agent_libhelper_a_SOURCES += \
 	agent/proxy/requests.h \
 	agent/proxy/server.c \
 	agent/proxy/server.h \
-	agent/proxy/session.c \
-	agent/proxy/session.h \
 	agent/proxy/subscription.c \
 	agent/proxy/subscription.h \
 	agent/proxy/watchdog.c \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Listens on the cluster proxy's socket, and starts a session for each connection. */
+/* Listens on the cluster proxy's socket, and serves each connection in a session. */
 #include "server.h"
 
 #include <errno.h>
@@ -22,12 +22,17 @@
 #include "agent/base/log.h"
 #include "control.h"
 #include "libovnha/base/subprocess.h"
-#include "session.h"
+#include "requests.h"
+#include "subscription.h"
 #include "watchdog.h"
 #include "wire.h"
 
 /* A daemon needs four, and a few more for a moment. */
 #define SESSIONS_MAX 64
+
+/* The client has given up long before.  Its timeouts are the ones that matter. */
+#define REQUEST_LIMIT_MS (OVNHA_PROXY_LOOKUP_MAX_MS + 10000)
+#define REPLY_MS         5000
 
 #define REAP_MS  1000
 #define RETRY_MS 100
@@ -96,6 +101,45 @@ enum ovnha_result ovnha_proxy_listen(const struct ovnha_context *context, int *f
     return result == OVNHA_OK ? open_socket(context, fd, err) : result;
 }
 
+/* Returns NULL when the connection has ended. */
+static json_t *await_request(struct ovnha_wire *wire)
+{
+    enum ovnha_result result;
+    json_t *request;
+
+    do {
+        ovnha_watchdog_set(OVNHA_WATCHDOG_MS);
+        result = ovnha_wire_receive(
+            wire, &request, ovnha_deadline_after(ovnha_now(), OVNHA_WATCHDOG_RENEW_MS),
+            NULL);
+    } while (result == OVNHA_ERR_TIMEOUT);
+    return request;
+}
+
+/* Returns false if the connection takes no further requests. */
+static bool serve(const struct ovnha_provider *cluster, struct ovnha_wire *wire,
+                  json_t *request)
+{
+    const char *method = ovnha_proxy_method(request, NULL);
+
+    /* A request that waited in the backlog of a hung proxy must not take effect late. */
+    if (ovnha_wire_is_hung_up(wire)) {
+        return false;
+    }
+    if (method && strcmp(method, "track-quorum") == 0) {
+        ovnha_proxy_serve_quorum(cluster, wire);
+        return false;
+    }
+    if (method && strcmp(method, "join-group") == 0) {
+        ovnha_proxy_serve_group(cluster, wire, request);
+        return false;
+    }
+    ovnha_watchdog_set(REQUEST_LIMIT_MS);
+    return ovnha_wire_queue(wire, ovnha_proxy_execute(cluster, request)) &&
+           ovnha_wire_flush(wire, ovnha_deadline_after(ovnha_now(), REPLY_MS), NULL) ==
+               OVNHA_OK;
+}
+
 struct connection {
     const struct ovnha_context *context;
     const struct ovnha_provider_class *ops;
@@ -105,6 +149,9 @@ struct connection {
 static int run_session(int channel, void *aux)
 {
     const struct connection *connection = aux;
+    struct ovnha_provider cluster = {.ops = connection->ops,
+                                     .context = connection->context};
+    struct ovnha_wire wire;
 
     (void)channel;
     (void)signal(SIGCHLD, SIG_DFL);
@@ -113,7 +160,16 @@ static int run_session(int channel, void *aux)
         ovnha_log(LOG_ERR, "cannot create a session's watchdog: %s", strerror(errno));
         return EXIT_FAILURE;
     }
-    ovnha_proxy_session(connection->context, connection->ops, connection->fd);
+    if (ovnha_wire_init(&wire, connection->fd) && cluster.ops->open(&cluster)) {
+        for (bool more = true; more;) {
+            json_t *request = await_request(&wire);
+
+            more = request && serve(&cluster, &wire, request);
+            json_decref(request);
+        }
+        cluster.ops->close(&cluster);
+    }
+    ovnha_wire_close(&wire);
     return EXIT_SUCCESS;
 }
 

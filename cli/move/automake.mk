@@ -33,7 +33,5 @@ cli_ovnha_SOURCES += \
 	cli/move/restart_values.c \
 	cli/move/restart_values.h \
 	cli/move/switchover.c \
-	cli/move/warm_target.c \
-	cli/move/warm_target.h \
 	cli/move/work.c \
 	cli/move/work.h

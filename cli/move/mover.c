@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Moves the role, and leaves no constraint behind. */
 #include "mover.h"
-#include "warm_target.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +21,9 @@
 #define LOOK_MS       400 /* a look costs a tenth of a second of a processor */
 #define LAST_WRITE_MS 10000
 #define NORTHD_MS     5000
+#define LOAD_MS       60000
+#define ASK_MS        5000
+#define REPEAT_MS     250
 #define NORTHD_LOCK   "ovn_northd"
 
 struct move {
@@ -504,6 +506,56 @@ static int move_after_wait(struct ovnha_cli_work *work, struct move m)
     return code;
 }
 
+static const char relay[] = "the relay", score[] = "the promotion score";
+
+/* Returns what is loading, or NULL.  An unguarded instance has no daemon, and an older
+ * daemon refuses the command. */
+static const char *find_loading(const char *resource, const char *node)
+{
+    json_t *json = ovnha_cli_try_ask(resource, "ovnha/prepare", node, ASK_MS);
+    const bool loads = json_is_false(json_object_get(json, "ready"));
+    const bool is_relay = json_is_true(json_object_get(json, "relay"));
+    const bool is_score = json_is_true(json_object_get(json, "score"));
+
+    json_decref(json);
+    return !loads ? NULL : is_relay ? relay : is_score ? score : "ovn-northd";
+}
+
+/* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
+ * promotion, its download would block the clients.  Likewise for a relay that takes over
+ * the chassis, which is then required unless --force is given.  Sets `awaited` to the
+ * name of the last that was loading, or to NULL.  Returns false if the command must end.
+ */
+static bool warm_target(struct ovnha_cli_work *work, const char *resource,
+                        const char *node, const char **awaited)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LOAD_MS);
+
+    *awaited = NULL;
+    for (const char *loading; (loading = find_loading(resource, node));) {
+        *awaited = loading;
+        if (ovnha_deadline_passed(deadline, ovnha_now()) &&
+            (loading != relay || work->cli->force)) {
+            ovnha_cli_tell(work, "%s on %s has not %s within %d s; continuing", loading,
+                           node, loading == score ? "returned" : "loaded",
+                           LOAD_MS / 1000);
+            return true;
+        }
+        ovnha_activity_step("Waiting for %s on %s%s", loading, node,
+                            loading == score ? "" : " to load the databases");
+        if (!ovnha_cli_pause(work, REPEAT_MS)) {
+            if (loading == relay) {
+                ovnha_cli_tell(
+                    work,
+                    "the relay on %s is behind: check its log there, or add --force",
+                    node);
+            }
+            return false;
+        }
+    }
+    return true;
+}
+
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
@@ -515,7 +567,7 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
         refuse_for(work, other);
         return EXIT_CRITICAL;
     }
-    if (!ovnha_cli_warm_target(work, cluster->db->id, to, &awaited)) {
+    if (!warm_target(work, cluster->db->id, to, &awaited)) {
         ovnha_cli_complain(work, "not done: the wait for %s on %s %s", awaited, to,
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;

@@ -10,7 +10,6 @@ cli_libcli_a_SOURCES += \
 	cli/view/cluster.h \
 	cli/view/cluster_bundle.c \
 	cli/view/cluster_cib.c \
-	cli/view/cluster_fencing.c \
 	cli/view/cluster_mon.c \
 	cli/view/cluster_parameters.c \
 	cli/view/cluster_parts.h \
@@ -43,7 +42,6 @@ cli_libcli_a_SOURCES += \
 	cli/view/move_constraint.c \
 	cli/view/move_constraint.h \
 	cli/view/overview.h \
-	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \
 	cli/view/pending.c \
 	cli/view/pending.h \

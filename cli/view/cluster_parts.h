@@ -40,7 +40,4 @@ void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster
 /* All that `crm_mon` says, of the resources that the configuration has; db is known. */
 void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster);
 
-/* Sets failed_fencings of the nodes.  The status has been read. */
-void ovnha_cli_read_fencing(struct ovnha_cli_cluster *cluster);
-
 #endif

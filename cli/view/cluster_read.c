@@ -105,7 +105,6 @@ static void read_chosen(struct ovnha_cli_cluster *cluster)
     ovnha_cli_read_locations(cluster);
     ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
     ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
-    ovnha_cli_read_fencing(cluster);
     ovnha_cli_read_degraded(cluster);
     ovnha_cli_read_parameters(cluster);
     mark_followers(cluster);

@@ -257,7 +257,7 @@ struct ovnha_overview {
 struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *cib);
 
 /* Reads the Connection tables that are still unknown, waiting at most `timeout_ms` for
- * each local server (overview_listeners.c). */
+ * each local server. */
 void ovnha_overview_read_listeners(struct ovnha_overview *overview, int timeout_ms);
 
 /*

@@ -19,8 +19,6 @@ agent_libagent_a_SOURCES += \
 	agent/host/operation/execute_steps.h \
 	agent/host/operation/execute_substeps.c \
 	agent/host/operation/execute_substeps.h \
-	agent/host/operation/forced_promote.c \
-	agent/host/operation/forced_promote.h \
 	agent/host/operation/gather.c \
 	agent/host/operation/gather.h \
 	agent/host/operation/gather_job.c \

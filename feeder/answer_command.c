@@ -2,7 +2,6 @@
 /* Answers a question about the local server, or prepares for one. */
 #include "answer_command.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +12,7 @@
 #include "answer.h"
 #include "gate/log.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/proc.h"
 #include "libovnha/ovsdb/jsonrpc_reply.h"
 
 #define SERVER_TIMEOUT_MS 20000
@@ -35,31 +35,11 @@ static enum ovnha_result check_id(struct jsonrpc_socket *server, const char *exp
     return result;
 }
 
-static bool has_open(pid_t pid, const struct stat *file)
-{
-    char path[32];
-    struct stat one;
-    bool found = false;
-
-    snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
-    DIR *descriptors = opendir(path);
-
-    if (!descriptors) {
-        return false;
-    }
-    for (const struct dirent *entry; !found && (entry = readdir(descriptors));) {
-        found = fstatat(dirfd(descriptors), entry->d_name, &one, 0) == 0 &&
-                one.st_dev == file->st_dev && one.st_ino == file->st_ino;
-    }
-    closedir(descriptors);
-    return found;
-}
-
 /* Returns OVNHA_ERR_CONFLICT if the server may just have compacted the file. */
 static enum ovnha_result check_file(const struct jsonrpc_socket *server,
                                     const struct feeder_file *file, struct ovnha_err *err)
 {
-    if (has_open(server->patience.pid, &file->status)) {
+    if (ovnha_proc_find_fd(server->patience.pid, 0, ovnha_is_inode, &file->status) >= 0) {
         return OVNHA_OK;
     }
     return ovnha_fail(

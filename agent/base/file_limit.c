@@ -7,7 +7,7 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 
-#include "libovnha/base/disk_wait.h"
+#include "libovnha/base/proc.h"
 #include "log.h"
 
 void ovnha_file_limit_raise(pid_t pid)

@@ -19,7 +19,7 @@
 #include "agent/state/bounded_io.h"
 #include "helper_lock.h"
 #include "helper_supervisor.h"
-#include "libovnha/base/disk_wait.h"
+#include "libovnha/base/proc.h"
 #include "log.h"
 #include "memory.h"
 

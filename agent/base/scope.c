@@ -11,7 +11,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "libovnha/base/disk_wait.h"
+#include "libovnha/base/proc.h"
 #include "log.h"
 
 /* systemd needs milliseconds, but postpones the move while Pacemaker is stopping. */

@@ -13,6 +13,7 @@
 #include <ovnha/process_stat.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/proc.h"
 #include "watchdog.h"
 
 /* If only the daemon has died, a monitor has started another one by then. */
@@ -32,19 +33,10 @@ static ino_t pid_namespace(pid_t pid)
 /* The line NSpid ends with a process's ID in its own namespace. */
 static bool is_init(pid_t pid)
 {
-    char path[64], line[256];
-    bool found = false;
+    char ids[256] = "";
 
-    snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
-    FILE *status = fopen(path, "re");
-
-    while (status && !found && fgets(line, sizeof line, status)) {
-        found = strncmp(line, "NSpid:", strlen("NSpid:")) == 0 && strstr(line, "\t1\n");
-    }
-    if (status) {
-        (void)fclose(status);
-    }
-    return found;
+    ovnha_proc_entry(pid, "status", '\n', "NSpid:", ids, sizeof ids);
+    return strstr(ids, "\t1\n") != NULL;
 }
 
 /* Returns a pidfd of PID 1 in the namespace of `pid`, or -1. */

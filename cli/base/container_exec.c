@@ -21,6 +21,8 @@
 
 #include <ovnha/process_handle.h>
 
+#include "libovnha/base/proc.h"
+
 #define NAMESPACES                                                                       \
     (CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET |           \
      CLONE_NEWCGROUP)
@@ -37,28 +39,6 @@ struct call {
     void *aux;
     char search_path[VALUE_SIZE + sizeof USUAL_PATH];
 };
-
-/* Stores the rest of the entry of /proc/PID/'name' that begins with 'key', or "". */
-static void read_entry(pid_t pid, const char *name, int separator, const char *key,
-                       char value[VALUE_SIZE])
-{
-    char path[64], *entry = NULL;
-    size_t size = 0;
-
-    snprintf(path, sizeof path, "/proc/%d/%s", (int)pid, name);
-    FILE *file = fopen(path, "re");
-
-    value[0] = '\0';
-    while (file && getdelim(&entry, &size, separator, file) > 0) {
-        if (strncmp(entry, key, strlen(key)) == 0) {
-            snprintf(value, VALUE_SIZE, "%s", entry + strlen(key));
-        }
-    }
-    free(entry);
-    if (file) {
-        fclose(file);
-    }
-}
 
 /* In another user namespace, the container's root has fewer rights than ours. */
 static bool has_our_users(pid_t container)
@@ -110,9 +90,10 @@ static bool keep_capabilities(uint32_t kept)
 /* The child is visible in the container from its start, so this comes before the fork. */
 static bool confine(pid_t container)
 {
-    char bounding_set[VALUE_SIZE];
+    char bounding_set[VALUE_SIZE] = "";
 
-    read_entry(container, "status", '\n', "CapBnd:", bounding_set);
+    ovnha_proc_entry(container, "status", '\n', "CapBnd:", bounding_set,
+                     sizeof bounding_set);
     return join_namespaces(container) && prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) == 0 &&
            keep_capabilities(strtoull(bounding_set, NULL, 16) & NEEDED_CAPABILITIES);
 }
@@ -135,10 +116,10 @@ int ovnha_cli_container_call(pid_t container, ovnha_subprocess_function *functio
     const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_NONE};
     struct call call = {.function = function, .aux = aux};
     struct ovnha_subprocess child;
-    char path[VALUE_SIZE];
+    char path[VALUE_SIZE] = "";
     int status;
 
-    read_entry(container, "environ", '\0', "PATH=", path);
+    ovnha_proc_entry(container, "environ", '\0', "PATH=", path, sizeof path);
     snprintf(call.search_path, sizeof call.search_path, "%s%s" USUAL_PATH, path,
              path[0] ? ":" : "");
     if (!confine(container) ||

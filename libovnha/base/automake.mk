@@ -21,6 +21,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/log_line.c \
 	libovnha/base/printable.c \
 	libovnha/base/printable.h \
+	libovnha/base/proc.h \
 	libovnha/base/process_handle.c \
 	libovnha/base/process_stat.c \
 	libovnha/base/patience.c \

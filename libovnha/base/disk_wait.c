@@ -2,7 +2,6 @@
 /* Finds out from /proc whether a process waits for a disk, and on which file. */
 #include "disk_wait.h"
 
-#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,28 +11,9 @@
 
 #include <ovnha/process_stat.h>
 
-#include "close.h"
+#include "proc.h"
 
 #define PROC_PATH_SIZE 64
-
-void ovnha_proc_read(pid_t pid, const char *name, char text[OVNHA_PROC_TEXT_SIZE])
-{
-    char path[PROC_PATH_SIZE];
-
-    snprintf(path, sizeof path, "/proc/%d/task/%d/%s", (int)pid, (int)pid, name);
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const ssize_t length = fd < 0 ? 0 : read(fd, text, OVNHA_PROC_TEXT_SIZE - 1);
-
-    text[length > 0 ? length : 0] = '\0';
-    ovnha_close(fd);
-}
-
-uint64_t ovnha_proc_field(const char *text, const char *label, int base)
-{
-    const char *found = strstr(text, label);
-
-    return found ? strtoull(found + strlen(label), NULL, base) : 0;
-}
 
 static bool writes(long call)
 {

@@ -24,13 +24,4 @@ struct ovnha_disk_wait {
 /* Returns zeros for a process that does not exist or cannot be inspected. */
 struct ovnha_disk_wait ovnha_disk_wait_read(pid_t pid);
 
-#define OVNHA_PROC_TEXT_SIZE 8192
-
-/* Reads the file `name` in the main thread's directory.  Leaves "" if it is unreadable.
- */
-void ovnha_proc_read(pid_t pid, const char *name, char text[OVNHA_PROC_TEXT_SIZE]);
-
-/* The number after `label`, or 0. */
-uint64_t ovnha_proc_field(const char *text, const char *label, int base);
-
 #endif

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "disk_wait.h"
+#include "proc.h"
 #include "socket_diag.h"
 
 struct evidence {

@@ -19,6 +19,7 @@
 #include <ovnha/unixctl.h>
 
 #include "../base/disk_error.h"
+#include "../base/proc.h"
 #include "file_lock.h"
 
 /* Witnesses are asked who is there: the lock on the pidfile, the control
@@ -121,18 +122,6 @@ bool ovnha_daemon_has_database(const char *file)
     return ask_database(file, &witness, NULL) == OVNHA_OK && witness.somebody;
 }
 
-/* What a small file begins with, as a text; "" when it cannot be read. */
-static void read_file(const char *path, char text[128])
-{
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
-    ssize_t length = fd >= 0 ? read(fd, text, 127) : -1;
-
-    text[length > 0 ? length : 0] = '\0';
-    if (fd >= 0) {
-        close(fd);
-    }
-}
-
 /* Numbers in other pid namespaces name others. */
 static bool supervises(const char *proc_pid, long pid)
 {
@@ -140,7 +129,7 @@ static bool supervises(const char *proc_pid, long pid)
     struct stat ours, its;
 
     snprintf(path, sizeof path, "/proc/%s/cmdline", proc_pid);
-    read_file(path, title);
+    ovnha_read_beginning(path, title, sizeof title);
     snprintf(wanted, sizeof wanted, ": monitoring pid %ld (", pid);
     snprintf(path, sizeof path, "/proc/%s/ns/pid", proc_pid);
     return strstr(title, wanted) && stat("/proc/self/ns/pid", &ours) == 0 &&
@@ -157,7 +146,7 @@ static void ask_supervisor(const char *pidfile, struct witness *witness)
     long pid;
     DIR *processes;
 
-    read_file(pidfile, text);
+    ovnha_read_beginning(pidfile, text, sizeof text);
     pid = strtol(text, &end, 10);
     if (pid <= 1 || (*end && *end != '\n') ||
         (ovnha_process_stat_read((pid_t)pid, &stat, NULL) == OVNHA_OK &&
@@ -184,7 +173,7 @@ static bool is_exiting(pid_t pid)
     char path[32], text[128];
 
     snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    read_file(path, text);
+    ovnha_read_beginning(path, text, sizeof text);
     const char *field = strrchr(text, ')');
 
     for (int i = 0; i < 7 && field; i++) {

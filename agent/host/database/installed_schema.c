@@ -3,7 +3,6 @@
  */
 #include "installed_schema.h"
 
-#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,20 +16,10 @@
 
 #include "agent/base/log.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/proc.h"
 
 #define DEFAULT_DATA_DIR "/usr/share/ovn"
 #define WRAPPER_SIZE     8192
-
-static void read_beginning(const char *path, char text[WRAPPER_SIZE])
-{
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    const ssize_t n = fd >= 0 ? read(fd, text, WRAPPER_SIZE - 1) : 0;
-
-    text[n > 0 ? n : 0] = '\0';
-    if (fd >= 0) {
-        close(fd);
-    }
-}
 
 /* Copies the literal absolute path that follows `prefix` in `script`, if there is one. */
 static bool find_path(const char *script, const char *prefix, char path[PATH_MAX])
@@ -65,7 +54,7 @@ static json_t *load_installed(const struct ovnha_context *context, size_t i)
     const char *name = context->params.settings.db[i].database->option;
     char script[WRAPPER_SIZE], option[32], directory[PATH_MAX], path[PATH_MAX + 32];
 
-    read_beginning(context->params.ovn_ctl, script);
+    ovnha_read_beginning(context->params.ovn_ctl, script, sizeof script);
     snprintf(option, sizeof option, "--db-%s-schema=", name);
     if (!find_path(script, option, path)) {
         if (!find_path(script, "OVN_PKGDATADIR=", directory)) {

@@ -2,7 +2,6 @@
 /* Finds out whether a file is the one that a server writes to. */
 #include "open_file.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -15,6 +14,7 @@
 
 #include "agent/state/record_file.h"
 #include "database_file.h"
+#include "libovnha/base/proc.h"
 #include "libovnha/ovsdb/file_lock.h"
 #include "start_record.h"
 
@@ -22,56 +22,6 @@
 
 /* The server may write or compact during a check. */
 #define CHECKS_MAX 3
-
-#define NOT_FOUND   (-1)
-#define UNAVAILABLE (-2)
-
-typedef bool file_test(const char *path, const struct stat *found, const void *aux);
-
-static enum ovnha_tristate test_descriptor(pid_t pid, int fd, file_test *test,
-                                           const void *aux)
-{
-    char path[PROC_PATH_SIZE];
-    struct stat found;
-
-    snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)pid, fd);
-    return stat(path, &found) != 0   ? OVNHA_UNKNOWN
-           : test(path, &found, aux) ? OVNHA_YES
-                                     : OVNHA_NO;
-}
-
-/* Returns a descriptor of 'pid' that passes 'test', NOT_FOUND or UNAVAILABLE. */
-static int find_descriptor(pid_t pid, int hint, file_test *test, const void *aux)
-{
-    char directory[PROC_PATH_SIZE];
-    int fd = UNAVAILABLE;
-
-    if (hint > 0 && test_descriptor(pid, hint, test, aux) == OVNHA_YES) {
-        return hint;
-    }
-    snprintf(directory, sizeof directory, "/proc/%d/fd", (int)pid);
-    DIR *fds = opendir(directory);
-
-    if (!fds) {
-        return UNAVAILABLE;
-    }
-    for (const struct dirent *entry; fd < 0 && (entry = readdir(fds));) {
-        const int candidate = (int)strtol(entry->d_name, NULL, 10);
-        const enum ovnha_tristate passes = test_descriptor(pid, candidate, test, aux);
-
-        fd = passes == OVNHA_YES ? candidate : passes == OVNHA_NO ? NOT_FOUND : fd;
-    }
-    closedir(fds);
-    return fd;
-}
-
-static bool is_inode(const char *path, const struct stat *found, const void *aux)
-{
-    const struct stat *wanted = aux;
-
-    (void)path;
-    return found->st_dev == wanted->st_dev && found->st_ino == wanted->st_ino;
-}
 
 static bool has_schema(const char *path, const struct stat *found, const void *name)
 {
@@ -90,9 +40,10 @@ static bool has_schema(const char *path, const struct stat *found, const void *n
 enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat *file)
 {
     const pid_t pid = ovnha_pidfile_holder(pidfile);
-    const int fd = pid > 0 ? find_descriptor(pid, 0, is_inode, file) : UNAVAILABLE;
+    const int fd =
+        pid > 0 ? ovnha_proc_find_fd(pid, 0, ovnha_is_inode, file) : OVNHA_FD_UNAVAILABLE;
 
-    return fd >= 0 ? OVNHA_YES : fd == NOT_FOUND ? OVNHA_NO : OVNHA_UNKNOWN;
+    return fd >= 0 ? OVNHA_YES : fd == OVNHA_FD_NOT_FOUND ? OVNHA_NO : OVNHA_UNKNOWN;
 }
 
 /* A server only appends, so its offset is between an earlier and a later size. */
@@ -124,14 +75,15 @@ static enum ovnha_file_relation compare(const struct ovnha_context *context, siz
 
     file->detached[0] = '\0';
     file->is_short = false;
-    file->fd = errnum ? NOT_FOUND : find_descriptor(pid, hint, is_inode, &found);
+    file->fd = errnum ? OVNHA_FD_NOT_FOUND
+                      : ovnha_proc_find_fd(pid, hint, ovnha_is_inode, &found);
     if (file->fd >= 0) {
         return is_at_end(pid, file->fd, path, found.st_size, &file->is_short)
                    ? OVNHA_FILE_OWN
                    : OVNHA_FILE_CHANGED;
     }
-    file->fd = find_descriptor(pid, hint, has_schema,
-                               context->params.settings.db[i].database->schema);
+    file->fd = ovnha_proc_find_fd(pid, hint, has_schema,
+                                  context->params.settings.db[i].database->schema);
     if (file->fd >= 0) {
         snprintf(file->detached, sizeof file->detached, "/proc/%d/fd/%d", (int)pid,
                  file->fd);
@@ -139,7 +91,7 @@ static enum ovnha_file_relation compare(const struct ovnha_context *context, siz
     if (errnum != 0 && errnum != ENOENT) {
         return OVNHA_FILE_UNINSPECTED;
     }
-    if (file->fd != NOT_FOUND && !ovnha_daemon_has_database(path)) {
+    if (file->fd != OVNHA_FD_NOT_FOUND && !ovnha_daemon_has_database(path)) {
         return OVNHA_FILE_MOVED;
     }
     return errnum          ? OVNHA_FILE_MISSING

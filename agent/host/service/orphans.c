@@ -4,7 +4,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +14,7 @@
 #include <ovnha/process_handle.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/proc.h"
 
 #define COMMAND_LINE_MAX 8192
 #define TERM_MS          1000
@@ -60,17 +60,9 @@ bool ovnha_orphan_matches(pid_t pid, const struct ovnha_orphan_signature *signat
     char path[64], arguments[COMMAND_LINE_MAX];
 
     snprintf(path, sizeof path, "/proc/%d/cmdline", (int)pid);
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const ssize_t n = fd >= 0 ? read(fd, arguments, sizeof arguments - 1) : -1;
+    const ssize_t n = ovnha_read_beginning(path, arguments, sizeof arguments);
 
-    if (fd >= 0) {
-        close(fd);
-    }
-    if (n <= 0) {
-        return false;
-    }
-    arguments[n] = '\0';
-    return is_program(arguments, signature->program) &&
+    return n > 0 && is_program(arguments, signature->program) &&
            has_option(arguments, (size_t)n, "--pidfile=", signature->pidfile) &&
            (!signature->source ||
             has_option(arguments, (size_t)n, "--sync-from=", signature->source)) &&

@@ -9,7 +9,7 @@
 #include <ovnha/process_handle.h>
 #include <ovnha/process_stat.h>
 
-#include "libovnha/base/disk_wait.h"
+#include "libovnha/base/proc.h"
 
 static bool proc_file_contains(pid_t pid, const char *name, const char *wanted)
 {

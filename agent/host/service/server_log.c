@@ -17,6 +17,7 @@
 #include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "agent/state/record_file.h"
+#include "libovnha/base/proc.h"
 #include "ovn_ctl.h"
 
 /* Debug logging must not stall the caller, so each call reads at most 16 MiB. */
@@ -26,29 +27,6 @@
 #define POSITION_SIZE 80
 
 #define DEFAULT_PATTERN "%D{%Y-%m-%dT%H:%M:%S.###Z}|%05N|%c%T|%p|%m"
-
-/* A wrapper of ovn-ctl may have chosen another name. */
-static void locate(const struct ovnha_context *context, size_t i, pid_t server,
-                   char path[OVNHA_PATH_SIZE])
-{
-    static const char option[] = "--log-file=";
-    char *word = NULL;
-    size_t size = 0;
-
-    snprintf(path, OVNHA_PATH_SIZE, "/proc/%d/cmdline", (int)server);
-    FILE *file = fopen(path, "re");
-
-    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
-    while (file && getdelim(&word, &size, '\0', file) > 0) {
-        if (strncmp(word, option, strlen(option)) == 0) {
-            ovnha_text_copy(path, OVNHA_PATH_SIZE, word + strlen(option));
-        }
-    }
-    free(word);
-    if (file) {
-        fclose(file);
-    }
-}
 
 /* The list has a line "MODULE CONSOLE SYSLOG FILE" with the levels of each module. */
 static bool hides_errors(const char *list, const char *module)
@@ -178,7 +156,9 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
     struct statvfs room;
 
     table[0] = '\0';
-    locate(context, i, server, path);
+    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
+    /* A wrapper of ovn-ctl may have chosen another name. */
+    ovnha_proc_entry(server, "cmdline", '\0', "--log-file=", path, sizeof path);
     ovnha_context_db_path(context, OVNHA_STATE_LOG_POSITION, i, note);
 
     /* The server may write to a rotated file for as long as the new one is empty. */

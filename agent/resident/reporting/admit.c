@@ -10,7 +10,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "libovnha/base/disk_wait.h"
+#include "libovnha/base/proc.h"
 
 /* Only chassis come in crowds that download a whole database.  A load balancer would take
  * a dropped health check for a failure, and close all sessions. */

@@ -14,6 +14,7 @@
 #include <ovnha/process_handle.h>
 
 #include "agent/state/writer.h"
+#include "libovnha/base/close.h"
 
 #define LIFE 0 /* the bytes */
 #define WORK 1
@@ -68,9 +69,7 @@ static int pin(const struct ovnha_context *context, int byte, pid_t *pid)
         close(pidfd);
         pidfd = -1;
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return pidfd;
 }
 
@@ -98,9 +97,7 @@ bool ovnha_helper_lock_is_held(const struct ovnha_context *context)
     const int fd = open_locks(context, 0);
     const bool is_held = holder(fd, LIFE) != 0;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return is_held;
 }
 
@@ -129,9 +126,7 @@ void ovnha_helper_lock_await_work(const struct ovnha_context *context,
     if (pidfd >= 0 && ovnha_process_wait(pidfd, deadline) <= 0) {
         (void)ovnha_process_signal(pidfd, SIGKILL);
     }
-    if (pidfd >= 0) {
-        close(pidfd);
-    }
+    ovnha_close(pidfd);
 }
 
 /*
@@ -161,9 +156,7 @@ bool ovnha_helper_lock_has_supervisor(const struct ovnha_context *context, pid_t
     const int fd = open_locks(context, 0);
     const bool is_named = ovnha_helper_lock_names_supervisor(fd, pid);
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return is_named;
 }
 

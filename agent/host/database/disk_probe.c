@@ -11,6 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "libovnha/base/close.h"
+
 /* A lack of descriptors, memory or permissions says nothing about the disk. */
 static int verdict(int errnum)
 {
@@ -40,9 +42,7 @@ int ovnha_disk_probe(const char *directory, bool flush)
     const int errnum =
         fd >= 0 && write(fd, "", 1) == 1 && (!flush || fdatasync(fd) == 0) ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return verdict(errnum);
 }
 

@@ -14,6 +14,7 @@
 
 #include "agent/state/record_file.h"
 #include "database_file.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/proc.h"
 #include "libovnha/ovsdb/file_lock.h"
 #include "start_record.h"
@@ -156,8 +157,6 @@ int ovnha_file_hold(const char *path, int *fd, struct stat *status)
     if (is_replaced) {
         *fd = fresh;
     }
-    if (unused >= 0) {
-        close(unused);
-    }
+    ovnha_close(unused);
     return errnum;
 }

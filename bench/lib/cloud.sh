@@ -12,6 +12,8 @@
 #   cloud_replica_loss   the host of a replica loses power; only for ovnha
 #   cloud_switchover_stream, cloud_crash_stream, cloud_poweroff_stream
 #                      the same while a client creates ports
+#   cloud_idle         the CPU share of all of ovnha's processes on a node, once the hashes are kept; only for
+#                      ovnha, with 1,000 ports or more
 #   cloud_chassis      chassis-like clients connect, to the relays if the system has any; the events
 #                      after it also measure what these clients experience
 #
@@ -205,6 +207,41 @@ sample_feeders() { # BEFORE
 		{ cpu += $3 - used[$1]; if ($2 > peak) peak = $2 }
 		END { if (peak) printf "feeder_peak_kib %d\nfeeder_cpu_ms %d\n", peak, cpu / 1000 }' >"$scratch/feeders"
 	[[ ! -s $scratch/feeders ]] || sample_lines "$scratch/feeders"
+}
+
+# --- an idle node -----------------------------------------------------------------------------
+
+# Each node keeps hashes for the key of every node.
+keeps_hashes() { # HOST
+	(($(on "$1" find "/run/ovnha/$RESOURCE" -name 'sb-hashes.*' | wc -l) >= nodes)) &&
+		! on "$1" pgrep -f 'ovnha-feeder.* --keep' >/dev/null
+}
+
+# A task that ends between two calls is then counted with its parent.  Fails if one ends during the call.
+node_cpu_us() { # HOST
+	local use
+	local -a pids
+	mapfile -t pids < <(on "$1" pgrep -f '^[^ ]*ovnha-(helper|feeder|gate)')
+	use=$(on "$1" /opt/measure/measure use "${pids[@]}") && echo "${use#* }"
+}
+
+event_cloud_idle() {
+	local host now ppm promoted busiest=0
+	local -A before=() since=()
+	[[ $family == ours ]] || return 0
+	await are_announced
+	for host in $(hosts); do await_quietly keeps_hashes "$host"; done
+	promoted=$(answer active)
+	sleep "$CALM_SECONDS"
+	for host in $(hosts); do before[$host]=$(answer node_cpu_us "$host") since[$host]=$("$MEASURE" now); done
+	sleep "$IDLE_SECONDS"
+	for host in $(hosts); do
+		now=$(answer node_cpu_us "$host")
+		ppm=$(((now - before[$host]) * 1000 / $(ms_since "${since[$host]}")))
+		say "$host: $ppm millionths of a CPU"
+		if [[ $host == "$promoted" ]]; then sample active_core_ppm "$ppm"; else busiest=$((ppm > busiest ? ppm : busiest)); fi
+	done
+	sample replica_core_ppm "$busiest"
 }
 
 # --- chassis ----------------------------------------------------------------------------------

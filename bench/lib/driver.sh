@@ -81,6 +81,7 @@ machine_facts() {
 	memory=$(awk '/^MemTotal/ { printf "%.1f GiB", $2 / 1048576 }' /proc/meminfo)
 	fact date "$(date -u '+%Y-%m-%d %H:%M UTC')"
 	fact ovnha "$(git -C "$SOURCE" describe --always --dirty 2>/dev/null || echo 'not a clone')"
+	fact version "$(version_of grep ^AC_INIT "$SOURCE/configure.ac")"
 	fact machine "$(nproc) x $(sed -n 's/^model name.*: //p' /proc/cpuinfo | head -n 1), $memory"
 	fact kernel "$(uname -r)"
 	fact distribution "$(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' "$root/usr/lib/os-release")"

@@ -22,18 +22,19 @@ BENCH=$SOURCE/bench
 
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
+FENCING_DELAY=5
 # shellcheck disable=SC2034 # for cloud.sh
 RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 # The order constraint of the README; create_resource has the others.
 ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
-# earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# two-nodes, earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
-	ours | ours-unguarded | ours-unordered | synchronous | strict | bundle) family=ours ;;
+	ours | ours-unguarded | ours-unordered | synchronous | strict | bundle | two-nodes) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
 	earlier)
@@ -90,6 +91,7 @@ ours_create() {
 		create_large_site
 		return
 	fi
+	[[ $system != two-nodes ]] || configure_two_nodes || return
 	! is_synchronous || mode=synchronous=nb
 	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
 	[[ $system != *-full && $system != *-incremental ]] || mode+=" resync=${system#*-}"
@@ -98,6 +100,17 @@ ours_create() {
 	# shellcheck disable=SC2086 # NAME=VALUE...
 	create_resource pushed=$PUSHED monitor=$MONITOR order="$order" -- \
 		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
+}
+
+# The fencing of doc/pacemaker.md.  A site delays the fencing of one node only; here it is always the lost one.
+# Without the sandbox's two settings, Corosync's timers are those that `pcs cluster setup` leaves.
+configure_two_nodes() {
+	local host
+	for host in $(hosts); do
+		on "$host" sed -i '/^ token:/d; /^ seqno_unchanged_const:/d' /etc/corosync/corosync.conf || return
+	done
+	configure "corosync-cfgtool -R" "crm_resource -r fencing -p pcmk_delay_base -v ${FENCING_DELAY}s" \
+		"crm_resource -r fencing --meta -p resource-stickiness -v 100" >&2
 }
 
 # The shipped example, and for comparison the same without client_resume or without its relays.

@@ -66,6 +66,12 @@ is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "Large
 sed -E 's/^([|] Large site, switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
 is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "Large site, switchover: first new flow"
 
+is "figures have two significant digits, and counts are exact" "$(PYTHONPATH=$SOURCE/bench python3 -Bc '
+from lib.samples import show
+print(*(show(value, "a_ms") for value in (0, 209, 994, 995, 1050, 9960, 184940)),
+      show(12481, "a_tps"), show(5, "a_ppm"), show(907, "lost"), sep="; ")')" \
+	"0 ms; 210 ms; 990 ms; 1.0 s; 1.1 s; 10 s; 180 s; 12,000; 0.00050%; 907"
+
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg
 
@@ -84,7 +90,7 @@ printf '%s\tours\tkill\t%s\t%s\n' 1 outage_ms 500 2 outage_ms 400 3 outage_ms 90
 	1 lost 3 2 lost 4 2 unsettled 1 >>"$work/run/samples.tsv"
 sed -i 's|"system":|"steps": [{"what": "/local/path"}], &|' "$work/run/timelines/standby.json"
 ok "a new run is published" "$generate" --failover "$work/run"
-ok "with its median and range" grep -qF '| ovsdb-server crash | 500 ms (400 ms to 9.00 s) |' "$page"
+ok "with its median and range" grep -qF '| ovsdb-server crash | 500 ms (400 ms to 9.0 s) |' "$page"
 ok "with only the median in the operator's page" grep -qF '| ovsdb-server crash | 500 ms | ' "$summary"
 ok "with its lost writes" grep -qF 'ovsdb-server crash: 7' "$page"
 ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recover (round 2)' "$page"
@@ -118,10 +124,10 @@ cp -R "$results/failover" "$work/failover"
 grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/failover/samples.tsv"
 ok "runs with known values for the modes are published" "$generate" --modes "$work/modes" --failover "$work/failover"
 ok "with its own commit" grep -q '^| ovnha commit | [0-9a-f]* | abc1234 |$' "$page"
-ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.20 x |' "$page"
-ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.50 x |' "$page"
+ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.2 x |' "$page"
+ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.5 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
-ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x |' "$page"
+ok "and their ratios" grep -qF '| - | 0.75 x | 4.0 x |' "$page"
 ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
 ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 0 (0 to 2) | 900 |' "$page"
 ok "and a bundle's loss" grep -qF '| Acknowledged writes lost | 900 | 800 |' "$page"
@@ -169,11 +175,11 @@ ok "a cloud run, a feeder run and a chassis run are published" \
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Switchover: sum of the pauses | 1.00 s | -
-Switchover: sum of the pauses | 6.00 s | -
+Switchover: sum of the pauses | 1.0 s | -
+Switchover: sum of the pauses | 6.0 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
-Recommended order | - | 900 ms (800 ms to 2.50 s) | 9,000
+Recommended order | - | 900 ms (800 ms to 2.5 s) | 9,000
 Switchover: connections lost | 0 | 200
 ROWS
 is "the operator's page has one table, for the largest cloud" "$(grep -o '^| [0-9,]* ports | Asynchronous' "$summary")" \
@@ -183,15 +189,15 @@ refused "the page does not compare with an earlier version" grep -i 'earlier ver
 while read -r row; do
 	ok "the run's report has the target ${row%% |*}" grep -qxF "| $row |" "$work/report"
 done <<'ROWS'
-Switchover: sum of the pauses / earlier version | at most 0.1 x | 0.05 x | 0.20 x **missed** | - | -
-Northbound crash: first new flow / one change | at most 2 x | 1.50 x | - | - | -
-Northbound crash: first new flow / Raft | at most 1 x | 1.12 x **missed** | - | - | -
-A replica's memory: after / before a switchover | at most 1.1 x | 1.05 x | - | - | -
+Switchover: sum of the pauses / earlier version | at most 0.1 x | 0.050 x | 0.20 x **missed** | - | -
+Northbound crash: first new flow / one change | at most 2 x | 1.5 x | - | - | -
+Northbound crash: first new flow / Raft | at most 1 x | 1.1 x **missed** | - | - | -
+A replica's memory: after / before a switchover | at most 1.1 x | 1.1 x | - | - | -
 Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - | - | -
 Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
 ROWS
-ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-flow.svg"
+ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.0 s</title>' "$work/tree/doc/benchmark-flow.svg"
 ok "and one of the pauses" grep -qF '<title>ovnha: 110 ms</title>' "$work/tree/doc/benchmark-size.svg"
 
 mkdir "$work/resume"
@@ -214,11 +220,11 @@ ok "a run with chassis that resume is published" "$generate" --resume "$work/res
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Host loss: time without updates, last client | 9.50 s | - | 19.00 s
+Host loss: time without updates, last client | 9.5 s | - | 19 s
 Host loss: first new flow / Raft | at most 0.75 x | 0.80 x **missed** | -
 Host loss: clients that resume / all | at least 0.95 x | 0.90 x **missed** | -
-Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.50 x | -
-Host loss: the same / 4 s | at most 1 x | 1.12 x **missed** | -
+Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.5 x | -
+Host loss: the same / 4 s | at most 1 x | 1.1 x **missed** | -
 Southbound crash: first new flow / Raft | at most 1 x | 0.25 x | 0.50 x
 Host loss: time without updates / Raft | at most 1 x | 0.50 x | -
 ROWS

@@ -70,7 +70,7 @@ class Drawing:
 
     def axis(self, left: float, right: float, top: float, bottom: float, length: float) -> None:
         """A time axis of `length` ms, with at most eight round steps."""
-        steps = (10, 20, 50, 100, 200, 250, 500, 1000, 2000, 5000, 10000, 20000)
+        steps = (10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10000, 20000)
         step = next((step for step in steps if length / step <= 8), int(length))
         for mark in range(0, int(length) + 1, step):
             x = left + (right - left) * mark / length
@@ -158,5 +158,5 @@ def draw_timeline(drawing: Drawing, one: Timeline, y: float, height: float) -> N
             drawing.dot(at(row["from"]), y + 5)
         else:
             drawing.box(at(row["from"]), y, at(row["to"]) - at(row["from"]), 10, SPAN_COLOURS[row["what"].split()[-1]])
-            drawing.text(at(row["to"]) + 4, y + 9, f"{row['to'] - row['from']:.0f} ms", 10, colour=GREY)
+            drawing.text(at(row["to"]) + 4, y + 9, show(row["to"] - row["from"], "span_ms"), 10, colour=GREY)
         y += 16

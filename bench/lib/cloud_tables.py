@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 
 from .charts import EVENTS as EMPTY_EVENTS, bar_chart
 from .mode_tables import measured_table, ratio
-from .samples import Samples, spread_of
+from .samples import Samples, figure, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
@@ -194,7 +194,7 @@ def target(label: str, bound: float, values: list[float | None], at_least: bool 
     def judge(value: float | None) -> str:
         if value is None:
             return "-"
-        return f"{value:.2f} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
+        return f"{figure(value)} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
 
     return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *map(judge, values)]
 

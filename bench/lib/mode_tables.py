@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .charts import EVENTS, SYSTEMS
-from .samples import Samples, spread_of, table
+from .samples import Samples, figure, spread_of, table
 
 MISSING = "not measured"
 WRITERS = ("synchronous", "ours", "raft", "raft-fast")
@@ -22,7 +22,7 @@ def cell(samples: Samples, system: str, event: str, metric: str) -> str:
 
 def ratio(samples: Samples, system: str, baseline: str, event: str, metric: str) -> str:
     value, reference = samples.median(system, event, metric), samples.median(baseline, event, metric)
-    return MISSING if value is None or not reference else f"{value / reference:.2f} x"
+    return MISSING if value is None or not reference else f"{figure(value / reference)} x"
 
 
 def measured_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:

@@ -6,8 +6,12 @@ from __future__ import annotations
 import json
 import statistics
 from collections.abc import Sequence
+from decimal import ROUND_HALF_UP, Context
 from pathlib import Path
 from typing import TypedDict
+
+UNITS = {"_us": (1000, " ms"), "_kib": (1024, " MiB"), "_ppm": (10000, "%"),
+         "_tps": (1, ""), "_bytes": (1, ""), "_percent": (1, "")}
 
 Span = TypedDict("Span", {"host": str, "what": str, "from": float, "to": float})
 
@@ -118,20 +122,23 @@ def typical_timelines(timelines: list[Timeline], samples: Samples) -> list[Timel
     return result
 
 
+def figure(value: float) -> str:
+    """The value with two significant digits."""
+    if not value:
+        return "0"
+    rounded = Context(prec=2, rounding=ROUND_HALF_UP).create_decimal(str(value))
+    return f"{rounded:,.{max(0, 1 - rounded.adjusted())}f}"
+
+
 def show(value: float | None, metric: str) -> str:
-    """The value with the unit that the name of its metric ends in."""
+    """The value with the unit that the name of its metric ends in.  Counts have no unit, and stay exact."""
     if value is None:
         return "-"
     if metric.endswith("_ms"):
-        return f"{value:.0f} ms" if round(value) < 1000 else f"{value / 1000:.2f} s"
-    if metric.endswith("_us"):
-        return f"{value / 1000:.2f} ms" if value < 10000 else f"{value / 1000:.0f} ms"
-    if metric.endswith("_kib"):
-        return f"{value / 1024:.1f} MiB"
-    if metric.endswith("_ppm"):
-        return f"{value / 10000:.2f}%"
-    if metric.endswith(("_tps", "_bytes")):
-        return f"{value:,.0f}"
+        return f"{figure(value)} ms" if value < 995 else f"{figure(value / 1000)} s"
+    for suffix, (divisor, unit) in UNITS.items():
+        if metric.endswith(suffix):
+            return figure(value / divisor) + unit
     return f"{value:,g}"
 
 

@@ -12,8 +12,9 @@
 #   cloud_replica_loss   the host of a replica loses power; only for ovnha
 #   cloud_switchover_stream, cloud_crash_stream, cloud_poweroff_stream
 #                      the same while a client creates ports
-#   cloud_idle         the CPU share of all of ovnha's processes on a node, once the hashes are kept; only for
-#                      ovnha, with 1,000 ports or more
+#   cloud_hashes       waits until every node keeps its hashes; only for ovnha, with 1,000 ports or more
+#   cloud_idle         the same, and then the CPU share of all of ovnha's processes on a node.  Put it after
+#                      a switchover, because the first copy of a replica needs no feeder.
 #   cloud_chassis      chassis-like clients connect, to the relays if the system has any; the events
 #                      after it also measure what these clients experience
 #
@@ -225,12 +226,18 @@ node_cpu_us() { # HOST
 	use=$(on "$1" /opt/measure/measure use "${pids[@]}") && echo "${use#* }"
 }
 
+event_cloud_hashes() {
+	local host
+	[[ $family == ours ]] || return 0
+	for host in $(hosts); do await_quietly keeps_hashes "$host"; done
+}
+
 event_cloud_idle() {
 	local host now ppm promoted busiest=0
 	local -A before=() since=()
 	[[ $family == ours ]] || return 0
 	await are_announced
-	for host in $(hosts); do await_quietly keeps_hashes "$host"; done
+	event_cloud_hashes
 	promoted=$(answer active)
 	sleep "$CALM_SECONDS"
 	for host in $(hosts); do before[$host]=$(answer node_cpu_us "$host") since[$host]=$("$MEASURE" now); done

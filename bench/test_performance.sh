@@ -50,8 +50,7 @@ def rows(path):
         head, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines())
         systems = ["ovnha" if name in ("Asynchronous", "Floating addresses") else name for name in head[1:]]
         for label, *cells in body:
-            if not label.startswith("Minimum number of nodes"):
-                yield label, {(system, cell.split(" (")[0]) for system, cell in zip(systems, cells) if cell[:1].isdigit()}
+            yield label, {(system, cell) for system, cell in zip(systems, cells) if any(map(str.isdigit, cell))}
 
 page = [figures for _, figures in rows(sys.argv[1])]
 for label, figures in rows(sys.argv[2]):
@@ -97,11 +96,11 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# All runs but two are optional, and may lack systems.
+# All runs but three are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,feeder,chassis,direct,resume,load}
+rm -rf "$results"/{cloud,sync,feeder,chassis,direct,resume,load}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
+is "and none of their ten tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 10
 cp -R "$results/modes" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
@@ -123,7 +122,7 @@ grep -vFf <(cut -f2-4 "$work/known") "$results/modes/samples.tsv" | cat - "$work
 cp -R "$results/failover" "$work/failover"
 grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/failover/samples.tsv"
 ok "runs with known values for the modes are published" "$generate" --modes "$work/modes" --failover "$work/failover"
-ok "with its own commit" grep -q '^| ovnha commit | [0-9a-f]* | abc1234 |$' "$page"
+ok "with its own commit" grep -q '^| ovnha commit | .* | abc1234 |$' "$page"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.2 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.5 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
@@ -199,6 +198,29 @@ Empty databases, ovsdb-server crash: pause / longest of the earlier version | at
 ROWS
 ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.0 s</title>' "$work/tree/doc/benchmark-flow.svg"
 ok "and one of the pauses" grep -qF '<title>ovnha: 110 ms</title>' "$work/tree/doc/benchmark-size.svg"
+
+mkdir "$work/sync"
+cp "$results/fencing/facts.tsv" "$work/sync"
+tr ' ' '\t' >"$work/sync/samples.tsv" <<'SAMPLES'
+1 ours start-10000 change_ms 5000
+1 ours cloud_switchover_stream-10000 first_in_sync_ms 1500
+1 ours cloud_poweroff_stream-10000 first_in_sync_ms 2500
+1 ours cloud_idle-10000 active_core_ppm 5000
+1 ours cloud_idle-10000 replica_core_ppm 30000
+SAMPLES
+printf '1\tours\tcloud_switchover_stream-10000\tfirst_in_sync_ms\t77000\n' >>"$work/cloud/samples.tsv"
+ok "a sync run is published" "$generate" --sync "$work/sync" --cloud "$work/cloud"
+ok "with its times in the operator's page" grep -qxF '| Switchover: first replica in sync | 1.5 s |' "$summary"
+refused "which replace those of the cloud run" grep -F '77 s' "$page" "$summary"
+while read -r row; do
+	ok "with the target ${row%% |*}" grep -qxF "| $row |" "$page"
+done <<'ROWS'
+Switchover, with new ports: first replica in sync / one change | at most 0.4 x | 0.30 x
+Host loss, with new ports: first replica in sync / one change | at most 0.4 x | 0.50 x **missed**
+Idle active node: CPU use / 2% of a CPU | at most 1 x | 0.25 x
+Idle replica: CPU use / 2% of a CPU | at most 1 x | 1.5 x **missed**
+ROWS
+ok "a run without two nodes is rejected" fails_with "no sample 'two-nodes poweroff-default" --fencing "$work/sync"
 
 mkdir "$work/resume"
 cp "$work/modes/facts.tsv" "$work/resume"

@@ -29,7 +29,9 @@ FOOTPRINT = {"replica_memory_before_kib": "A replica's memory before a switchove
              "feeder_peak_kib": "Peak memory of the largest feeder",
              "feeder_cpu_ms": "CPU time of all feeders in a switchover",
              "command_ms": "Duration of `ovnha switchover`"}
+IDLE_NODES = {"active_core_ppm": "Idle active node", "replica_core_ppm": "Idle replica"}
 FEEDER_LIMIT_KIB = 64_000_000 / 1024
+IDLE_LIMIT_PPM = 20_000
 
 
 def sizes(samples: Samples, systems: dict[str, str]) -> list[int]:
@@ -58,6 +60,16 @@ def results_table(samples: Samples, ports: int) -> str:
 def stream_table(samples: Samples) -> str:
     ports = max(sizes(samples, SYSTEMS), default=0)
     return system_table(samples, f"{ports:,} ports{LOADS['_stream']}", event_rows(ports, "_stream"))
+
+
+def sync_table(samples: Samples, software: str) -> str:
+    """The README's configuration at the largest size."""
+    ports = max(sizes(samples, SYSTEMS), default=0)
+    rows = [("One change", "start", "change_ms"),
+            *((f"{name}: first replica in sync", f"{event}_stream", "first_in_sync_ms") for event, name in EVENTS.items()),
+            *((f"{name}: share of one CPU", "cloud_idle", metric) for metric, name in IDLE_NODES.items())]
+    return measured_table([f"{ports:,} ports ({software})", "ovnha"], [
+        [label, spread_of(samples.values("ours", f"{event}-{ports}", metric), metric)] for label, event, metric in rows])
 
 
 def footprint_table(samples: Samples) -> str:
@@ -227,6 +239,15 @@ def targets_table(samples: Samples) -> str:
     ports = columns[0].sizes[-1]
     return measured_table([f"Ratio at {ports:,} ports" if ports else "Ratio", "Target",
                            *(SYSTEMS[one.system] + LOADS[one.load] for one in columns)], rows)
+
+
+def sync_targets(samples: Samples) -> str:
+    busy, idle = Column(samples, "ours", "_stream"), Column(samples, "ours", "")
+    rows = [*(target(f"{name}{LOADS['_stream']}: first replica in sync / one change", 0.4,
+                     [busy.in_changes(event, "first_in_sync_ms")]) for event, name in EVENTS.items()),
+            *(target(f"{name}: CPU use / 2% of a CPU", 1, [quotient(idle.value("cloud_idle", metric), IDLE_LIMIT_PPM)])
+              for metric, name in IDLE_NODES.items())]
+    return measured_table([f"Ratio at {busy.sizes[-1]:,} ports", "Target", "ovnha"], [row for row in rows if row[2] != "-"])
 
 
 def layout_targets(samples: Samples, layout: str, ports: int) -> list[list[str]]:

@@ -9,6 +9,7 @@ AM_LDFLAGS = $(OVNHA_LDFLAGS)
 AM_CPPFLAGS = -include config.h -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
 	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS) $(GROUP_CFLAGS) \
 	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) \
+	-DOVNHA_DOC_DIR='"$(docdir)"' \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
 	-DOVNHA_MODULE_PATH='"$(pkglibexecdir)/ovnha_cluster.so"'
 

@@ -161,10 +161,8 @@ static void judge_unfenced(const struct ovnha_overview *o, struct ovnha_findings
                            "writes (possible split brain)",
                            name);
         ovnha_advise(f,
-                     "run on %s: ovnha status; if that node is active too, " OVNHA_SEE(
-                         "Split brain: two nodes are promoted") "; if it is down, boot "
-                                                                "the host, then: pcs "
-                                                                "cluster start %s",
+                     "run on %s: ovnha status; if it is down, boot the host, then: pcs "
+                     "cluster start %s",
                      name, name);
     }
 }
@@ -307,7 +305,7 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
         advise_on_running(o, f);
     } else if (code == OVNHA_REASON_SPLIT_BRAIN || code == OVNHA_REASON_HISTORY_SPLIT) {
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
-                        "accept-loss; " OVNHA_SEE("Split brain"));
+                        "accept-loss");
     } else if (ovnha_reason_command(code) == OVNHA_BY_ACCEPT_LOSS) {
         ovnha_advise(f, CHECK_MOUNTS
                      "; to compare the databases of all nodes: ovnha accept-loss");

@@ -73,10 +73,10 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     ovnha_advise(f,
                  "after a manual promotion, have Pacemaker detect the new roles: "
-                 "crm_resource --refresh%s --resource %s; %s" OVNHA_SEE_MANUAL_PROMOTION,
+                 "crm_resource --refresh%s --resource %s%s",
                  o->in_bundle ? " --force" : "", o->in_bundle ? o->resource : o->top,
                  o->cluster.maintenance_mode && o->vip[0]
-                     ? "clients are not served until you also move the virtual IP; "
+                     ? "; clients are not served until you also move the virtual IP"
                      : "");
 }
 
@@ -168,7 +168,7 @@ static void find_wrong_mode(const struct ovnha_overview *o,
         }
         ovnha_advise(f,
                      "only if the former active node is demoted or off, run on an "
-                     "in-sync replica: %s; " OVNHA_SEE_MANUAL_PROMOTION,
+                     "in-sync replica: %s",
                      command.text);
     }
 }
@@ -303,12 +303,8 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
                      wanted, wanted, o->top);
         return;
     }
-    ovnha_advise(
-        f,
-        "on %s: prlimit --pid %lld --nofile=%lld: (without the colon if that exceeds "
-        "the hard limit); to keep the limit, set "
-        "LimitNOFILE for pacemaker.service",
-        node, (long long)db->pid, wanted);
+    ovnha_advise(f, "on %s: prlimit --pid %lld --nofile=%lld:", node, (long long)db->pid,
+                 wanted);
 }
 
 /* "PATH on NODE was damaged at offset N (PROBLEM)", or the like. */
@@ -403,19 +399,15 @@ static void judge_damage(const struct ovnha_overview *o,
                        damage->repair_error[0] ? ", and the repair has failed: " : "",
                        damage->repair_error);
     if (damage->repair_error[0]) {
-        ovnha_advise(
-            f,
-            "fix that cause on %s, and the repair is tried again; until then, do not restart the server, whose memory has the data; " OVNHA_SEE(
-                "Damaged database file"),
-            node->name);
+        ovnha_advise(f,
+                     "fix that cause on %s, and the repair is tried again; until then, "
+                     "do not restart the server, whose memory has the data",
+                     node->name);
     } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
-                        "accept-loss; " OVNHA_SEE("Damaged database file"));
+                        "accept-loss");
     } else {
-        ovnha_advise(
-            f,
-            "the repair is automatic; if this warning persists: ovnha verify; " OVNHA_SEE(
-                "Damaged database file"));
+        ovnha_advise(f, "the repair is automatic; if this persists: ovnha verify");
     }
 }
 
@@ -426,9 +418,7 @@ static void judge_resume(const char *node, const struct ovnha_overview_db *db,
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CANNOT_RESUME, node,
                            "%s on %s reloads instead of resuming replication: %s",
                            db->name, node, db->resume_problem);
-        ovnha_advise(f,
-                     "no data is at risk, but role changes take longer: fix the cause, "
-                     "or set resync=full");
+        ovnha_advise(f, "fix the cause, or set resync=full");
     }
     if (db->lacks_log) {
         ovnha_findings_add(
@@ -457,13 +447,9 @@ static void judge_package(const char *node, const struct ovnha_overview_db *db,
                        node, db->name, package->in_use,
                        same_version ? "a different " : "", package->installed);
     if (package->is_upgrade) {
-        ovnha_advise(f, "complete the upgrade as in doc/upgrade.md: ovnha upgrade-check "
-                        "/usr/share/ovn");
+        ovnha_advise(f, "complete the upgrade: ovnha upgrade-check /usr/share/ovn");
     } else {
-        ovnha_advise(f,
-                     "reinstall the previous OVN version on %s, because a start that "
-                     "would drop data fails; " OVNHA_SEE_DOWNGRADE,
-                     node);
+        ovnha_advise(f, "reinstall the previous OVN version on %s", node);
     }
 }
 
@@ -532,10 +518,7 @@ static void judge_northd(const struct ovnha_overview *o,
                            "another ovn-northd is active: it holds the Southbound lock, "
                            "so the one on the active node %s is in standby",
                            node->name);
-        ovnha_advise(f,
-                     "find the other one among the clients of the Southbound port, and "
-                     "stop it on its host: systemctl disable --now ovn-northd; to keep "
-                     "it instead, set manage_northd=no");
+        ovnha_advise(f, "stop it on its host: systemctl disable --now ovn-northd");
     }
     if (!is_absent && strcmp(node->northd, "paused") != 0) {
         return;

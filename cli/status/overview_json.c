@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/base/common.h"
+#include "text.h"
 #include "values.h"
 
 static json_t *json_of(const struct ovnha_datum *datum)
@@ -114,11 +115,12 @@ static void add_findings(json_t *list, const struct ovnha_findings *findings)
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
 
-        json_array_append_new(list, json_pack("{s:s,s:s,s:o,s:s,s:o}", "severity",
+        json_array_append_new(list, json_pack("{s:s,s:s,s:o,s:s,s:o,s:s+}", "severity",
                                               ovnha_severities[one->severity].status,
                                               "code", one->code, "node", text(one->node),
                                               "text", one->text, "next",
-                                              text(ovnha_finding_next(one).text)));
+                                              text(ovnha_finding_next(one).text),
+                                              "manual", OVNHA_MANUAL, one->code));
     }
 }
 

@@ -180,6 +180,12 @@ static void print_step(const struct page *page, const char *name,
     }
 }
 
+static void print_place(const struct page *page, const struct ovnha_finding *finding)
+{
+    label(page, "manual");
+    fprintf(page->out, "%s%s\n", OVNHA_MANUAL, finding->code);
+}
+
 /* The other nodes and databases that have the same finding. */
 static void print_repetitions(const struct page *page,
                               const struct ovnha_findings *findings,
@@ -243,10 +249,12 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
         (!remedy->pcs[0] || strcmp(remedy->pcs, findings->finding[root].pcs) != 0)) {
         print_step(page, "afterwards", &findings->finding[root]);
     }
+    print_place(page, &findings->finding[root]);
     for (size_t i = 0; i < findings->n && page->all; i++) {
         if (i != root && folding->root[i] == root) {
             print_labelled(page, "related", findings->finding[i].text);
             print_step(page, "next step", &findings->finding[i]);
+            print_place(page, &findings->finding[i]);
         }
     }
 }

@@ -9,6 +9,9 @@
 
 /* The parts of the text output of `ovnha status`. */
 
+/* Followed by a finding's code, this is the place of its procedure. */
+#define OVNHA_MANUAL OVNHA_DOC_DIR "/doc/troubleshooting.md#"
+
 enum ovnha_style { OVNHA_PLAIN, OVNHA_BOLD, OVNHA_GREEN, OVNHA_YELLOW, OVNHA_RED };
 
 enum ovnha_style ovnha_text_style(enum ovnha_severity severity);

@@ -548,8 +548,7 @@ static void test_the_next_step_fits_the_failure(void **state)
     found_first("node1/nb files=3000",
                 "the nb server on node1 uses 3000 of 1000 file descriptors and accepts no "
                 "more clients",
-                "on node1: prlimit --pid 100 --nofile=6000: (without the colon if that exceeds "
-                "the hard limit); to keep the limit, set LimitNOFILE for pacemaker.service");
+                "on node1: prlimit --pid 100 --nofile=6000:");
     found_first("vip node3; vip-failed-to-stop",
                 "the virtual IP 10.77.0.100 is on node3, but node1 is promoted: clients "
                 "are not served",

@@ -78,6 +78,8 @@ static const char *print_metrics(void)
  * Text.
  */
 
+#define PLACE(code) "manual       " OVNHA_DOC_DIR "/doc/troubleshooting.md#" code "\n"
+
 #define HEALTHY                                                                          \
     "OK: ovndb is active on node1, 2 of 2 replicas in sync\n"                            \
     "\n"                                                                                 \
@@ -145,6 +147,7 @@ static void test_a_bad_night(void **state)
         "CRITICAL     the virtual IP 10.77.0.100 is not running on any node: clients "
         "are not served\n"
         "next step    to find out why resource vip is stopped: crm_mon -1 -rf\n"
+        PLACE("vip-down")
         "\n"
         "CRITICAL     node2 is promoted in Pacemaker, but its nb server is in backup "
         "mode\n"
@@ -152,23 +155,28 @@ static void test_a_bad_night(void **state)
         "are not applied\n"
         "next step    the next monitor recovers the instance; to find the cause: ovnha "
         "timeline\n"
+        PLACE("not-active")
         "\n"
         "CRITICAL     the sb server on node2 is hung\n"
         "next step    wait for fencing (pcs stonith history); only if fencing has failed "
         "and you have verified that node1 is off: pcs stonith confirm node1\n"
+        PLACE("server-silent")
         "\n"
         "WARNING      node1 is unreachable and is being fenced\n"
         "impact       only node2 is in sync: no failover is possible\n"
         "next step    wait for fencing (pcs stonith history); only if fencing has failed "
         "and you have verified that node1 is off: pcs stonith confirm node1\n"
+        PLACE("unclean")
         "\n"
         "WARNING      ovndb has failed 2 times on node2\n"
         "next step    fix the cause, then: pcs resource cleanup ovndb\n"
         "with crmsh   crm resource cleanup ovndb\n"
+        PLACE("failcount")
         "\n"
         "WARNING      the ovnha daemon on node3 is not responding\n"
         "next step    the ovnha daemon pauses while Corosync detects a lost node; if "
         "this warning persists, check the load and disk of node3: vmstat 1\n"
+        PLACE("silent-helper")
         "\n"
         "quorum       yes, DC node1\n"
         "generation   6a0d2ab2, number 1, started by node1\n"
@@ -197,6 +205,7 @@ static void test_what_Pacemaker_alone_knows(void **state)
         "\n"
         "note         only Pacemaker's view is shown: only root can query the ovnha "
         "daemon\n"
+        PLACE("not-asked")
         "\n"
         "quorum       yes, DC node1\n"
         "generation   6a0d2ab2, number 1, started by node1\n"
@@ -266,6 +275,7 @@ static void test_a_lost_host_is_reported_once(void **state)
                "next step    pcs cluster start node1; if a host is unreachable, first "
                "boot it or repair its network; if "
                "the node is lost permanently: ovnha accept-loss\n"
+               PLACE("nobody-promoted")
                "\n"
                "quorum  ");
     assert_has(printed, "not shown    4 related findings: ovnha status --all\n");
@@ -279,6 +289,11 @@ static void test_all_shows_every_finding(void **state)
     for (size_t i = 0; i < findings->n; i++) {
         assert_has(printed, findings->finding[i].text);
         assert_has(printed, findings->finding[i].advice);
+
+        char place[sizeof PLACE("") + 64];
+
+        snprintf(place, sizeof place, PLACE("%s"), findings->finding[i].code);
+        assert_has(printed, place);
     }
     assert_null(strstr(printed, "not shown"));
 }
@@ -286,7 +301,7 @@ static void test_all_shows_every_finding(void **state)
 #define MAINTENANCE                                                                      \
     "maintenance-mode; node1 unmanaged; node2 unmanaged; node3 unmanaged; "
 
-/* The words to search the manual for, and the command. */
+/* The cause, and the command. */
 static void test_situations_name_cause_and_command(void **state)
 {
     static const char *const cases[][3] = {
@@ -295,17 +310,17 @@ static void test_situations_name_cause_and_command(void **state)
         {"node1 unpromoted; node1 follows; reason detected a split brain (the nodes' "
          "databases have conflicting histories): run 'ovnha accept-loss'",
          "CRITICAL     no node is promoted: node1 detected a split brain",
-         "choose the data to keep: ovnha accept-loss; see \"Split brain\""},
+         "choose the data to keep: ovnha accept-loss\n" PLACE("nobody-promoted")},
         {"node1 unpromoted; node1 follows; reason history split: of a released daemon",
          "CRITICAL     no node is promoted: node1: history split",
-         "ovnha accept-loss; see \"Split brain\""},
+         "ovnha accept-loss\n" PLACE("nobody-promoted")},
         {"node2/nb damaged",
          "WARNING      /var/lib/ovn/ovnnb_db.db on node2 is damaged at offset 4096",
-         "ovnha verify; see \"Damaged database file\""},
+         "ovnha verify\n" PLACE("file-damaged")},
         {"in-sync node1; node1 unpromoted; node1 follows; node1/nb damaged",
          "CRITICAL     /var/lib/ovn/ovnnb_db.db on node1 is damaged at offset 4096 (bad "
          "checksum); clients are not served\nimpact       no node is promoted\n",
-         "if there is none: ovnha accept-loss; see \"Damaged database file\""},
+         "if there is none: ovnha accept-loss\n" PLACE("file-damaged")},
         {"node1 certificate 2026-11-21 16:53:20Z; node3 certificate 2026-11-21 16:53:20Z",
          "WARNING      a TLS certificate on node1 expired at 2026-11-21 16:53:20Z: new "
          "connections to that node fail\nalso on      node3\n",
@@ -327,7 +342,7 @@ static void test_situations_name_cause_and_command(void **state)
         {MAINTENANCE "node1 follows",
          "CRITICAL     node1 is promoted in Pacemaker, but its nb server is in backup "
          "mode\nalso on      node1 (sb)\n",
-         "crm_resource --resource ovndb --force-promote --force;"},
+         "crm_resource --resource ovndb --force-promote --force\n" PLACE("not-active")},
         {MAINTENANCE "node1 follows; node2 serves",
          "impact       node2 is not promoted in Pacemaker, but its nb server is in "
          "active mode\nnext step    after a manual promotion",
@@ -340,7 +355,7 @@ static void test_situations_name_cause_and_command(void **state)
         {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 database nodes",
          "next step    node4 has left the cluster; wait a few seconds"},
         {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",
-         "to return the node to service: ovnha unstandby node1\n\n"},
+         "to return the node to service: ovnha unstandby node1\n" PLACE("standby") "\n"},
     };
 
     (void)state;
@@ -510,6 +525,10 @@ static void test_what_is_not_known_is_null(void **state)
     overview->node[1].in_cluster = false;
     json = ovnha_overview_to_json(overview, findings);
     assert_int_equal(json_integer_value(json_object_get(json, "code")), 3);
+    assert_string_equal(
+        json_string_value(json_object_get(
+            json_array_get(json_object_get(json, "findings"), 0), "manual")),
+        OVNHA_DOC_DIR "/doc/troubleshooting.md#no-cluster");
     assert_true(json_is_null(json_object_get(json, "cluster")));
     assert_true(json_is_null(json_object_get(json, "record")));
     node = json_array_get(json_object_get(json, "nodes"), 1);

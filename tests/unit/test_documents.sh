@@ -3,7 +3,7 @@
 #
 # The documents: every block of commands is run by a cluster test, or says that it is not, and every
 # example is run; every link leads somewhere; every page can be found from the README and from the index;
-# every folder is explained.
+# every folder is explained; every finding of the status has its place in the manual.
 
 # shellcheck disable=SC2317 # is_followed, has_a_test and exits_as_expected are called by ok
 
@@ -47,6 +47,24 @@ dead_anchors() { # FILE
 		page=$1
 		[[ $link == '#'* ]] || page=$(dirname "$1")/${link%%#*}
 		[[ $'\n'$(anchors "$page")$'\n' == *$'\n'"${link#*#}"$'\n'* ]] || echo "$1: $link"
+	done
+}
+
+finding_codes() {
+	sed -n 's/^ *X([A-Z_]*, "\([^"]*\)".*/\1/p' cli/view/finding_kinds.h | sort
+}
+
+# The anchors that stand directly before a heading.
+places() {
+	awk '/^<a id=/ { pending = pending $0; next } /^## / { print pending } /./ { pending = "" }' doc/troubleshooting.md |
+		grep -oP '<a id="\K[^"]+(?="></a>)' | sort
+}
+
+# Messages may abbreviate a heading.
+missing_sections() {
+	local section
+	grep -rhzoP 'OVNHA_SEE\(\s*"\K[^"]+' --include='*.[ch]' cli | sort -zu | while read -rd '' section; do
+		grep -q "^## $section" doc/troubleshooting.md || echo "$section"
 	done
 }
 
@@ -104,6 +122,10 @@ ok "a step may exit with an expected code" exits_as_expected '[12]' $'true\n(exi
 refused "but not with another code" exits_as_expected '[12]' '(exit 3)'
 refused "nor with 0" exits_as_expected 1 true
 refused "and its earlier commands must succeed" exits_as_expected 1 $'false\nfalse'
+is "each finding code has one place, and each place a code" "$(places)" "$(finding_codes)"
+is "no row of a finding was overlooked" "$(finding_codes | wc -l)" "$(grep -c '^ *X(' cli/view/finding_kinds.h)"
+is "no heading has the anchor of a place" "$(anchors doc/troubleshooting.md | sort | comm -12 - <(places))" ""
+is "the sections that messages cite exist" "$(missing_sections)" ""
 is "the steps that tests run exist" "$(missing_steps)" ""
 for page in $(pages); do
 	is "$page: its commands are run, or say that they are not" "$(document_unmarked "$page")" ""

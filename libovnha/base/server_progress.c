@@ -61,8 +61,8 @@ enum ovnha_stall_verdict ovnha_silence_continue(struct ovnha_stall *stall,
     if (stall->pid == before->pid) {
         join(stall, before, now);
     }
-    if (ovnha_deadline_passed(stall->moved_at + OVNHA_HUNG_MS, now) ||
-        ovnha_deadline_passed(stall->silent_since + computation_limit(stall), now)) {
+    if (stall->moved_at <= now - OVNHA_HUNG_MS ||
+        stall->silent_since <= now - computation_limit(stall)) {
         return OVNHA_HUNG;
     }
     return stall->moved_at > stall->silent_since ? OVNHA_BUSY : OVNHA_STILL;

@@ -207,15 +207,15 @@ bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
     if (find_connection(client, relay->params.source, &position)) {
         const json_int_t received = (json_int_t)position.read;
 
-        progress_at = received - most >= PROGRESS_BYTES ? now : progress_at;
+        progress_at = most <= received - PROGRESS_BYTES ? now : progress_at;
         ovnha_service_store(relay->loading,
                             json_pack("[I,I,I]", received > most ? received : most,
                                       progress_at, (json_int_t)now));
-    } else if (!connected_at || (now - connected_at) / 1000 >= OVNHA_RELAY_NEW_S) {
+    } else if (!connected_at || connected_at <= now - OVNHA_RELAY_NEW_S * 1000LL) {
         (void)unlink(relay->loading);
         return false;
     }
-    return now - progress_at < OVNHA_BUSY_MAX_MS;
+    return progress_at > now - OVNHA_BUSY_MAX_MS;
 }
 
 void ovnha_relay_forget_progress(const struct ovnha_relay *relay)

@@ -106,7 +106,7 @@ static bool read_lines(struct ovnha_server_log *log, char table[OVNHA_LOGGED_TAB
     if (fstat(log->fd, &file) != 0) {
         return true;
     }
-    if (file.st_size < log->offset) {
+    if (log->offset < 0 || log->offset > file.st_size) {
         log->offset = 0;
     }
     for (int k = 0; k < CHUNKS_MAX && log->offset < file.st_size; k++) {

@@ -345,7 +345,7 @@ tests_fuzz_test_fuzz_feeder_SOURCES = tests/fuzz/test_fuzz_feeder.c $(fuzz_drive
 tests_fuzz_test_fuzz_gate_SOURCES = tests/fuzz/test_fuzz_gate.c $(fuzz_driver)
 tests_fuzz_test_fuzz_messages_SOURCES = tests/fuzz/test_fuzz_messages.c $(fuzz_driver) $(neighbours)
 tests_fuzz_test_fuzz_rows_SOURCES = tests/fuzz/test_fuzz_rows.c $(fuzz_driver)
-tests_fuzz_test_fuzz_state_SOURCES = tests/fuzz/test_fuzz_state.c $(fuzz_driver)
+tests_fuzz_test_fuzz_state_SOURCES = tests/fuzz/test_fuzz_state.c $(fuzz_driver) agent/ocf/fallback.c
 
 # For a build that is configured as `./bootstrap fuzz` does it.
 FUZZ_SECONDS = 10

@@ -2,10 +2,13 @@
 /* Records, messages, questions and answers for the feeder. */
 #include "records.h"
 
+#include <fcntl.h>
+
 #include <ovnha/text.h>
 
 #include "feeder/adapter.h"
 #include "feeder/answer.h"
+#include "feeder/kept.h"
 #include "feeder/session.h"
 
 #define U3 "b0000000-0000-0000-0000-000000000003"
@@ -32,6 +35,30 @@ static struct database database_of(const char *record)
  * Records.
  */
 
+/* Damaged kept hashes are refused. */
+static void check_kept(const struct feeder_rows *rows, const uint8_t key[FEEDER_KEY_SIZE])
+{
+    struct feeder_kept kept = {.rows.schema = rows->schema};
+    const char *path = fuzz_file("hashes", "", 0);
+    char stored[4096], damaged[sizeof stored];
+
+    if (feeder_kept_store(&(struct feeder_kept){.rows = *rows}, path, key) != 0) {
+        return; /* the file system has little space */
+    }
+    assert_true(feeder_kept_load(&kept, path, key));
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const size_t length = (size_t)read(fd, stored, sizeof stored - 1);
+
+    close(fd);
+    assert_in_range(length, 1, sizeof stored - 1);
+    const size_t n = fuzz_damage(memcpy(damaged, stored, length), length, sizeof damaged);
+
+    fuzz_file("hashes", damaged, n);
+    assert_true(!feeder_kept_load(&kept, path, key) ||
+                (n == length && memcmp(damaged, stored, n) == 0));
+    feeder_kept_free(&kept);
+}
+
 /* Closes the database.  Reads it in small pieces, which end at every kind of place. */
 static bool sum_rows(struct database database, uint64_t *sum)
 {
@@ -51,6 +78,7 @@ static bool sum_rows(struct database database, uint64_t *sum)
         *sum += rows.row[i].is_present ? rows.row[i].hash : 0;
     }
     assert_true(file.result == OVNHA_OK || file.err.text[0]);
+    check_kept(&rows, key);
     feeder_scan_free(&scan);
     feeder_rows_free(&rows);
     feeder_file_close(&file);

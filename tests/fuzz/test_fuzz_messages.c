@@ -2,6 +2,8 @@
 /* The messages of other daemons, and the replication record that they contain. */
 #include "fuzz.h"
 
+#include <ovnha/text.h>
+
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/state/role_change.h"
 #include "tests/lib/joined_daemon.h"
@@ -53,14 +55,52 @@ static void parse_members(json_t *message)
     }
 }
 
-/* Each line has the sender's node ID and a message.  Returns whether both peers became
- * known. */
+#define ACTIVE "active\n"
+
+/* Both peers are in sync. */
+static void become_active(void)
+{
+    struct ovnha_repl_state *record = &r->sync->record;
+
+    begin_serving(r);
+    ovnha_repl_join(record, "node1", "t1");
+    ovnha_repl_join(record, "node2", "t2");
+    ovnha_voters_put(&record->voters, "node1", "a");
+    ovnha_voters_put(&record->voters, "node2", "b");
+    ovnha_voters_put(&record->voters, SELF, "c");
+    ovnha_text_copy(r->membership->id, sizeof r->membership->id, "c");
+    r->viewer->view.record = *record;
+    assert_true(ovnha_resident_is_serving(r));
+}
+
+/* The parts of a turn in which the active node acts on the reports of its peers.  They
+ * leave a valid record. */
+static void act_on_reports(void)
+{
+    r->base->turn_at = 1; /* there is no timer to set */
+    r->peers->beat.due = 0;
+    ovnha_resident_beat(r);
+    (void)ovnha_resident_keep_up(r);
+    ovnha_resident_update_gates(r);
+    char *record = ovnha_repl_format(&r->sync->record);
+
+    assert_non_null(record);
+    assert_true(check_record(record, strlen(record)));
+    free(record);
+}
+
+/* Each line has the sender's node ID and a message.  The receiver is a replica, unless
+ * the first line is ACTIVE.  Returns whether both peers became known. */
 static bool check_messages(const char *bytes, size_t length)
 {
+    const bool is_active = strncmp(bytes, ACTIVE, strlen(ACTIVE)) == 0;
     void *state;
 
     set_up(&state);
     r->instance->facts.settings.db[0].database = ovnha_database_find("sb");
+    if (is_active) {
+        become_active();
+    }
     for (size_t at = 0; at < length; at += strcspn(bytes + at, "\n") + 1) {
         char *text;
         const uint32_t nodeid = (uint32_t)strtoul(bytes + at, &text, 10);
@@ -69,6 +109,9 @@ static bool check_messages(const char *bytes, size_t length)
         if (nodeid && json_is_object(message)) {
             callbacks->message(nodeid, message, r);
             parse_members(message);
+        }
+        if (is_active) {
+            act_on_reports();
         }
         json_decref(message);
     }
@@ -79,8 +122,42 @@ static bool check_messages(const char *bytes, size_t length)
     return n_peers == 2;
 }
 
+/* The replicas of become_active() report their state and their positions. */
+static void seed_own_replicas(void)
+{
+    static const char format[] =
+        "%d {'protocol':5,'node':'node%d','record':%s,'member':'%c','serving':false,"
+        "'stopped':false,'unbroken':true,'looked':true,'populated':true,'candidate':true,"
+        "'content':'','attachment':'t%d','confirmed':'t%d','barrier':'','barrier-seen':'',"
+        "'tails':[],'completed':'','version':'1.1.0','ranks-lagging':true}\n"
+        "%d {'beat':{'at':900,'serves':false,'streams':[['',5]],'late':{},'claim':0}}\n";
+    char text[2][2048];
+    void *state;
+
+    set_up(&state);
+    become_active();
+    char *record = ovnha_repl_format(&r->sync->record);
+    json_t *string = json_string(record);
+    char *escaped = json_dumps(string, JSON_ENCODE_ANY);
+
+    for (int id = 1; id <= 2; id++) {
+        snprintf(text[id - 1], sizeof text[0], format, id, id, escaped, 'a' + id - 1, id,
+                 id, id);
+        for (char *c = text[id - 1]; (c = strchr(c, '\''));) {
+            *c = '"';
+        }
+    }
+    fuzz_seed(ACTIVE "%s%s", text[0], text[1]);
+    free(escaped);
+    json_decref(string);
+    free(record);
+    tear_down(&state);
+}
+
 static void seed_messages(void)
 {
+    seed_own_replicas();
+    fuzz_seed_files(ACTIVE, "released/{.,*}/daemon-messages");
     fuzz_seed_files("", "released/{.,*}/daemon-messages");
 }
 

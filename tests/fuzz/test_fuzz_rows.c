@@ -3,11 +3,13 @@
 #include "records.h"
 
 #include <fcntl.h>
+#include <limits.h>
 
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
+#include "agent/state/record_file.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/copies/resync.h"
 #include "libovnha/copies/undo_plan.h"
@@ -354,6 +356,25 @@ static void check_plan(struct salvage *plan)
     json_decref(head);
 }
 
+/* A later comparison reads the notes of an earlier one, of which one is damaged. */
+static void check_notes(const struct ovnha_salvage_request *request, struct salvage *plan)
+{
+    const char *name = fuzz_below(2) ? "nb" OVNHA_ASIDE_LOST : "nb" OVNHA_SALVAGE_APPLIED;
+    char path[PATH_MAX], text[8192];
+    struct ovnha_err err = {""};
+    struct salvage *again;
+
+    assert_int_equal(ovnha_salvage_remember(plan, &err), OVNHA_OK);
+    assert_int_equal(ovnha_salvage_note_applied(plan, &err), OVNHA_OK);
+    snprintf(path, sizeof path, "%s/%s", fuzz_directory(), name);
+    (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+    fuzz_file(name, text, fuzz_damage(text, strlen(text), sizeof text));
+    (void)ovnha_salvage_is_in_doubt(request->store, request->entry);
+    assert_int_equal(ovnha_salvage_plan(request, &again, &err), OVNHA_OK);
+    check_plan(again);
+    ovnha_salvage_free(again);
+}
+
 static bool check_salvage(const char *bytes, size_t length)
 {
     struct ovnha_aside_store store = {.n_places = 1, .place = {{.db = "nb"}}};
@@ -373,6 +394,10 @@ static bool check_salvage(const char *bytes, size_t length)
         return false;
     }
     check_plan(plan);
+    if (!request.is_backup) {
+        entry.rows = 1;
+        check_notes(&request, plan);
+    }
     ovnha_salvage_free(plan);
     return true;
 }

@@ -151,6 +151,9 @@ static void test_json_stays_valid(void **state)
 #define OVN  "2026-11-21T16:53:53.340Z|00012|"
 #define PCMK "Nov 21 16:53:53.340 "
 
+/* As Pacemaker 2.1.5 logs the output of fence_sandbox in tests/field/test-monitoring. */
+#define FENCED PCMK "node3 pacemaker-fenced    [115] "
+
 static void test_logs(void **state)
 {
     /* NULL: unchanged. */
@@ -165,8 +168,10 @@ static void test_logs(void **state)
         {PCMK "ovn1 ovndb-servers(ovndb)[2] (f) info: quorum: yes", NULL},
         {"Nov 21 16:53:53  IPaddr2(vip)[3]:    INFO: Bringing device eth0 up", NULL},
         {"Nov 21 16:53:53  galera(db)[3]:    INFO: mysql -pold", ""},
-        {PCMK "ovn1 pacemaker-fenced[4]: bmc[5] [ login u old ]",
-         PCMK "ovn1 pacemaker-fenced[4]: bmc[5] [ (removed)\n"},
+        {FENCED "(log_async_result) \twarning: console[509] [ Sent: console-login-4711 ]",
+         FENCED "(log_async_result)  warning: console[509] [ (removed)\n"},
+        {FENCED "(log_action) \twarning: fence_sandbox[509] stderr: [ Received: x ]",
+         FENCED "(log_action)  warning: fence_sandbox[509] stderr: (removed)\n"},
         {PCMK "ovn1 pacemaker-attrd[4]: Setting site[ovn1]: old -> (unset)",
          PCMK "ovn1 pacemaker-attrd[4]: Setting site[ (removed)\n"},
         {PCMK "ovn1 pacemaker-controld[4]: aborted by s doing modify site=old: change",

@@ -7,7 +7,8 @@
 #include <string.h>
 
 #include <nettle/base16.h>
-#include <nettle/sha1.h>
+
+#include "libovnha/base/digest.h"
 
 /* Builds the contents of database files for tests. */
 
@@ -18,7 +19,7 @@ static inline void db_text_checksum(const char *body, size_t n, char hex[41])
 
     sha1_init(&sha1);
     sha1_update(&sha1, n, (const uint8_t *)body);
-    sha1_digest(&sha1, sizeof digest, digest);
+    OVNHA_DIGEST(sha1_digest, &sha1, sizeof digest, digest);
     base16_encode_update(hex, sizeof digest, digest);
     hex[40] = '\0';
 }

@@ -35,11 +35,15 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path, struct ovnha_er
     struct ovnha_db_log_report report;
     const enum ovnha_result result = ovnha_db_log_check(path, &report, err);
 
-    if (result == OVNHA_ERR_PROTOCOL) {
-        return ovnha_fail(err, result, "%s; use another backup or another node's file",
-                          err->text);
+    /* An end that is shorter than a checksum, such as a blank line, holds no record. */
+    if (result == OVNHA_OK || (report.status == OVNHA_DB_LOG_BAD_HEADER &&
+                               report.n_records >= 2 && report.size - report.end < 40)) {
+        return check_complete(path, &report, err);
     }
-    return result == OVNHA_OK ? check_complete(path, &report, err) : result;
+    return result == OVNHA_ERR_PROTOCOL
+               ? ovnha_fail(err, result, "%s; use another backup or another node's file",
+                            err->text)
+               : result;
 }
 
 /* The row store applies every record but does not check references and indexes.
@@ -90,38 +94,31 @@ static enum ovnha_result confirm_table(void *aux, size_t index, json_t *result,
     return missing ? inconsistent(table, err) : OVNHA_OK;
 }
 
-static enum ovnha_result confirm(pid_t container, const char *path,
+/* ovsdb-tool can misread a history, or crash on it, so it gets only the result. */
+static enum ovnha_result confirm(pid_t container, const struct ovnha_cli_scratch *scratch,
                                  const struct ovnha_row_store *rows, ovnha_msec deadline,
                                  struct ovnha_err *err)
 {
+    static const char *const tool[] = {"ovsdb-tool", NULL};
     json_t *schema = ovnha_row_store_schema(rows);
     struct confirmation c = {.rows = rows, .query = ovnha_replace_query(schema)};
     const struct ovnha_row_visitor visitor = {
         .row = confirm_row, .result = confirm_table, .aux = &c};
-    static const char *const tool[] = {"ovsdb-tool", NULL};
     struct ovnha_cli_command command;
-    const enum ovnha_result result = ovnha_row_stream_query(
-        ovnha_cli_container_command(container, tool, &command), path,
-        ovnha_json_string(schema, "name"), c.query, &visitor, deadline, err);
-
-    json_decref(c.query);
-    return result;
-}
-
-/* ovsdb-tool can misread a history, or crash on it, so it gets only the result. */
-static enum ovnha_result confirm_result(pid_t container,
-                                        const struct ovnha_cli_scratch *scratch,
-                                        const struct ovnha_row_store *rows,
-                                        ovnha_msec deadline, struct ovnha_err *err)
-{
     char path[PATH_MAX];
 
     snprintf(path, sizeof path, "/proc/self/fd/%d/" OVNHA_RESTORE_SNAPSHOT, scratch->fd);
-    const enum ovnha_result result =
+    enum ovnha_result result =
         ovnha_snapshot_of_store(rows, OVNHA_SNAPSHOT_COPY, path, err);
 
-    ovnha_cli_scratch_path(scratch, OVNHA_RESTORE_SNAPSHOT, path);
-    return result ? result : confirm(container, path, rows, deadline, err);
+    if (result == OVNHA_OK) {
+        ovnha_cli_scratch_path(scratch, OVNHA_RESTORE_SNAPSHOT, path);
+        result = ovnha_row_stream_query(
+            ovnha_cli_container_command(container, tool, &command), path,
+            ovnha_json_string(schema, "name"), c.query, &visitor, deadline, err);
+    }
+    json_decref(c.query);
+    return result;
 }
 
 enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
@@ -138,7 +135,7 @@ enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
         result = check_complete(path, &report, err);
     }
     if (result == OVNHA_OK &&
-        (result = confirm_result(container, scratch, *rows, deadline, err)) != OVNHA_OK) {
+        (result = confirm(container, scratch, *rows, deadline, err)) != OVNHA_OK) {
         ovnha_err_wrap(err, "%s cannot be loaded", path);
     }
     return result;

@@ -484,7 +484,8 @@ enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
                      : json_load_file(path, 0, &error); /* which says why not */
     free(text);
     if (!*manifest) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s: %s", path, error.text);
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s: %s (line %d)", path, error.text,
+                          error.line);
     }
     const enum ovnha_result result = check_manifest(directory, *manifest, err);
 

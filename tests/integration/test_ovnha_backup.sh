@@ -210,6 +210,7 @@ ok "a missing file" spoiled "ovnsb_db.db is missing" "rm ovnsb_db.db"
 ok "a truncated file" spoiled "it has only 9 of" "truncate -s 9 ovnsb_db.db"
 ok "a file that continues with zeros" spoiled "it has 1073741824 bytes instead of" "truncate -s 1G ovnsb_db.db"
 ok "a huge manifest" spoiled "the limit is 1048576" "truncate -s 60M manifest.json"
+ok "a syntax error in the manifest" spoiled "near '/' (line 2)" "sed -i '2i // note' manifest.json"
 truncate -s 1G "$work/zeros.db"
 ok "a single file of zeros" says "within its first 127 bytes" ovnha restore "$work/zeros.db"
 ok "a compressed file" spoiled "ovnnb_db.db.gz is compressed with gzip; try" "gzip ovnnb_db.db"
@@ -313,6 +314,9 @@ done
 head -c -9 "$log" >"$work/torn.db"
 ok "a truncated file is refused, with a way to use its complete records" \
 	says "head -c ${offsets[-1]} $work/torn.db" ovnha restore --yes "$work/torn.db"
+{ cat "$log"; echo; } >"$work/blank.db"
+ok "so is a file that ends with a blank line" \
+	says "head -c $(stat -c %s "$log") $work/blank.db" ovnha restore --yes "$work/blank.db"
 offset=$(head -n 2 "$work/A/ovnnb_db.db" | wc -c)
 cp "$work/A/ovnnb_db.db" "$work/bad"
 printf '#' | overwrite "$work/bad/ovnnb_db.db" $((offset + 70))

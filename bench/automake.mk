@@ -12,6 +12,7 @@ EXTRA_DIST += \
 	bench/benchmarks.md.in \
 	bench/client \
 	bench/crowd_times \
+	bench/growth \
 	bench/lib/__init__.py \
 	bench/lib/charts.py \
 	bench/lib/cloud.sh \
@@ -55,3 +56,8 @@ soak: all
 .PHONY: memory-bench
 memory-bench: all tests/lib/fake_helper
 	$(BENCH_ENVIRONMENT) $(srcdir)/bench/memory
+
+# How the cost of undo, timeline and restore grows with their input; see bench/growth.
+.PHONY: growth-bench
+growth-bench: all tests/lib/fake_helper
+	$(BENCH_ENVIRONMENT) $(srcdir)/bench/growth

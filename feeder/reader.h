@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <sys/types.h>
 
 /* Steps through JSON in a file or in memory, and returns values as text.  It builds no
@@ -75,5 +76,16 @@ static inline bool feeder_reader_require(struct feeder_reader *reader, bool cond
 }
 
 bool feeder_text_is(struct feeder_text text, const char *expected);
+
+/* Refuses a second member with one name.  A server never writes one, and would load only
+ * the last.  `i` is the index of the name; OVN's schemas have fewer than 64. */
+static inline bool feeder_reader_require_new(struct feeder_reader *reader, uint64_t *seen,
+                                             size_t i)
+{
+    const uint64_t before = *seen;
+
+    *seen |= i < 64 ? (uint64_t)1 << i : 0;
+    return feeder_reader_require(reader, i >= 64 || *seen != before);
+}
 
 #endif

@@ -298,11 +298,13 @@ bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
     struct feeder_reader reader = feeder_reader_of_text(
         normal ? (struct feeder_text){normal, strlen(normal)} : row);
     struct feeder_text name;
+    uint64_t seen = 0;
 
     for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
         const struct feeder_column *column = feeder_table_column(hash->table, name);
         const size_t i = column ? (size_t)(column - hash->table->columns) : 0;
 
+        feeder_reader_require_new(&reader, &seen, column ? i : SIZE_MAX);
         if (column && !column->is_ephemeral && hash->columns[i] != KNOWN) {
             add_column(hash, i, &reader, is_diff);
         } else {

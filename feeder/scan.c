@@ -76,11 +76,16 @@ static void add_version(struct feeder_scan *scan)
 {
     struct feeder_file *file = scan->file;
     struct feeder_row *row = feeder_rows_get(scan->rows, &file->tables.id);
+    /* For a deleted row, `inserted_at` is the record that has deleted it. */
+    const bool is_repeated =
+        row->history > scan->n_before_record || row->inserted_at == file->record.offset;
 
-    if ((file->row.length == 0 && !row->history) || file->row.length > UINT32_MAX) {
+    if ((file->row.length == 0 && !row->history) || file->row.length > UINT32_MAX ||
+        is_repeated) {
         feeder_file_reject(file, &file->reader, file->row.offset);
     } else if (file->row.length == 0) {
         row->history = 0;
+        row->inserted_at = file->record.offset;
     } else {
         scan->versions = gate_reserve(scan->versions, &scan->capacity,
                                       scan->n_versions + 1, sizeof *scan->versions);

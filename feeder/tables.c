@@ -37,7 +37,9 @@ static bool next_table(struct feeder_tables *tables, struct feeder_reader *reade
         if (name.length == 0 || name.bytes[0] != '_') {
             tables->id.table = feeder_schema_table(schema, name);
             tables->n_rows = 0;
-            return feeder_reader_require(reader, tables->id.table != NULL);
+            return feeder_reader_require(reader, tables->id.table != NULL) &&
+                   feeder_reader_require_new(reader, &tables->seen,
+                                             (size_t)(tables->id.table - schema->tables));
         }
         const bool is_flag = feeder_text_is(name, "_is_diff");
         const bool is_true = feeder_text_is(feeder_reader_value(reader), "true");

@@ -8,6 +8,7 @@
  * file and a monitor's updates.  All zeros is the start. */
 struct feeder_tables {
     size_t n_tables, n_rows;
+    uint64_t seen; /* the tables so far: see feeder_reader_require_new() */
     struct feeder_row_id id;
     bool is_diff; /* the record has "_is_diff": true; only final at its end */
 };

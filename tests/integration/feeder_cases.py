@@ -256,6 +256,20 @@ def a_damaged_file_of_the_replica_stays_unchanged(lab):
 
 
 @case
+def repeated_members_in_a_file_are_refused(lab):
+    active, replica = lab.pair()
+    row = '"%s":' % uuid_of("common")
+    for text in ('{"Item":{@{"data":"","data":"new"}}}', '{"Item":{@{"flag":true},@{}}}', '{"Item":{@null,@{}}}',
+                 '{"Item":{@{"flag":true}},"Item":{}}'):
+        active.ctl("ovsdb-server/compact")
+        append(active, record(text.replace("@", row)))
+        feeder = replica.follow(active)
+        feeder.ctl("feeder/answer", feeder.ask(feeder.question(), code=3))
+        same(counts(feeder.reach())[0], "fetch")
+        assert_equal_dumps(replica, active)
+
+
+@case
 def a_torn_record_of_the_replica_is_no_damage(lab):
     active, replica = lab.pair()
     active.write(put("new"))

@@ -18,7 +18,7 @@
 #include "agent/host/database/file_notes.h"
 #include "agent/host/database/served.h"
 #include "agent/host/database/start_record.h"
-#include "agent/host/listeners/relay_progress.h"
+#include "agent/host/listeners/run_relay.h"
 #include "agent/host/operation/mixed_guard.h"
 #include "agent/host/repair/promotion_ban.h"
 #include "agent/host/service/feeder_notes.h"
@@ -351,7 +351,8 @@ static bool read_silence(void)
 {
     struct ovnha_hang_check check = {.path = path, .observe = observe};
 
-    ovnha_hang_check_begin(&check, &(struct ovnha_service){.paths = {"", ""}});
+    ovnha_hang_check_begin(
+        &check, &(struct ovnha_service){.paths = {.pidfile = "", .control = ""}});
     (void)ovnha_hang_check_end(&check, INT32_MAX);
     return true;
 }

@@ -24,13 +24,14 @@
 
 #include "cli/base/progress.h"
 #include "libovnha/copies/kept_files.h"
+#include "libovnha/copies/preserved_list.h"
 #include "libovnha/copies/salvage_plan.h"
 #include "salvage_backup.h"
 #include "salvage_places.h"
 #include "salvage_show.h"
 
 static enum ovnha_result load(const char *resource, struct ovnha_aside_store *store,
-                              struct ovnha_aside_list *list, struct ovnha_err *err)
+                              struct ovnha_preserved_list *list, struct ovnha_err *err)
 {
     char path[OVNHA_ASIDE_DIR_SIZE];
     enum ovnha_result result;
@@ -48,7 +49,7 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
         return result;
     }
     ovnha_cli_localize_places(resource, store);
-    return ovnha_aside_list(store, list, err);
+    return ovnha_preserved_read(store, list, err);
 }
 
 /*
@@ -100,7 +101,7 @@ static void print_previous(const char *resource)
 }
 
 static void print_json_list(const char *resource, const struct ovnha_aside_store *store,
-                            const struct ovnha_aside_list *list)
+                            const struct ovnha_preserved_list *list)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE), *copies = json_array();
 
@@ -123,7 +124,7 @@ static void print_json_list(const char *resource, const struct ovnha_aside_store
 }
 
 static void print_preserved(const struct ovnha_aside_store *store,
-                            const struct ovnha_aside_list *list)
+                            const struct ovnha_preserved_list *list)
 {
     if (list->n == 0) {
         printf("There are no preserved databases (old files with lost writes) on this "
@@ -173,7 +174,8 @@ static int done(const struct ovnha_aside_store *store, struct ovnha_aside_entry 
 }
 
 static int for_names(const struct ovnha_cli *cli, const char *resource,
-                     const struct ovnha_aside_store *store, struct ovnha_aside_list *list)
+                     const struct ovnha_aside_store *store,
+                     struct ovnha_preserved_list *list)
 {
     int code = EXIT_OK;
 
@@ -231,7 +233,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
         fprintf(stderr, "ovnha: %s\n", misuse(cli));
         return EXIT_UNKNOWN;
     }
-    static struct ovnha_aside_list list;
+    struct ovnha_preserved_list list = {0};
     struct ovnha_aside_store store;
     struct ovnha_err err;
     char resource[OVNHA_NODE_SIZE] = "";
@@ -259,5 +261,6 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
         print_preserved(&store, &list);
         print_previous(resource);
     }
+    free(list.entry);
     return code;
 }

@@ -20,6 +20,7 @@
 #include "cli/base/stamp.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/copies/kept_files.h"
+#include "libovnha/copies/preserved_list.h"
 #include "libovnha/copies/undo_periods.h"
 #include "saved.h"
 #include "undo_show.h"
@@ -106,20 +107,20 @@ static bool read_window(const struct ovnha_cli *cli, struct ovnha_undo_request *
 static bool has_diverged(const struct job *job)
 {
     struct ovnha_aside_store store = {.n_places = 1, .place = {job->place}};
-    struct ovnha_aside_list *list = calloc(1, sizeof *list);
+    struct ovnha_preserved_list list = {0};
     const time_t since = (time_t)(job->request.since / 1000);
     char first[OVNHA_ASIDE_TIME_SIZE];
     struct tm utc;
 
     ovnha_state_sibling(job->site.backups, OVNHA_STATE_PRESERVED, store.directory);
     strftime(first, sizeof first, OVNHA_KEPT_TIME_FORMAT, gmtime_r(&since, &utc));
-    bool found = !list || ovnha_aside_list(&store, list, NULL) != OVNHA_OK;
+    bool found = ovnha_preserved_read(&store, &list, NULL) != OVNHA_OK;
 
-    for (size_t i = 0; !found && i < list->n; i++) {
-        found = strcmp(list->entry[i].mark.db, job->place.db) == 0 &&
-                strcmp(list->entry[i].mark.time, first) >= 0;
+    for (size_t i = 0; !found && i < list.n; i++) {
+        found = strcmp(list.entry[i].mark.db, job->place.db) == 0 &&
+                strcmp(list.entry[i].mark.time, first) >= 0;
     }
-    free(list);
+    free(list.entry);
     return found;
 }
 

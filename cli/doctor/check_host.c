@@ -185,8 +185,7 @@ void ovnha_check_disk(const struct ovnha_doctor_facts *facts,
     }
 }
 
-/* A move or two more, and there is no room for another copy. */
-#define MANY_COPIES (OVNHA_ASIDE_MAX / 2)
+#define MANY_COPIES 6
 
 void ovnha_check_set_aside(const struct ovnha_doctor_facts *facts,
                            struct ovnha_findings *findings)
@@ -196,9 +195,8 @@ void ovnha_check_set_aside(const struct ovnha_doctor_facts *facts,
     }
     ovnha_say(findings, OVNHA_WARNING,
               "this node has %lld preserved databases (old files that may hold lost "
-              "writes) that have not been reviewed: the node stops replicating when one "
-              "database has %d of them",
-              (long long)facts->self->set_aside, OVNHA_ASIDE_MAX);
+              "writes) that have not been reviewed: they use disk space until then",
+              (long long)facts->self->set_aside);
     ovnha_advise(findings,
                  "review them with ovnha salvage, then run ovnha salvage --done NAME for "
                  "each");

@@ -208,10 +208,8 @@ const struct ovnha_check ovnha_checks[] = {
     {"disk",
      "There is too little disk space for the databases or for preserved databases.", NODE,
      ovnha_check_disk},
-    {"set-aside",
-     "Six or more preserved databases have not been reviewed. The limit is twelve per "
-     "database.",
-     NODE, ovnha_check_set_aside},
+    {"set-aside", "Six or more preserved databases have not been reviewed.", NODE,
+     ovnha_check_set_aside},
     {"northd-standby",
      "The paused ovn-northd that a replica keeps ready uses too much CPU.", NODE,
      ovnha_check_northd_standby},

@@ -10,6 +10,7 @@
 
 #include "agent/state/kept_directory.h"
 #include "cli/base/common.h"
+#include "libovnha/copies/preserved_list.h"
 
 static enum ovnha_result add(struct ovnha_kept_list *list, struct ovnha_kept_file *file,
                              struct ovnha_err *err)
@@ -23,15 +24,11 @@ static enum ovnha_result list_preserved(const struct ovnha_aside_store *aside,
                                         struct ovnha_kept_list *list,
                                         struct ovnha_err *err)
 {
-    struct ovnha_aside_list *entries = malloc(sizeof *entries);
+    struct ovnha_preserved_list entries = {0};
+    enum ovnha_result result = ovnha_preserved_read(aside, &entries, err);
 
-    if (!entries) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    }
-    enum ovnha_result result = ovnha_aside_list(aside, entries, err);
-
-    for (size_t i = 0; result == OVNHA_OK && i < entries->n; i++) {
-        const struct ovnha_aside_entry *entry = &entries->entry[i];
+    for (size_t i = 0; result == OVNHA_OK && i < entries.n; i++) {
+        const struct ovnha_aside_entry *entry = &entries.entry[i];
         struct ovnha_kept_file file = {.store = OVNHA_KEPT_PRESERVED,
                                        .database = ovnha_database_find(entry->mark.db)};
 
@@ -44,7 +41,7 @@ static enum ovnha_result list_preserved(const struct ovnha_aside_store *aside,
         (void)ovnha_kept_parse_time(entry->mark.time, &file.time);
         result = add(list, &file, err);
     }
-    free(entries);
+    free(entries.entry);
     return result;
 }
 

@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Single functions of released headers whose other functions are still in use. */
+#include <stdlib.h>
+#include <string.h>
+
 #include <ovnha/facts.h>
 #include <ovnha/plan.h>
 #include <ovnha/progress.h>
 #include <ovnha/replace.h>
 #include <ovnha/upkeep.h>
+
+#include "../copies/preserved_list.h"
 
 #define NAME(names, value)                                                               \
     ((size_t)(value) < sizeof(names) / sizeof((names)[0]) ? (names)[value] : "?")
@@ -59,4 +64,27 @@ json_t *ovnha_replace_count(json_t *schema, json_t *results)
                             json_integer((json_int_t)json_array_size(rows)));
     }
     return counts;
+}
+
+enum ovnha_result ovnha_aside_list(const struct ovnha_aside_store *store,
+                                   struct ovnha_aside_list *list, struct ovnha_err *err)
+{
+    struct ovnha_preserved_list all = {0};
+    const enum ovnha_result result = ovnha_preserved_read(store, &all, err);
+
+    for (list->n = 0; list->n < all.n && list->n < OVNHA_ASIDE_ENTRIES_MAX; list->n++) {
+        list->entry[list->n] = all.entry[list->n];
+    }
+    free(all.entry);
+    return result;
+}
+
+size_t ovnha_aside_count(const struct ovnha_aside_list *list, const char *db)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < list->n; i++) {
+        n += strcmp(list->entry[i].mark.db, db) == 0 && !list->entry[i].salvaged;
+    }
+    return n;
 }

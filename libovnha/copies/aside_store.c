@@ -18,7 +18,7 @@
 #include <ovnha/text.h>
 
 #include "kept_copy.h"
-#include "kept_files.h"
+#include "preserved_list.h"
 #include "salvage_plan.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
@@ -49,19 +49,6 @@ static enum ovnha_result make_directory(const char *path, struct ovnha_err *err)
         }
     }
     return OVNHA_OK;
-}
-
-/* Where `path` is a symbolic link, that of the file itself: it may be on another file
- * system, and has its other names there. */
-static void directory_of(const char *path, char directory[OVNHA_ASIDE_DIR_SIZE])
-{
-    char real[PATH_MAX], *slash;
-
-    ovnha_text_copy(directory, OVNHA_ASIDE_DIR_SIZE, realpath(path, real) ? real : path);
-    slash = strrchr(directory, '/');
-    if (slash) {
-        *slash = '\0';
-    }
 }
 
 static bool dump_json(int fd, const void *json)
@@ -155,17 +142,6 @@ enum ovnha_result ovnha_aside_store_load(const char *directory,
     return OVNHA_OK;
 }
 
-const struct ovnha_aside_place *
-ovnha_aside_store_place(const struct ovnha_aside_store *store, const char *db)
-{
-    for (size_t i = 0; i < store->n_places; i++) {
-        if (strcmp(store->place[i].db, db) == 0) {
-            return &store->place[i];
-        }
-    }
-    return NULL;
-}
-
 static void doubt_path(const struct ovnha_aside_store *store, const char *db,
                        char path[PATH_MAX])
 {
@@ -217,165 +193,19 @@ enum ovnha_result ovnha_aside_trust(const struct ovnha_aside_store *store, const
  * The marks and copies that there are, each with its note.
  */
 
-/* NULL for what is of none of our databases, as a file from before a conversion, which is
- * in the same directory. */
-static struct ovnha_aside_entry *add_entry(const struct ovnha_aside_store *store,
-                                           const struct ovnha_aside_mark *mark,
-                                           struct ovnha_aside_list *list)
-{
-    struct ovnha_aside_entry *entry = &list->entry[list->n];
-
-    if (list->n == OVNHA_ASIDE_ENTRIES_MAX || !ovnha_aside_store_place(store, mark->db)) {
-        return NULL;
-    }
-    list->n++;
-    memset(entry, 0, sizeof *entry);
-    entry->mark = *mark;
-    entry->rows = OVNHA_ASIDE_NOT_COMPARED;
-    return entry;
-}
-
-static void add_mark(const struct ovnha_aside_store *store, const char *directory,
-                     const char *name, struct ovnha_aside_list *list)
-{
-    struct ovnha_aside_mark mark;
-    struct ovnha_aside_entry *entry =
-        ovnha_aside_mark_parse(name, &mark) ? add_entry(store, &mark, list) : NULL;
-
-    if (entry) {
-        ovnha_aside_copy_name(&mark, entry->name);
-        snprintf(entry->path, sizeof entry->path, "%s/%s", directory, name);
-    }
-}
-
-/* What follows the last dash, which it takes away with it. */
-static const char *cut_last_word(char *text)
-{
-    char *dash = strrchr(text, '-');
-
-    if (!dash) {
-        return "";
-    }
-    *dash = '\0';
-    return dash + 1;
-}
-
-/* DB-GENERATION-TIME.db, where DB may have a dash of its own.  The note was written
- * first; without one only the name is known, and the copy stays. */
-static void add_copy(const struct ovnha_aside_store *store, const char *file,
-                     struct ovnha_aside_list *list)
-{
-    struct ovnha_aside_mark mark = {.kind = OVNHA_ASIDE_DOUBTED};
-    char name[OVNHA_ASIDE_NAME_SIZE], words[OVNHA_ASIDE_NAME_SIZE], path[PATH_MAX];
-    const size_t length = strlen(file);
-    json_int_t rows;
-    int salvaged;
-
-    if (length < 4 || length >= sizeof name || strcmp(file + length - 3, ".db") != 0) {
-        return;
-    }
-    snprintf(name, sizeof name, "%.*s", (int)length - 3, file);
-    ovnha_text_copy(words, sizeof words, name);
-    ovnha_text_copy(mark.time, sizeof mark.time, cut_last_word(words));
-    (void)cut_last_word(words);
-    ovnha_text_copy(mark.db, sizeof mark.db, words);
-
-    struct ovnha_aside_entry *entry = add_entry(store, &mark, list);
-
-    if (!entry) {
-        return;
-    }
-    entry->copied = true;
-    ovnha_text_copy(entry->name, sizeof entry->name, name);
-    snprintf(entry->path, sizeof entry->path, "%s/%s", store->directory, file);
-    snprintf(path, sizeof path, "%s/%s.json", store->directory, name);
-    json_t *note = json_load_file(path, 0, NULL);
-    const char *noted;
-
-    if (json_unpack(note, "{s:s,s:I,s:b}", "mark", &noted, "rows", &rows, "salvaged",
-                    &salvaged) == 0) {
-        ovnha_aside_mark_parse(noted, &entry->mark);
-        entry->rows = (long)rows;
-        entry->salvaged = salvaged;
-    }
-    json_decref(note);
-}
-
-static int by_time(const void *a, const void *b)
-{
-    const struct ovnha_aside_entry *left = a, *right = b;
-    const int order = strcmp(left->mark.time, right->mark.time);
-
-    return order != 0 ? order : strcmp(left->name, right->name);
-}
-
-struct listing {
-    const struct ovnha_aside_store *store;
-    const char *directory;
-    struct ovnha_aside_list *list;
-};
-
-/* The store's own directory has copies, others have marks. */
-static bool add_name(const char *name, void *aux)
-{
-    const struct listing *listing = aux;
-
-    if (listing->directory == listing->store->directory) {
-        add_copy(listing->store, name, listing->list);
-    } else {
-        add_mark(listing->store, listing->directory, name, listing->list);
-    }
-    return true;
-}
-
-enum ovnha_result ovnha_aside_list(const struct ovnha_aside_store *store,
-                                   struct ovnha_aside_list *list, struct ovnha_err *err)
-{
-    char directory[OVNHA_DB_MAX][OVNHA_ASIDE_DIR_SIZE];
-    struct listing listing = {store, store->directory, list};
-    enum ovnha_result result;
-
-    list->n = 0;
-    result = ovnha_kept_read(listing.directory, add_name, &listing, err);
-    for (size_t i = 0; i < store->n_places && result == OVNHA_OK; i++) {
-        size_t same = 0;
-
-        directory_of(store->place[i].file, directory[i]);
-        while (strcmp(directory[same], directory[i]) != 0) {
-            same++;
-        }
-        if (same == i) { /* databases mostly share one: it is read once */
-            listing.directory = directory[i];
-            result = ovnha_kept_read(listing.directory, add_name, &listing, err);
-        }
-    }
-    qsort(list->entry, list->n, sizeof list->entry[0], by_time);
-    return result;
-}
-
-size_t ovnha_aside_count(const struct ovnha_aside_list *list, const char *db)
-{
-    size_t n = 0;
-
-    for (size_t i = 0; i < list->n; i++) {
-        n += strcmp(list->entry[i].mark.db, db) == 0 && !list->entry[i].salvaged;
-    }
-    return n;
-}
-
 size_t ovnha_aside_unsalvaged(const char *directory)
 {
-    struct ovnha_aside_list *list = malloc(sizeof *list);
+    struct ovnha_preserved_list list = {0};
     struct ovnha_aside_store store;
     size_t n = 0;
 
-    if (list && ovnha_aside_store_load(directory, &store, NULL) == OVNHA_OK &&
-        ovnha_aside_list(&store, list, NULL) == OVNHA_OK) {
-        for (size_t i = 0; i < list->n; i++) {
-            n += list->entry[i].copied && !list->entry[i].salvaged;
+    if (ovnha_aside_store_load(directory, &store, NULL) == OVNHA_OK &&
+        ovnha_preserved_read(&store, &list, NULL) == OVNHA_OK) {
+        for (size_t i = 0; i < list.n; i++) {
+            n += list.entry[i].copied && !list.entry[i].salvaged;
         }
     }
-    free(list);
+    free(list.entry);
     return n;
 }
 
@@ -417,7 +247,7 @@ enum ovnha_result ovnha_aside_drop(const struct ovnha_aside_store *store,
  */
 
 /* A name of its own, also within one second. */
-static void stamp(const struct ovnha_aside_list *list, struct ovnha_aside_mark *mark)
+static void stamp(const struct ovnha_preserved_list *list, struct ovnha_aside_mark *mark)
 {
     struct tm utc;
     bool taken = true;
@@ -433,7 +263,7 @@ static void stamp(const struct ovnha_aside_list *list, struct ovnha_aside_mark *
 }
 
 /* A server that is told again, because nobody answered there, holds what it held. */
-static bool is_marked(const struct ovnha_aside_list *list,
+static bool is_marked(const struct ovnha_preserved_list *list,
                       const struct ovnha_aside_place *place)
 {
     struct stat now, then;
@@ -468,14 +298,14 @@ static bool measure(const char *path, uint64_t *size)
 
 /* The size is part of the name, so the link is made under another one first: one that is
  * found there is of somebody who has not overwritten anything yet. */
-static enum ovnha_result link_file(const struct ovnha_aside_list *list, const char *file,
+static enum ovnha_result link_file(const struct ovnha_preserved_list *list, const char *file,
                                    struct ovnha_aside_mark *mark, struct ovnha_err *err)
 {
     char directory[OVNHA_ASIDE_DIR_SIZE], name[OVNHA_ASIDE_NAME_SIZE];
     char path[PATH_MAX], fresh[PATH_MAX];
     bool ok;
 
-    directory_of(file, directory);
+    ovnha_mark_directory(file, directory);
     snprintf(fresh, sizeof fresh, "%s/ovnha-aside.%s.new", directory, mark->db);
     unlink(fresh);
     ok = ovnha_owned_file_link(file, fresh) == 0 &&
@@ -493,25 +323,16 @@ enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
                                    const struct ovnha_aside_place *place,
                                    struct ovnha_aside_mark *mark, struct ovnha_err *err)
 {
-    struct ovnha_aside_list *list = malloc(sizeof *list);
-    enum ovnha_result result;
+    struct ovnha_preserved_list list = {0};
+    enum ovnha_result result = ovnha_aside_store_save(store, err);
 
-    if (!list) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    }
-    result = ovnha_aside_store_save(store, err);
     if (result == OVNHA_OK) {
-        result = ovnha_aside_list(store, list, err);
+        result = ovnha_preserved_read(store, &list, err);
     }
-    if (result == OVNHA_OK && !is_marked(list, place)) {
-        result = ovnha_aside_count(list, place->db) < OVNHA_ASIDE_MAX
-                     ? link_file(list, place->file, mark, err)
-                     : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                  "%s: cannot resync: %d old database files that may "
-                                  "hold lost writes await review: run 'ovnha salvage'",
-                                  place->db, OVNHA_ASIDE_MAX);
+    if (result == OVNHA_OK && !is_marked(&list, place)) {
+        result = link_file(&list, place->file, mark, err);
     }
-    free(list);
+    free(list.entry);
     return result;
 }
 
@@ -566,7 +387,7 @@ enum ovnha_result ovnha_aside_copy(const struct ovnha_aside_store *store,
     if (errnum != 0) {
         return ovnha_fail_errno(err, errnum, "cannot copy %s to %s", entry->path, path);
     }
-    directory_of(entry->path, directory);
+    ovnha_mark_directory(entry->path, directory);
     if (unlink(entry->path) != 0 || ovnha_sync_directory(directory) != 0) {
         return ovnha_fail_errno(err, errno, "cannot remove %s", entry->path);
     }

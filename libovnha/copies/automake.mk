@@ -18,6 +18,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/kept_files.c \
 	libovnha/copies/kept_files.h \
 	libovnha/copies/marks.c \
+	libovnha/copies/preserved_list.c \
+	libovnha/copies/preserved_list.h \
 	libovnha/copies/previous.c \
 	libovnha/copies/previous.h \
 	libovnha/copies/resync.c \

@@ -129,8 +129,8 @@ static void report_backup(const struct ovnha_facts *facts, const char *node, boo
 
     if (facts->memory.aside_full) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED,
-                       "cannot replicate from %s: too many preserved databases on this "
-                       "node await review; see 'ovnha salvage'",
+                       "cannot replicate from %s: not enough disk space on this node; "
+                       "free some, and see 'ovnha kept'",
                        node[0] ? node : "any node");
     } else if (!follows && strcmp(node, facts->self) != 0) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED, "cannot replicate from %s: %s; %s",

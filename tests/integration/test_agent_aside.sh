@@ -229,9 +229,9 @@ rm "$(aside 2)/nb.doubted"
 expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
 ok_within 30 "the replica follows again" follows 2 nb tcp:127.0.0.1:6643
 
-# --- too many of them -----------------------------------------------------------------------
+# --- many of them ---------------------------------------------------------------------------
 
-expecting="too many copies that nobody salvaged"
+expecting="many unreviewed files"
 for number in {01..12}; do
 	cp "$saved" "$(aside 1)/nb-00000000-20200101T0000${number}Z.db"
 done
@@ -242,35 +242,35 @@ expect 1 stop 0
 expect 2 start 0
 expect 2 promote 0
 expect 1 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
-is "it is not overwritten" "$(switches 1)" \
-	"after before late tail1 tail2 tail3 tail4 tail5"
-expect 1 monitor 190 "cannot replicate from node2: .*ovnha salvage" "${as_unpromoted[@]}"
-is "nor any copy given up for it" "$(how_many 1 nb)" 13
-rm "$(aside 1)"/nb-00000000-*
-post_promote 1 2
-ok_within 30 "when there is room again, it follows" follows 1 nb tcp:127.0.0.2:6643
+ok_within 30 "the node replicates" follows 1 nb tcp:127.0.0.2:6643
 expect 1 monitor 0 "${as_unpromoted[@]}"
-is "and what it had is set aside" "$(how_many 1 nb)" 2
+is "[data-loss] its data is preserved beside all of them" "$(how_many 1 nb)" 14
+for number in {100..299}; do : >"$(aside 1)/nb-00000000-20190101T000${number}Z.db"; done
+is "every file is listed" "$(salvage 1 | grep -c ^nb-)" 214
+rm "$(aside 1)"/nb-00000000-*
 
-expecting="too many marks, of what is there still"
+expecting="a full disk, with marks of what is there still"
 expect 2 stop 0
 expect 1 promote 0
-file=$(dbdir 1)/ovnnb_db.db
-size=$(stat -c %s "$file")
 nbctl 1 ls-add later
 for db in nb sb; do kill_hard 1 $db; done
 expect 1 stop 0
-for number in {01..12}; do
-	ln "$file" "$(dbdir 1)/ovnha-aside.nb.none.20200101T0000${number}Z.$size.replica"
-done
+cp -a "$(dbdir 1)" "$work/databases"
+mount -t tmpfs -o size=16m tmpfs "$(dbdir 1)"
+cp -a "$work/databases/." "$(dbdir 1)"
+expect 1 start 0
+file=$(dbdir 1)/ovnnb_db.db
+ln "$file" "$(dbdir 1)/ovnha-aside.nb.none.20200101T000001Z.$(stat -c %s "$file").replica"
+refused "the disk is filled" cp /dev/zero "$(dbdir 1)/filler"
 expect 2 start 0
 expect 2 promote 0
-expect 1 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
-expect 1 monitor 190 "cannot replicate from node2: .*ovnha salvage" "${as_unpromoted[@]}"
-is "[data-loss] a monitor settles them: nothing of them is missing in what is there" "$(marks 1)" ""
 post_promote 1 2
-ok_within 30 "so it follows" follows 1 nb tcp:127.0.0.2:6643
-is "what is overwritten now is marked" "$(marks 1 | wc -w)" 1
+expect 1 monitor 190 "cannot replicate from .*: not enough disk space" "${as_unpromoted[@]}"
+is "[data-loss] a monitor settles the marks: the server has all of their data" "$(marks 1)" ""
+rm "$(dbdir 1)/filler"
+post_promote 1 2
+ok_within 30 "with enough space, the node replicates" follows 1 nb tcp:127.0.0.2:6643
+is "what is overwritten now is marked" "$(marks 1 | grep -c '\.nb\.')" 1
 
 expecting="the end"
 expect 1 stop 0

@@ -121,18 +121,14 @@ is "the list has the command" "$(kept quarantine command)" "ovnha restore $(kept
 ok "the text has the reason, the age and the size" answers \
 	"*quarantine  nb  * s * kB  was put in place under a running server*" ovnha kept
 
-expecting="the quarantine is full"
+expecting="the quarantine has many files"
 start_empty
 mkdir -p "$quarantine"
 for day in {10..21}; do echo old >"$quarantine/ovnnb_db.202601${day}T000000Z.db"; done
 cp "$work/original" "$nb"
-expect 1 promote 1 "the quarantine has 12 files of nb: delete some \(see 'ovnha kept'\)"
-ok "[data-loss] the file is untouched" cmp "$nb" "$work/original"
-is "no file of the quarantine is deleted" "$(kept quarantine reason | grep -c unknown)" 12
-expect 1 stop 0
-cp "$work/original" "$nb.ovnha-foreign"
-expect 1 start 0
-ok "a file that was put in place is taken all the same" cmp "$quarantine"/*.replaced.db "$work/original"
+expect 1 promote 0
+ok "[data-loss] it takes another one" cmp "$quarantine"/*.replaced.db "$work/original"
+is "[data-loss] no file is deleted" "$(kept quarantine reason | grep -c unknown)" 12
 
 expecting="the file is deleted"
 start_empty

@@ -173,21 +173,27 @@ static void half_a_copy_is_none(void **state)
     assert_int_equal(access(half, F_OK), -1);
 }
 
-static void nothing_is_evicted_that_nobody_salvaged(void **state)
+/* More than the released list can hold. */
+static void unreviewed_files_have_no_limit(void **state)
 {
+    const size_t n = OVNHA_ASIDE_ENTRIES_MAX + 2;
+
     (void)state;
-    for (int i = 0; i < OVNHA_ASIDE_MAX; i++) {
+    for (size_t i = 0; i < n; i++) {
         assert_int_equal(take(), OVNHA_OK);
         append(TWO);
     }
-    assert_int_equal(take(), OVNHA_ERR_REFUSED);
-    assert_non_null(strstr(err.text, "lost writes await review"));
-    look(OVNHA_ASIDE_MAX);
-    list.entry[0].salvaged = true;
-    assert_int_equal(ovnha_aside_copy(&store, &list.entry[0], &err), OVNHA_OK);
-    assert_int_equal(take(), OVNHA_OK);
-    look(OVNHA_ASIDE_MAX + 1);
-    assert_true(list.entry[0].salvaged);
+    look(OVNHA_ASIDE_ENTRIES_MAX);
+    for (size_t i = 0; i < OVNHA_ASIDE_ENTRIES_MAX; i++) {
+        assert_int_equal(ovnha_aside_copy(&store, &list.entry[i], &err), OVNHA_OK);
+    }
+    assert_int_equal(ovnha_aside_unsalvaged(store.directory), OVNHA_ASIDE_ENTRIES_MAX);
+    assert_int_equal(ovnha_aside_drop(&store, &list.entry[0], &err), OVNHA_OK);
+    assert_int_equal(ovnha_aside_drop(&store, &list.entry[1], &err), OVNHA_OK);
+    look(OVNHA_ASIDE_ENTRIES_MAX);
+    for (size_t i = OVNHA_ASIDE_ENTRIES_MAX - 2; i < OVNHA_ASIDE_ENTRIES_MAX; i++) {
+        assert_false(list.entry[i].copied);
+    }
 }
 
 static void a_copy_whose_note_is_lost_counts(void **state)
@@ -282,7 +288,7 @@ int main(void)
         TEST(the_same_is_marked_once),
         TEST(a_record_that_was_cut_is_left_out),
         TEST(half_a_copy_is_none),
-        TEST(nothing_is_evicted_that_nobody_salvaged),
+        TEST(unreviewed_files_have_no_limit),
         TEST(a_copy_whose_note_is_lost_counts),
         TEST(what_others_put_there_is_left_alone),
         TEST(places_are_found_again),

@@ -33,8 +33,6 @@ resync(struct execution *x, const struct ovnha_resync_facts *facts, struct ovnha
     if (result == OVNHA_OK) {
         result = ovnha_overwrite_prepare(x->context, db, &overwrite, err);
     }
-    x->memory.aside_full &= ~(1U << db);
-    x->memory.aside_full |= (unsigned)(result == OVNHA_ERR_REFUSED) << db;
     if (result == OVNHA_OK) {
         result = ovnha_execute_detach_all(x, err);
     }
@@ -69,6 +67,8 @@ follow(struct execution *x, const struct ovnha_resync_facts *facts, struct ovnha
 {
     enum ovnha_result result = check_disk(x, err);
 
+    x->memory.aside_full &= ~(1U << x->step->db);
+    x->memory.aside_full |= (unsigned)(result != OVNHA_OK) << x->step->db;
     if (result == OVNHA_OK) {
         result = resync(x, facts, err);
     }

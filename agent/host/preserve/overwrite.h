@@ -24,9 +24,8 @@ struct ovnha_overwrite {
 };
 
 /* Keeps the file of database 'i' as overwrite_rule.h requires.  Returns
- * OVNHA_ERR_CONFLICT if the file is not the server's, OVNHA_ERR_REFUSED if a store is
- * full, or the error of the copy.  Blocks on the disk, except for RECONNECT.
- */
+ * OVNHA_ERR_CONFLICT if the file is not the server's, or the error of the copy.  Blocks
+ * on the disk, except for RECONNECT. */
 enum ovnha_result ovnha_overwrite_prepare(const struct ovnha_context *context, size_t i,
                                           struct ovnha_overwrite *overwrite,
                                           struct ovnha_err *err) OVNHA_MUST_USE;

@@ -134,19 +134,8 @@ static enum ovnha_result add(const struct ovnha_context *context, size_t i,
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
     const bool displaces = reason == OVNHA_QUARANTINE_REPAIRED;
-    const bool is_urgent = reason == OVNHA_QUARANTINE_REPLACED && may_link;
     char stamp[OVNHA_ASIDE_TIME_SIZE];
-    size_t n = 0;
 
-    for (size_t k = 0; k < list->n; k++) {
-        n += !is_repaired(&list->file[k]);
-    }
-    if (!displaces && !is_urgent && n >= OVNHA_QUARANTINE_MAX) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "the quarantine has %zu files of %s: delete some (see 'ovnha "
-                          "kept'); %s is unchanged",
-                          n, database->name, source);
-    }
     ovnha_kept_stamp(list, time(NULL), stamp);
     snprintf(kept, OVNHA_QUARANTINE_PATH_SIZE, "%s/%s.%s.%s.db",
              context->paths.quarantine, database->basename, stamp, reasons[reason]);

@@ -8,13 +8,9 @@
  * root can read them.
  *
  * A quarantined file may be the only one with its data, so only an administrator deletes
- * it, and a database with OVNHA_QUARANTINE_MAX files gets no more.  The exception is a
- * file that its own server rewrote from memory: only the latest of those is kept.
- *
- * The limit does not apply to a replaced file that may be linked.  Until that file is
- * out of the way, its server writes to a file without a name, which a crash destroys. */
+ * it.  The exception is a file that its own server rewrote from memory: only the latest
+ * of those is kept. */
 
-#define OVNHA_QUARANTINE_MAX       12
 #define OVNHA_QUARANTINE_PATH_SIZE (OVNHA_PATH_SIZE + 64)
 
 /* Part of the file's name. */
@@ -27,12 +23,9 @@ enum ovnha_quarantine_reason {
 };
 
 /* Keeps the file 'source' of database 'i', and stores the path of the result in 'kept',
- * or
- * "" after a failure.  Blocks that cannot be read become zeros.  With 'may_link', the
- * caller guarantees that the contents are not overwritten in place.
- *
- * Returns OVNHA_ERR_REFUSED if the quarantine is full.  Blocks on the disk, does not log.
- */
+ * or "" after a failure.  Blocks that cannot be read become zeros.  With 'may_link', the
+ * caller guarantees that the contents are not overwritten in place.  Blocks on the disk,
+ * and does not log. */
 enum ovnha_result ovnha_quarantine_add(const struct ovnha_context *context, size_t i,
                                        const char *source,
                                        enum ovnha_quarantine_reason reason, bool may_link,

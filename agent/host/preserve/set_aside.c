@@ -25,6 +25,7 @@
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_copy.h"
+#include "libovnha/copies/preserved_list.h"
 #include "libovnha/copies/salvage_plan.h"
 #include "succession.h"
 #include "previous_files.h"
@@ -282,22 +283,22 @@ static size_t count(const struct ovnha_context *context,
                     bool (*is_meant)(const struct ovnha_aside_entry *entry),
                     size_t *in_doubt)
 {
-    struct ovnha_aside_list *list = malloc(sizeof *list);
+    struct ovnha_preserved_list list = {0};
     struct ovnha_aside_store store;
     size_t n = 0;
 
     name_places(context, &store);
-    if (list && ovnha_aside_list(&store, list, NULL) == OVNHA_OK) {
-        for (size_t i = 0; i < list->n; i++) {
-            const bool counts = is_meant(&list->entry[i]);
+    if (ovnha_preserved_read(&store, &list, NULL) == OVNHA_OK) {
+        for (size_t i = 0; i < list.n; i++) {
+            const bool counts = is_meant(&list.entry[i]);
 
             n += counts;
             if (counts && in_doubt) {
-                *in_doubt += ovnha_salvage_is_in_doubt(&store, &list->entry[i]);
+                *in_doubt += ovnha_salvage_is_in_doubt(&store, &list.entry[i]);
             }
         }
     }
-    free(list);
+    free(list.entry);
     return n;
 }
 
@@ -320,7 +321,7 @@ size_t ovnha_set_aside_waiting(const struct ovnha_context *context, size_t *in_d
 /* The new content is there: what a server says of its session is not enough while it
  * still loads, but then it does not answer either.  The content of one that is held
  * stays, and is marked itself before anything overwrites it: what it has is not lost.  It
- * may be held because there are too many marks, so they have to be settled then. */
+ * may be held because marks fill the disk, so they have to be settled then. */
 static bool has_new_content(const struct ovnha_context *context, size_t i)
 {
     struct ovnha_server_facts server;
@@ -415,7 +416,7 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
  * came to hold what it has now. */
 static enum ovnha_result settle_database(const struct ovnha_context *context, size_t i,
                                          const struct ovnha_aside_store *store,
-                                         struct ovnha_aside_list *list,
+                                         struct ovnha_preserved_list *list,
                                          struct ovnha_err *err)
 {
     char generation[OVNHA_UUID_SIZE], complete[OVNHA_COMPLETE_SIZE];
@@ -457,7 +458,7 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
 
 /* Copies that somebody has salvaged are kept for second thoughts, the last ones. */
 static void evict_salvaged(const struct ovnha_aside_store *store, const char *db,
-                           const struct ovnha_aside_list *list)
+                           const struct ovnha_preserved_list *list)
 {
     size_t n = 0;
 
@@ -476,7 +477,7 @@ static void evict_salvaged(const struct ovnha_aside_store *store, const char *db
 enum ovnha_result ovnha_set_aside_settle(const struct ovnha_context *context,
                                          struct ovnha_err *err)
 {
-    struct ovnha_aside_list *list = malloc(sizeof *list);
+    struct ovnha_preserved_list list = {0};
     struct ovnha_aside_store store;
     enum ovnha_result result = OVNHA_OK;
     char path[OVNHA_ASIDE_PATH_SIZE + 8];
@@ -487,16 +488,16 @@ enum ovnha_result ovnha_set_aside_settle(const struct ovnha_context *context,
     const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
     /* One at a time; whoever comes second has nothing to do. */
-    if (list && fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0) {
-        result = ovnha_aside_list(&store, list, err);
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0) {
+        result = ovnha_preserved_read(&store, &list, err);
         for (size_t i = 0; i < store.n_places && result == OVNHA_OK; i++) {
-            evict_salvaged(&store, store.place[i].db, list);
-            result = settle_database(context, i, &store, list, err);
+            evict_salvaged(&store, store.place[i].db, &list);
+            result = settle_database(context, i, &store, &list, err);
         }
     }
     if (fd >= 0) {
         close(fd);
     }
-    free(list);
+    free(list.entry);
     return result;
 }

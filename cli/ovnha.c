@@ -115,7 +115,7 @@ static const struct {
      &cli.to, DECISIVE},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
      &cli.all, HARMLESS},
-    {"done", 'd', NULL, "salvage", "Mark the lost writes in NAME as reviewed",
+    {"done", 'd', NULL, "salvage", "Mark NAME, or a quarantined file, as reviewed",
      &cli.done, MAKES_CHANGE},
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server",
      &cli.apply, MAKES_CHANGE},

@@ -2,9 +2,12 @@
 /* ovnha salvage DIR|FILE: recovers rows from a backup, and keeps the later changes. */
 #include "salvage_backup.h"
 
+#include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
@@ -103,16 +106,36 @@ static int salvage_directory(const struct ovnha_cli *cli,
     return code;
 }
 
+/* Deletes the report, which causes the warning, and keeps the file.  `path` is the report
+ * itself if the file could not be kept. */
+static int review_quarantined(const char *path)
+{
+    char report[PATH_MAX + 8];
+    struct ovnha_err err;
+
+    if (fnmatch("*/quarantine/*", path, 0) != 0 || strstr(path, "/../") ||
+        access(path, F_OK) != 0) {
+        fprintf(stderr,
+                "ovnha: --done requires a name that 'ovnha salvage' lists, or the path "
+                "of a quarantined file on this node, not %s\n",
+                path);
+        return EXIT_UNKNOWN;
+    }
+    snprintf(report, sizeof report, fnmatch("*.json", path, 0) ? "%s.json" : "%s", path);
+    if (unlink(report) != 0 && errno != ENOENT) {
+        (void)ovnha_fail_errno(&err, errno, "cannot remove %s", report);
+        return fail(&err);
+    }
+    return EXIT_OK;
+}
+
 int ovnha_cli_salvage_backup(const struct ovnha_cli *cli, const char *path)
 {
     struct ovnha_backup_source source;
     struct ovnha_err err;
 
     if (cli->done) {
-        fprintf(stderr,
-                "ovnha: --done requires a name that 'ovnha salvage' lists, not %s\n",
-                path);
-        return EXIT_UNKNOWN;
+        return review_quarantined(path);
     }
     if (ovnha_backup_source_find(path, "salvage", &source, &err) != OVNHA_OK) {
         return fail(&err);

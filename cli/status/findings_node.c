@@ -352,31 +352,26 @@ static void find_repair(const struct ovnha_overview *o,
                  o->resource);
     }
     if (damage->replaced) {
-        ovnha_advise(
-            f,
-            "the file that was put in place is kept as %.150s; to use its contents, see 'ovnha kept'; "
-            "to clear this warning, run on %.64s: rm %.260s%.100s",
-            damage->preserved, node->name, OVNHA_SHELL(damage->report), cleanup);
+        snprintf(
+            what, sizeof what,
+            "the file that was put in place is kept; to use its contents, see 'ovnha kept'");
     } else if (ovnha_problem_is_fatal_record(damage->problem)) {
-        ovnha_advise(f,
-                     "this is a defect of Open vSwitch, which a client that repeats the "
-                     "transaction triggers again; copy %.160s elsewhere, then clear this "
-                     "warning on %.64s: rm %.160s{,.json}%.100s",
-                     damage->preserved, node->name, OVNHA_SHELL(damage->preserved),
-                     cleanup);
+        snprintf(what, sizeof what,
+                 "this is a defect of Open vSwitch, which a client that repeats the "
+                 "transaction triggers again");
     } else if (damage->preserved[0]) {
-        ovnha_advise(f,
-                     "check the disk of %.64s; writes that reached no replica may exist "
-                     "only in %.160s, so copy that file elsewhere (%s); then clear this "
-                     "warning on that node: rm %.160s{,.json}%.100s",
-                     node->name, damage->preserved, OVNHA_SEE("Damaged database file"),
-                     OVNHA_SHELL(damage->preserved), cleanup);
+        snprintf(what, sizeof what,
+                 "check the disk; writes that reached no replica may exist only in "
+                 "%.160s (%s)",
+                 damage->preserved, OVNHA_SEE("Damaged database file"));
     } else {
-        ovnha_advise(f,
-                     "check the disk of %.64s, then clear this warning on that node: rm "
-                     "%.300s%.100s",
-                     node->name, OVNHA_SHELL(damage->report), cleanup);
+        snprintf(what, sizeof what, "check the disk");
     }
+    ovnha_advise(
+        f,
+        "%.280s; to clear this warning, run on %.64s: ovnha salvage --done %.200s%.100s",
+        what, node->name,
+        OVNHA_SHELL(damage->preserved[0] ? damage->preserved : damage->report), cleanup);
 }
 
 static void judge_damage(const struct ovnha_overview *o,

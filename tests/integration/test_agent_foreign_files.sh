@@ -121,6 +121,20 @@ is "the list has the command" "$(kept quarantine command)" "ovnha restore $(kept
 ok "the text has the reason, the age and the size" answers \
 	"*quarantine  nb  * s * kB  was put in place under a running server*" ovnha kept
 
+expecting="a quarantined file is reviewed"
+file=$(kept quarantine path)
+ok "it has a report" test -e "$file.json"
+ok "the command accepts its path" ovnha salvage --done "$file"
+refused "the report, which causes the warning, is gone" test -e "$file.json"
+ok "[data-loss] the file stays" cmp "$file" "$work/original"
+ok "the command can be repeated" ovnha salvage --done "$file"
+echo '{"preserved": ""}' | tee "$work/other.json" >"$quarantine/ovnnb_db.unpreserved.json"
+ok "a report without a file is accepted" ovnha salvage --done "$quarantine/ovnnb_db.unpreserved.json"
+is "only the file is left" "$(echo "$quarantine"/*)" "$file"
+refused "a mistyped name is refused" ovnha salvage --done "$file.x"
+refused "so is a file outside the quarantine" ovnha salvage --done "$work/other.json"
+ok "that file stays" test -e "$work/other.json"
+
 expecting="the quarantine has many files"
 start_empty
 mkdir -p "$quarantine"

@@ -401,7 +401,7 @@ static void test_a_crash_that_revealed_damage(void **state)
     assert_has(print_again(), "; 1 problem\n");
     assert_has(printed, "repaired by a resync from the active node\nrelated      monitor");
     assert_has(printed, "writes that reached no replica may exist only in /q/");
-    assert_has(printed, "rm /q/ovnnb_db.20261121T164835Z.db{,.json}; crm_resource");
+    assert_has(printed, "ovnha salvage --done /q/ovnnb_db.20261121T164835Z.db; crm_resource");
     failure.when = "2026-11-21 16:48:46Z"; /* after the damage was found */
     assert_has(print_again(), "; 2 problems\n");
     assert_has(printed, "has been repaired\n");
@@ -412,8 +412,8 @@ static void test_a_failing_repair_is_not_called_automatic(void **state)
     (void)state;
     look("node2/nb damaged");
     assert_has(print(false), "the repair is automatic");
-    COPY(overview->node[1].db[0].damage.repair_error, "the quarantine is full");
-    assert_has(print_again(), "the repair has failed: the quarantine is full");
+    COPY(overview->node[1].db[0].damage.repair_error, "the disk is full");
+    assert_has(print_again(), "the repair has failed: the disk is full");
     assert_null(strstr(printed, "automatic"));
 }
 

@@ -7,8 +7,8 @@
 #include "file_integrity.h"
 
 /* Reports of damaged database files, for "ovnha status".  A report outlives the repair,
- * because the disk needs attention, and lasts until an administrator deletes it or the
- * preserved file.  It is a JSON file in the quarantine directory:
+ * because the disk needs attention, and lasts until "ovnha salvage --done" deletes it, or
+ * the preserved file is gone.  It is a JSON file in the quarantine directory:
  *
  *   {"format": 1, "database": "nb", "file": PATH, "offset": N, "problem": TEXT,
  *    "time": SECONDS, "preserved": PATH or "", "running": BOOLEAN, "replaced": BOOLEAN}

@@ -41,17 +41,19 @@ void ovnha_check_vip(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "no resource manages the virtual IP %s (master_ip): clients cannot connect "
-              "unless it is managed outside the cluster",
+              "no resource manages the virtual IP %s (master_ip): another program, such "
+              "as keepalived, must keep it on the active node",
               address);
-    ovnha_by_pcs(findings,
-                 "pcs resource create %s-vip ocf:heartbeat:IPaddr2 ip=%s op monitor "
-                 "interval=10s",
-                 db->id, address);
-    ovnha_by_crm(findings,
-                 "crm configure primitive %s-vip ocf:heartbeat:IPaddr2 params ip=%s op "
-                 "monitor interval=10s",
-                 db->id, address);
+    ovnha_by_pcs(
+        findings,
+        "if no program does: pcs resource create %s-vip ocf:heartbeat:IPaddr2 ip=%s op monitor "
+        "interval=10s",
+        db->id, address);
+    ovnha_by_crm(
+        findings,
+        "if no program does: crm configure primitive %s-vip ocf:heartbeat:IPaddr2 params ip=%s op "
+        "monitor interval=10s",
+        db->id, address);
 }
 
 void ovnha_check_vip_colocation(const struct ovnha_doctor_facts *facts,

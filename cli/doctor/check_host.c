@@ -5,9 +5,8 @@
 #include <string.h>
 #include <time.h>
 
-#include <ovnha/aside.h>
-
 #include "agent/host/checks/tls_check.h"
+#include "cli/view/vip.h"
 
 void ovnha_check_files(const struct ovnha_doctor_facts *facts,
                        struct ovnha_findings *findings)
@@ -141,14 +140,23 @@ void ovnha_check_clock(const struct ovnha_doctor_facts *facts,
 void ovnha_check_reachability(const struct ovnha_doctor_facts *facts,
                               struct ovnha_findings *findings)
 {
+    const struct ovnha_cli_resource *vip = ovnha_cli_vip(facts->cluster);
+
     for (size_t i = 0; i < facts->host.n_ports; i++) {
         const struct ovnha_doctor_port *port = &facts->host.port[i];
 
-        if (!port->reached) {
-            ovnha_say(findings, port->replicas ? OVNHA_CRITICAL : OVNHA_WARNING,
-                      "%s is unreachable from this node (%s): %s", port->url, port->why,
-                      port->replicas ? "this node cannot replicate"
-                                     : "clients may be unable to connect");
+        if (port->reached) {
+            continue;
+        }
+        ovnha_say(findings, port->replicas ? OVNHA_CRITICAL : OVNHA_WARNING,
+                  "%s is unreachable from this node (%s): %s", port->url, port->why,
+                  port->replicas ? "this node cannot replicate"
+                                 : "clients may be unable to connect");
+        if (!port->replicas && vip && vip->n_on == 0) {
+            ovnha_advise(findings,
+                         "the virtual IP (resource %s) is stopped: see ovnha status",
+                         vip->id);
+        } else {
             ovnha_advise(
                 findings, "open TCP port %s for the %s in the firewall of every node",
                 strrchr(port->url, ':') + 1, port->replicas ? "other nodes" : "clients");

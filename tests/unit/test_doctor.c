@@ -555,7 +555,15 @@ static void test_this_node(void **state)
     expect_of("firewall", &host, "critical reachability; ");
     assert_non_null(strstr(findings.finding[0].advice, "TCP port 6643"));
     host.port[0].replicas = false;
-    expect_of("firewall, clients", &host, "warning reachability; ");
+    expect_of("the virtual IP is stopped", &host, "warning reachability; ");
+    assert_non_null(strstr(findings.finding[0].advice, "(resource vip) is stopped"));
+    char *running = pacemaker_text("plain", "crm_mon");
+
+    examine_running(running, good, &host);
+    expect("firewall, clients", "warning reachability; ");
+    assert_non_null(strstr(findings.finding[0].advice, "firewall"));
+    ovnha_cli_cluster_free(&cluster);
+    free(running);
     host = well;
     host.token_ms = 100;
     expect_of("a hasty token", &host, "warning token; ");

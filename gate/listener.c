@@ -15,6 +15,7 @@
 #define ACCEPTS_PER_EVENT 16
 #define FIRST_RETRY_MS    1
 #define LAST_RETRY_MS     128
+#define BIND_RETRY_MS     1000
 
 struct listener {
     struct gate_socket socket;
@@ -22,8 +23,11 @@ struct listener {
     struct ovnha_loop_timer *timer;
     int retry_ms;
     int peer, server; /* the pair that is being connected, or -1 */
+    int error;        /* why it does not listen yet, or 0 */
+    struct listener *next;
 };
 
+static struct listener *listeners, **end = &listeners;
 static uint64_t refused;
 
 static void retry_later(struct listener *listener, int ms)
@@ -98,32 +102,65 @@ static void on_ready(struct gate_socket *socket, uint32_t events)
     }
 }
 
+static void try_listen(struct listener *listener)
+{
+    const struct gate_listener_config *config = listener->config;
+    const int fd = config->path ? gate_socket_file_listen(config->path, config->model)
+                                : gate_tcp_listen(&config->address, config->dscp);
+    const int error = fd < 0 ? errno : 0;
+
+    if (error && !config->is_optional) {
+        gate_fatal("cannot listen on %s: %s", config->name, strerror(error));
+    }
+    if (error && error != listener->error) {
+        gate_warn("cannot listen on %s: %s; retrying", config->name, strerror(error));
+    }
+    listener->socket.fd = fd;
+    listener->error = error;
+    if (error) {
+        ovnha_loop_timer_set(listener->timer, BIND_RETRY_MS);
+    } else {
+        gate_socket_watch(&listener->socket, EPOLLIN);
+    }
+}
+
 static void on_timer(void *aux)
 {
     struct listener *listener = aux;
 
-    if (listener->peer < 0 || connect_pair(listener)) {
+    if (listener->error) {
+        try_listen(listener);
+    } else if (listener->peer < 0 || connect_pair(listener)) {
         gate_socket_watch(&listener->socket, EPOLLIN);
     }
 }
 
 void gate_listener_open(const struct gate_listener_config *config)
 {
-    const int fd = config->path ? gate_socket_file_listen(config->path, config->model)
-                                : gate_tcp_listen(&config->address, config->dscp);
-
-    if (fd < 0) {
-        gate_fatal("cannot listen on %s: %s", config->name, strerror(errno));
-    }
     struct listener *listener = gate_alloc(sizeof *listener);
 
-    *listener = (struct listener){.socket = {.fd = fd, .ready = on_ready},
+    *listener = (struct listener){.socket.ready = on_ready,
                                   .config = config,
                                   .timer = gate_timer_new(on_timer, listener),
                                   .retry_ms = FIRST_RETRY_MS,
                                   .peer = -1,
                                   .server = -1};
-    gate_socket_watch(&listener->socket, EPOLLIN);
+    *end = listener;
+    end = &listener->next;
+    try_listen(listener);
+}
+
+json_t *gate_listeners_unbound(void)
+{
+    json_t *array = json_array();
+
+    for (const struct listener *one = listeners; one; one = one->next) {
+        if (one->error) {
+            json_array_append_new(
+                array, json_sprintf("%s: %s", one->config->name, strerror(one->error)));
+        }
+    }
+    return array;
 }
 
 uint64_t gate_listeners_refused(void)

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <jansson.h>
+
 #include "backend.h"
 
 /* Accepts connections and pairs each with a new connection to the server.  While the
@@ -21,13 +23,16 @@ struct gate_listener_config {
     const char *model; /* the socket whose owner and mode `path` gets, or NULL */
     struct gate_address address;
     int dscp;
+    bool is_optional; /* retry instead of exiting if it cannot listen */
     struct gate_backend *backend;
     const struct gate_service *service;
 };
 
-/* Exits on failure.  `config` must remain valid. */
+/* `config` must remain valid. */
 void gate_listener_open(const struct gate_listener_config *config);
 
+/* A new array with "ADDR:PORT: ERROR" for each listener that is being retried. */
+json_t *gate_listeners_unbound(void);
 uint64_t gate_listeners_refused(void);
 
 #endif

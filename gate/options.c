@@ -15,7 +15,7 @@
 static const char usage[] =
     "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
     "         [--user USER[:GROUP]] [--detach] [--no-watch]\n"
-    "         [--dscp N] --client ADDR:PORT=BACKEND ...\n"
+    "         [--require-only ADDR:] [--dscp N] --client ADDR:PORT=BACKEND ...\n"
     "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
@@ -45,10 +45,6 @@ static struct gate_listener_config *add_listener(struct gate_options *options,
                                                  const char *text,
                                                  const struct gate_service *service)
 {
-    if (options->n_listeners == GATE_MAX_LISTENERS) {
-        gate_fatal("too many listeners at '%s': use at most %d", text,
-                   GATE_MAX_LISTENERS);
-    }
     struct gate_listener_config *listener = &options->listeners[options->n_listeners++];
 
     *listener = (struct gate_listener_config){
@@ -78,7 +74,10 @@ static void add_client_listener(void *aux, const char *text)
     struct gate_listener_config *listener = add_listener(
         options, memcpy(gate_alloc(length + 1), text, length), &gate_client_service);
 
-    listener->backend = &options->client_backends[options->n_listeners - 1];
+    listener->is_optional =
+        !listener->path && options->required &&
+        strncmp(text, options->required, strlen(options->required)) != 0;
+    listener->backend = gate_alloc(sizeof *listener->backend);
     parse_backend(text + length + 1, listener->backend);
 }
 
@@ -153,6 +152,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"check-tls", .flag = &options->check_tls},
         {"dscp", .parse = set_dscp},
         {"access-like", .text = &options->model},
+        {"require-only", .text = &options->required},
         {"client", .parse = add_client_listener},
         {"replica", .parse = add_replica_listener},
         {"replica-backend", .parse = set_replica_backend},
@@ -164,7 +164,9 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"ssl-ciphersuites", .text = &options->tls_policy.ciphersuites},
     };
 
-    *options = (struct gate_options){.dscp = GATE_DEFAULT_DSCP};
+    *options = (struct gate_options){
+        .listeners = gate_alloc((size_t)argc * sizeof *options->listeners),
+        .dscp = GATE_DEFAULT_DSCP};
     gate_parse_command_line(argc, argv, table, sizeof table / sizeof table[0], options,
                             usage);
     check(options);

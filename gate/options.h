@@ -5,8 +5,6 @@
 #include "listener.h"
 #include "tls_context.h"
 
-#define GATE_MAX_LISTENERS 32
-
 /* Refers to itself and to argv, so it must not be copied. */
 struct gate_options {
     const char *database, *control, *pidfile, *user;
@@ -16,10 +14,11 @@ struct gate_options {
     struct gate_credentials tls_files;
     struct gate_tls_policy tls_policy;
     size_t n_listeners;
-    struct gate_listener_config listeners[GATE_MAX_LISTENERS];
-    struct gate_backend client_backends[GATE_MAX_LISTENERS], replica_backend;
-    int dscp;          /* for the next listener */
-    const char *model; /* likewise */
+    struct gate_listener_config *listeners;
+    struct gate_backend replica_backend;
+    int dscp;             /* for the next listener */
+    const char *model;    /* likewise */
+    const char *required; /* likewise: "ADDR:", or NULL */
 };
 
 /* Exits on an error, and after --help or --version. */

@@ -25,7 +25,8 @@ char *gate_status_text(const char *database)
     const struct gate_client_totals clients = gate_clients_totals();
     /* clang-format off */
     json_t *status = json_pack(
-        "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:o, s:s, s:s, s:o}",
+        "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:o, s:s, s:s, s:o,"
+        " s:o}",
         "pid", (int)getpid(),
         "database", database,
         "epoch", (json_int_t)gate_epoch(),
@@ -41,6 +42,7 @@ char *gate_status_text(const char *database)
         "awaited", ids_to_json(gate_barrier_awaited()),
         "tls", gate_tls_source(),
         "last_error", gate_last_warning(),
+        "unbound", gate_listeners_unbound(),
         "replicas", gate_replicas_to_json(clients.released));
     /* clang-format on */
     char *text = gate_check_memory(json_dumps(status, JSON_COMPACT));

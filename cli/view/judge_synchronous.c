@@ -370,6 +370,14 @@ static void judge_listeners(struct ovnha_findings *f,
                      "its log has the cause",
                      node->name);
     }
+    for (size_t i = 0; i < db->gate.unbound.n; i++) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_NOT_SERVED,
+                           node->name,
+                           "a Connection row of %s is not served: %s cannot listen on %s",
+                           db->name, node->name, db->gate.unbound.item[i]);
+        set_db(f, db);
+        ovnha_advise(f, "correct the row, or free the address; ovnha-gate keeps trying");
+    }
     for (size_t i = 0; database && i < db->gate.unserved.n; i++) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_NOT_SERVED,
                            node->name,

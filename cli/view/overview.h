@@ -62,6 +62,7 @@ struct ovnha_overview_gate {
     int64_t held_ms;                         /* the age of the oldest held output */
     struct ovnha_overview_list bypassing; /* remotes of the server itself */
     struct ovnha_overview_list unserved;  /* users' Connection rows */
+    struct ovnha_overview_list unbound;   /* their addresses, each with an error */
     size_t n_slow;
     struct ovnha_overview_slow slow[OVNHA_OVERVIEW_ITEMS];
 };

@@ -364,6 +364,7 @@ static void take_gate(struct ovnha_overview_node *node, json_t *from)
                                          .held_ms = number(from, "held-ms")};
         take_list(&db->gate.bypassing, json_object_get(from, "bypass"));
         take_list(&db->gate.unserved, json_object_get(from, "not-served"));
+        take_list(&db->gate.unbound, json_object_get(from, "unbound"));
         take_slow(&db->gate, json_object_get(from, "slow"));
     }
 }

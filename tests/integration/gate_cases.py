@@ -424,7 +424,6 @@ def bad_options_get_one_line(lab):
         (["--replica-backend=192.0.2.1:1"], "invalid backend '192.0.2.1:1'"),
         (["--replica-backend=unix:" + lab.active.file], "must be a socket"),
         (["--replica=%s:%d" % (HOST, REPLICA_PORT)], "Address already in use"),
-        (["--replica=127.0.0.1:1"] * 31, "too many listeners"),
         (["--database=" + lab.path("schema")], "not a standalone database"),
         (["--database=" + lab.path("none")], "No such file"),
         (["--database=db"], "absolute paths"),

@@ -139,7 +139,7 @@ expecting="the readiness check of a replica"
 plan check-gate 0
 is "it is complete" "$(paste -sd' ' "$work/out")" "complete complete"
 check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
-check_gate_beside 127.0.0.9 6641 1 "^nb_master_port: '6641' is already in use"
+check_gate_beside 127.0.0.9 6641 0
 check_gate_beside 127.0.0.8 6641 0
 check_gate_beside "$vip" 16642 1 "^sb_privileged_port: '16642' is already in use"
 check_gate_beside 127.0.0.1 6644 1 "^sb_replication_port: '6644' is already in use"
@@ -155,6 +155,13 @@ expect 1 promote 0
 nbctl 1 set-connection ptcp:6641:127.0.0.9
 expect 1 demote 0
 check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
+
+expecting="a user's row covers the virtual IP"
+expect 1 promote 0
+nbctl 1 set-connection ptcp:6641
+expect 1 demote 0
+check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
+check_gate_beside 127.0.0.9 6641 0
 
 expecting="a user's row replaces ovnha's"
 expect 1 promote 0
@@ -276,6 +283,23 @@ ok "a probe interval reaches the backend" \
 	grep -qx 7000 <(ovsdb-client --data=bare dump "$(socket 1 nb)" OVNHA_Gate Connection inactivity_probe | tr -d ' ')
 is "none of this has restarted the gate" "$(gate_pid nb)" "$pid"
 is "the replication port still works" "$(write nb tcp:127.0.0.1:6643)" read-only
+
+expecting="a user's rows cannot be bound"
+occupy 127.0.0.9 6641
+add_row nb ptcp:6641:127.0.0.9
+add_row nb 'ptcp:6641:[fe80::1]'
+monitor
+is "[outage] the other listeners are served" "$(write nb "tcp:$vip:6641") $(write nb "$(socket 1 nb)")" "written written"
+ok "the gate reports both rows" answers \
+	'*"unbound":?"127.0.0.9:6641: Address already in use","?fe80::1?:6641: *' gate nb gate/status
+plan restart-gate 0
+release
+pid=$(gate_pid nb)
+vacate
+ok_within 30 "the gate listens once the address is free" listens 127.0.0.9:6641
+is "it serves that row, without a restart" "$(write nb tcp:127.0.0.9:6641) $(gate_pid nb)" "written $pid"
+ok "it reports only the other row" answers '*"unbound":?"?fe80::1?:6641: *' gate nb gate/status
+nbctl 1 del-connection
 
 expecting="a user's restrictions"
 sbctl 1 set-connection read-only pssl:16642

@@ -151,6 +151,8 @@ static void test_findings(void **state)
          "critical synchronous-bypass node3; "},
         {MODE(AWAITING, RUNNING ",\"not-served\":[\"ptcp:7000\"]"), REPLICA,
          "warning connection-not-served node3; "},
+        {MODE(AWAITING, RUNNING ",\"unbound\":[\"192.0.2.9:6641: in use\"]"), REPLICA,
+         "warning connection-not-served node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
          "warning synchronous-untested node1; "},
         {HEALTHY, MODE(STATE("inactive") ",\"probe\":\"wrong order\"", ""),

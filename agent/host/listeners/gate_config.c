@@ -30,15 +30,6 @@ static json_t *endpoint(const char *addr, uint16_t port)
  * Clients.
  */
 
-/* Resolving a host name could block a failover, so that row gets the usual address. */
-const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings)
-{
-    if (addr[0] || settings->listen_on_master_ip_only) {
-        return addr[0] ? addr : settings->master_ip;
-    }
-    return strchr(settings->master_ip, ':') ? "::" : "0.0.0.0";
-}
-
 static void add_client(struct ovnha_gate_config *config, json_t *json,
                        const struct ovnha_settings *settings)
 {

@@ -25,9 +25,6 @@ struct ovnha_gate_config {
     json_t *ports;    /* of each client listener: its loopback port, or 0 */
 };
 
-/* Where the gate listens for a row with the address `addr`; "" is ovnha's own choice. */
-const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings);
-
 /* Queries the server.  `first` is the replicas' listener on the first link, or "".  Sets
  * `ports` to those of the stored configuration if that has the same clients, otherwise to
  * NULL.  Call ovnha_gate_config_clear() whatever the result. */

@@ -27,6 +27,15 @@
 #define DRAIN_MS      "1000"
 #define DRAIN_WAIT_MS 1500
 
+/* Resolving a host name could block a failover, so that row gets the usual address. */
+const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings)
+{
+    if (addr[0] || settings->listen_on_master_ip_only) {
+        return addr[0] ? addr : settings->master_ip;
+    }
+    return strchr(settings->master_ip, ':') ? "::" : "0.0.0.0";
+}
+
 void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
                      char path[OVNHA_PATH_SIZE])
 {
@@ -162,17 +171,21 @@ static bool may_be_detached(const struct ovnha_context *context, size_t i)
            ovnha_server_has_open(context->paths.pidfile[i], &file) != OVNHA_YES;
 }
 
-/* A new reference. */
+/* A new reference.  A Connection row for another address must not stop the gate. */
 static json_t *command_line(const struct ovnha_context *context, size_t i, json_t *config)
 {
+    const char *own = ovnha_gate_address("", &context->params.settings);
     char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
 
     ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
     ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
-    json_t *words = json_pack("[o,o,o,o,s]", program_path(context),
-                              json_sprintf("--database=%s", context->paths.file[i]),
-                              json_sprintf("--control=%s", control),
-                              json_sprintf("--pidfile=%s", pidfile), "--detach");
+    json_t *words = json_pack(
+        "[o,o,o,o,s,o]", program_path(context),
+        json_sprintf("--database=%s", context->paths.file[i]),
+        json_sprintf("--control=%s", control), json_sprintf("--pidfile=%s", pidfile),
+        "--detach",
+        json_sprintf(strchr(own, ':') ? "--require-only=[%s]:" : "--require-only=%s:",
+                     own));
 
     if (may_be_detached(context, i)) {
         json_array_append_new(words, json_string("--no-watch"));

@@ -20,6 +20,9 @@
 /* The socket in the gate's directory on which the server listens for replicas. */
 #define OVNHA_GATE_REPLICA_SOCKET "/replicas"
 
+/* Where the gate listens for a row with the address `addr`; "" is ovnha's own choice. */
+const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings);
+
 /* `suffix` is "" for the gate's directory, or "/NAME" for a file in it. */
 void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
                      char path[OVNHA_PATH_SIZE]);

@@ -167,14 +167,15 @@ static json_t *gate_to_json(const struct resident_gate *gate)
     const json_t *status = gate->connection.status;
 
     return json_pack(
-        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:b,s:o,s:o,s:o}", "name", ovnha_gate_name(gate),
-        "running", status != NULL, "pid", ovnha_gate_status_number(status, "pid"),
-        "restarts", (json_int_t)gate->n_restarts, "holding",
-        ovnha_gate_status_flag(status, "holding"), "held-ms",
+        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:b,s:o,s:o,s:O*,s:o}", "name",
+        ovnha_gate_name(gate), "running", status != NULL, "pid",
+        ovnha_gate_status_number(status, "pid"), "restarts", (json_int_t)gate->n_restarts,
+        "holding", ovnha_gate_status_flag(status, "holding"), "held-ms",
         ovnha_gate_status_number(status, "held_ms"), "clients",
         ovnha_gate_status_number(status, "clients"), "tls-rejected",
         gate->connection.tls_rejected, "bypass", find_finding(gate, "bypassing"),
-        "not-served", find_finding(gate, "unserved"), "slow", slow_to_json(gate));
+        "not-served", find_finding(gate, "unserved"), "unbound",
+        json_object_get(status, "unbound"), "slow", slow_to_json(gate));
 }
 
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "writer.h"
+#include "libovnha/base/close.h"
 
 #define RECORD_TEXT_MAX 65536
 
@@ -20,9 +21,7 @@ static ssize_t read_text(const char *path, char *text, size_t size)
     const ssize_t n = fd < 0 ? -1 : read(fd, text, size - 1);
     const int errnum = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     text[n > 0 ? n : 0] = '\0';
     errno = errnum;
     return n;
@@ -98,9 +97,7 @@ static int complete_rename(const char *temporary, const char *path)
     const int errnum =
         fd >= 0 && fsync(fd) == 0 && rename(temporary, path) == 0 ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum;
 }
 

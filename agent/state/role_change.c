@@ -14,6 +14,7 @@
 #include <ovnha/text.h>
 
 #include "writer.h"
+#include "libovnha/base/close.h"
 
 /* The file has one JSON object per line, so that damage costs only the lines that it
  * hits: first {"format":1}, then the entries.  Readers ignore members that they
@@ -318,8 +319,6 @@ enum ovnha_result ovnha_role_changes_merge(const char *path,
             ? merge(path, fresh, n_damaged, err)
             : ovnha_fail_errno(err, errno, "cannot lock %s", lock);
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return result;
 }

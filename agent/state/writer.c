@@ -13,6 +13,8 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/file_access.h"
+
 static pid_t bounded_process;
 static int bound_ms;
 
@@ -31,15 +33,8 @@ static int make_parents(const char *path, char directory[PATH_MAX])
     if (!last || last == directory) {
         return errno = ENOENT;
     }
-    for (char *p = strchr(directory + 1, '/'); p; p = strchr(p + 1, '/')) {
-        *p = '\0';
-        if (mkdir(directory, 0755) != 0 && errno != EEXIST) {
-            return errno;
-        }
-        *p = '/';
-    }
     *last = '\0';
-    return 0;
+    return ovnha_make_parents(path);
 }
 
 int ovnha_state_open_parent(const char *path)

@@ -47,14 +47,6 @@ const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file fil
     return ovnha_state_locate(root_of(file), resource, file, path);
 }
 
-size_t ovnha_cli_set_aside(const char *resource)
-{
-    char path[OVNHA_ASIDE_DIR_SIZE];
-
-    ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, path);
-    return ovnha_aside_unsalvaged(path);
-}
-
 size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE])
 {
     DIR *dir = opendir(root_of(file));

@@ -90,9 +90,6 @@ const char *ovnha_cli_durable_dir(void);
 const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file file,
                                  char path[OVNHA_PATH_SIZE]);
 
-/* The number of preserved databases that have not been salvaged. */
-size_t ovnha_cli_set_aside(const char *resource);
-
 /* How many resources have `file` on this node; `name`: one of them. */
 size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE]);
 

@@ -8,6 +8,7 @@
 
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/copies/conversion_loss.h"
@@ -19,9 +20,7 @@ static enum ovnha_result write_schema(const struct ovnha_cli_scratch *scratch,
         openat(scratch->fd, "schema", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     const int errnum = fd >= 0 && json_dumpfd(schema, fd, 0) == 0 ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum == 0
                ? OVNHA_OK
                : ovnha_fail_errno(err, errnum, "cannot write in %s", scratch->path);

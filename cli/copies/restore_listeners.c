@@ -11,6 +11,7 @@
 #include <ovnha/replace.h>
 
 #include "cli/base/container.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/json_member.h"
 #include "saved.h"
 #include "libovnha/base/patience.h"
@@ -121,9 +122,7 @@ static int try_bind(const char *addr, uint16_t port)
                           bind(fd, found->ai_addr, found->ai_addrlen) == 0;
     const int errnum = is_bound ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     freeaddrinfo(found);
     return errnum;
 }

@@ -11,15 +11,14 @@
 
 #include "cli/base/common.h"
 #include "cli/base/container.h"
+#include "libovnha/base/close.h"
 
 #define DIRECTORY  (O_RDONLY | O_DIRECTORY | O_CLOEXEC)
 #define COPY_CHUNK ((size_t)1 << 24)
 
 static void close_if_open(int fd)
 {
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
 }
 
 /* Takes over 'parent_fd', the descriptor of the directory 'parent' or -1. */

@@ -4,12 +4,12 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include <ovnha/text.h>
 
 #include "agent/state/kept_directory.h"
 #include "cli/base/common.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/copies/preserved_list.h"
 
 static enum ovnha_result add(struct ovnha_kept_list *list, struct ovnha_kept_file *file,
@@ -50,14 +50,9 @@ static enum ovnha_result list_link(const struct ovnha_aside_place *place,
                                    const char *suffix, struct ovnha_kept_file *file,
                                    struct ovnha_kept_list *list, struct ovnha_err *err)
 {
-    struct stat live, kept;
-
     file->database = ovnha_database_find(place->db);
     snprintf(file->path, sizeof file->path, "%s%s", place->file, suffix);
-    return stat(place->file, &live) == 0 && stat(file->path, &kept) == 0 &&
-                   live.st_dev == kept.st_dev && live.st_ino == kept.st_ino
-               ? OVNHA_OK
-               : add(list, file, err);
+    return ovnha_is_same_file(place->file, file->path) ? OVNHA_OK : add(list, file, err);
 }
 
 static enum ovnha_result worse(enum ovnha_result a, enum ovnha_result b)

@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <ovnha/aside_store.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
@@ -254,7 +255,10 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
 
     /* They lie in files, helper or not. */
     if (self && self->set_aside < 0 && overview->may_ask) {
-        self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
+        char path[OVNHA_PATH_SIZE];
+
+        ovnha_cli_state_path(overview->resource, OVNHA_STATE_PRESERVED, path);
+        self->set_aside = (int64_t)ovnha_aside_unsalvaged(path);
         self->in_doubt = -1;
     }
     if (self && self->backup_at <= 0) {

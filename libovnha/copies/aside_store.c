@@ -20,6 +20,8 @@
 #include "kept_copy.h"
 #include "preserved_list.h"
 #include "salvage_plan.h"
+#include "libovnha/base/close.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/ovsdb/db_log.h"
@@ -33,22 +35,9 @@
 /* With those above it.  Only root may look into it. */
 static enum ovnha_result make_directory(const char *path, struct ovnha_err *err)
 {
-    char part[OVNHA_ASIDE_DIR_SIZE];
-
-    ovnha_text_copy(part, sizeof part, path);
-    for (char *slash = part; slash;) {
-        slash = strchr(slash + 1, '/');
-        if (slash) {
-            *slash = '\0';
-        }
-        if (mkdir(part, slash ? 0755 : 0700) != 0 && errno != EEXIST) {
-            return ovnha_fail_errno(err, errno, "cannot create directory %s", part);
-        }
-        if (slash) {
-            *slash = '/';
-        }
-    }
-    return OVNHA_OK;
+    return ovnha_make_parents(path) == 0 && (mkdir(path, 0700) == 0 || errno == EEXIST)
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot create directory %s", path);
 }
 
 static bool dump_json(int fd, const void *json)
@@ -266,18 +255,15 @@ static void stamp(const struct ovnha_preserved_list *list, struct ovnha_aside_ma
 static bool is_marked(const struct ovnha_preserved_list *list,
                       const struct ovnha_aside_place *place)
 {
-    struct stat now, then;
+    struct stat file;
     bool marked = false;
 
-    if (stat(place->file, &now) != 0) {
-        return false;
-    }
     for (size_t i = 0; i < list->n && !marked; i++) {
         const struct ovnha_aside_entry *entry = &list->entry[i];
 
         marked = !entry->copied && strcmp(entry->mark.db, place->db) == 0 &&
-                 stat(entry->path, &then) == 0 && now.st_dev == then.st_dev &&
-                 now.st_ino == then.st_ino && (uint64_t)now.st_size == entry->mark.size;
+                 ovnha_is_same_file(entry->path, place->file) &&
+                 stat(entry->path, &file) == 0 && (uint64_t)file.st_size == entry->mark.size;
     }
     return marked;
 }
@@ -290,9 +276,7 @@ static bool measure(const char *path, uint64_t *size)
     const bool ok = fd >= 0 && fstat(fd, &found) == 0 && fdatasync(fd) == 0;
 
     *size = ok ? (uint64_t)found.st_size : 0;
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return ok;
 }
 

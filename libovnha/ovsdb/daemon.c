@@ -21,6 +21,7 @@
 #include "../base/disk_error.h"
 #include "../base/proc.h"
 #include "file_lock.h"
+#include "libovnha/base/file_access.h"
 
 /* Witnesses are asked who is there: the lock on the pidfile, the control
  * socket, the lock on the database file.  Each answers "nobody", "somebody" (with
@@ -126,15 +127,12 @@ bool ovnha_daemon_has_database(const char *file)
 static bool supervises(const char *proc_pid, long pid)
 {
     char path[PATH_MAX], title[128], wanted[64];
-    struct stat ours, its;
 
     snprintf(path, sizeof path, "/proc/%s/cmdline", proc_pid);
     ovnha_read_beginning(path, title, sizeof title);
     snprintf(wanted, sizeof wanted, ": monitoring pid %ld (", pid);
     snprintf(path, sizeof path, "/proc/%s/ns/pid", proc_pid);
-    return strstr(title, wanted) && stat("/proc/self/ns/pid", &ours) == 0 &&
-           stat(path, &its) == 0 && ours.st_ino == its.st_ino &&
-           ours.st_dev == its.st_dev;
+    return strstr(title, wanted) && ovnha_is_same_file("/proc/self/ns/pid", path);
 }
 
 /* Who is about to start the dead process in the pidfile again.  If that process

@@ -18,6 +18,7 @@
 
 #include "../base/subprocess.h"
 #include "../base/wait.h"
+#include "libovnha/base/close.h"
 
 #define RETRY_MS       5
 #define EXIT_NOT_FOUND 127
@@ -40,9 +41,7 @@ static enum ovnha_result create_database(const struct ovnha_scratch_server *serv
     const char *const argv[] = {"ovsdb-tool", "create", server->file, path, NULL};
     struct ovnha_spawn_result ran;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path)
                   : ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran, deadline,
                                     err);
@@ -179,9 +178,7 @@ void ovnha_scratch_server_stop(struct ovnha_scratch_server *server)
         while (waitpid(server->pid, NULL, 0) < 0 && errno == EINTR) {
         }
     }
-    if (server->source_fd >= 0) {
-        close(server->source_fd);
-    }
+    ovnha_close(server->source_fd);
     remove_scratch_directory(server->directory);
     *server = (struct ovnha_scratch_server){.source_fd = -1};
 }

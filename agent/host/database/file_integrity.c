@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "libovnha/base/close.h"
+
 /* Until the daemon has noted a file that the server has just compacted. */
 #define NOTED_MS 2500
 
@@ -94,9 +96,7 @@ struct ovnha_integrity_verdict ovnha_integrity_check(const struct ovnha_context 
         log->buffer_length = 0;
         ovnha_database_file_scan(log, note.last, noted.chain, &file);
     }
-    if (log->fd >= 0) {
-        close(log->fd);
-    }
+    ovnha_close(log->fd);
     struct ovnha_integrity_verdict verdict =
         ovnha_integrity_judge(&file, status.st_ino, &note, &noted);
 

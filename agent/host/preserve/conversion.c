@@ -21,6 +21,7 @@
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/file_access.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
@@ -68,9 +69,7 @@ static int inherit_access(const char *path, const char *original)
     const int fd = ovnha_owned_file_open(path, O_RDONLY | O_NONBLOCK);
     const int errnum = fd < 0 ? errno : ovnha_file_access_inherit(fd, original);
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum;
 }
 
@@ -79,9 +78,7 @@ static int sync_path(const char *path, int flags)
     const int fd = open(path, O_RDONLY | O_CLOEXEC | flags);
     const int errnum = fd >= 0 && fsync(fd) == 0 ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum;
 }
 
@@ -109,14 +106,9 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     const char *name = database->name;
     struct ovnha_kept_list older = {0};
     char path[PATH_MAX + 128], when[OVNHA_ASIDE_TIME_SIZE];
-    const int parent = ovnha_state_open_parent(directory);
-    int errnum =
-        parent >= 0 && (mkdir(directory, 0700) == 0 || errno == EEXIST) ? 0 : errno;
+    int errnum = ovnha_state_make_directory(OVNHA_STATE_PRESERVED, directory);
     json_t *schema;
 
-    if (parent >= 0) {
-        close(parent);
-    }
     (void)!ovnha_saved_copy_schema(second, &schema, NULL);
     const char *version = ovnha_schema_version(schema);
 
@@ -214,7 +206,7 @@ enum ovnha_result ovnha_conversion_undo(const struct ovnha_context *context, siz
 void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
 {
     const char *path = context->paths.file[i];
-    struct stat now, before;
+    struct stat before;
     struct ovnha_err err;
     char second[PATH_MAX], saved[PATH_MAX];
 
@@ -229,9 +221,7 @@ void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
     if (access(second, F_OK) != 0) {
         return;
     }
-    if ((stat(path, &now) == 0 && stat(second, &before) == 0 &&
-         now.st_dev == before.st_dev && now.st_ino == before.st_ino) ||
-        have_same_schema(path, second)) {
+    if (ovnha_is_same_file(path, second) || have_same_schema(path, second)) {
         unlink(second);
         return;
     }

@@ -4,7 +4,7 @@
 
 #include <limits.h>
 #include <stdio.h>
-#include <sys/stat.h>
+#include <unistd.h>
 
 #include <ovnha/saved_copy.h>
 #include <ovnha/schema.h>
@@ -14,6 +14,7 @@
 #include "agent/host/database/installed_schema.h"
 #include "conversion.h"
 #include "conversion_history.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/ovsdb/row_replay.h"
@@ -33,14 +34,11 @@ struct conversion {
 static bool find_files(const struct ovnha_context *context, size_t i,
                        struct conversion *c)
 {
-    struct stat before, now;
-
     *c = (struct conversion){.database = context->params.settings.db[i].database->name,
                              .converted = context->paths.file[i]};
     snprintf(c->original, sizeof c->original, "%s" OVNHA_KEPT_BEFORE_START, c->converted);
-    return stat(c->original, &before) == 0 &&
-           (stat(c->converted, &now) != 0 || now.st_dev != before.st_dev ||
-            now.st_ino != before.st_ino);
+    return access(c->original, F_OK) == 0 &&
+           !ovnha_is_same_file(c->original, c->converted);
 }
 
 static enum ovnha_result measure_loss(const struct conversion *c,

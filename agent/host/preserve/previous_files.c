@@ -19,6 +19,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/close.h"
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/copies/resync.h"
 #include "libovnha/base/glob_prefix.h"
@@ -74,9 +75,7 @@ static struct ovnha_db_record load_position(const struct ovnha_context *context,
         ovnha_db_log_read_header(log, saved.offset, &found) == OVNHA_DB_LOG_OK &&
         strncmp(found.sha1, saved.sha1, sizeof saved.sha1) == 0;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return valid ? found : (struct ovnha_db_record){0};
 }
 
@@ -623,7 +622,5 @@ void ovnha_previous_files_make_room(const struct ovnha_context *context)
         }
         release_marks(context, i);
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
 }

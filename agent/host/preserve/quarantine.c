@@ -14,6 +14,8 @@
 #include <ovnha/text.h>
 
 #include "agent/state/writer.h"
+#include "libovnha/base/close.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
@@ -50,21 +52,9 @@ static bool has_contents(const char *source, const struct ovnha_kept_file *kept,
         same = got < 0 ? errno == EIO : got == n && memcmp(found, wanted, (size_t)n) == 0;
     }
     same = same && n == 0 && (may_grow || pread(a, found, 1, at) == 0);
-    if (a >= 0) {
-        close(a);
-    }
-    if (b >= 0) {
-        close(b);
-    }
+    ovnha_close(a);
+    ovnha_close(b);
     return same;
-}
-
-static bool is_same_file(const char *a, const char *b)
-{
-    struct stat first, second;
-
-    return stat(a, &first) == 0 && stat(b, &second) == 0 &&
-           first.st_dev == second.st_dev && first.st_ino == second.st_ino;
 }
 
 /* Whether 'kept' makes another copy unnecessary.  What a server has appended to its own
@@ -76,7 +66,7 @@ static bool is_duplicate(const struct ovnha_kept_file *kept, const char *source,
     const bool is_own = reason == OVNHA_QUARANTINE_REPAIRED;
 
     return kept->size > 0 && (is_own || !is_repaired(kept)) &&
-           (may_link || !is_same_file(source, kept->path)) &&
+           (may_link || !ovnha_is_same_file(source, kept->path)) &&
            has_contents(source, kept, is_own);
 }
 

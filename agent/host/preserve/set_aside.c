@@ -21,6 +21,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/checks/server_check.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/inheritance.h"
@@ -225,9 +226,7 @@ enum ovnha_result ovnha_set_aside_detached(const struct ovnha_context *context,
         result = ovnha_quarantine_add(context, i, errnum == 0 ? copy.file : file,
                                       OVNHA_QUARANTINE_REPLACED, true, kept, err);
     }
-    if (source.fd >= 0) {
-        close(source.fd);
-    }
+    ovnha_close(source.fd);
     unlink(copy.file);
     return result;
 }
@@ -495,9 +494,7 @@ enum ovnha_result ovnha_set_aside_settle(const struct ovnha_context *context,
             result = settle_database(context, i, &store, &list, err);
         }
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     free(list.entry);
     return result;
 }

@@ -12,6 +12,7 @@
 #include "agent/host/database/database_file.h"
 #include "agent/state/writer.h"
 #include "kept_store.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/undo_periods.h"
 
@@ -46,9 +47,7 @@ void ovnha_undo_store_add(const struct ovnha_context *context, const char *path)
                   "undo': %s",
                   OVNHA_UNDO_DATABASE, err.text);
     }
-    if (source.fd >= 0) {
-        close(source.fd);
-    }
+    ovnha_close(source.fd);
 }
 
 static bool are_periods_old(const struct ovnha_context *context, const char *path)
@@ -88,9 +87,7 @@ enum ovnha_result ovnha_undo_store_add_periods(const struct ovnha_context *conte
             open(path, O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 
         errnum = fd < 0 || dprintf(fd, "%s", lines) < 0 ? errno : 0;
-        if (fd >= 0) {
-            close(fd);
-        }
+        ovnha_close(fd);
     }
     return errnum == 0 ? OVNHA_OK
                        : ovnha_fail_errno(err, errnum, "cannot write %s", path);

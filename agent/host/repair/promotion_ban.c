@@ -12,6 +12,7 @@
 
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/close.h"
 
 /* Appends, because the servers of all databases start at the same time. */
 enum ovnha_result ovnha_promotion_ban_add(const struct ovnha_context *context,
@@ -28,12 +29,8 @@ enum ovnha_result ovnha_promotion_ban_add(const struct ovnha_context *context,
                     fsync(directory) == 0;
     const int errnum = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
-    if (directory >= 0) {
-        close(directory);
-    }
+    ovnha_close(fd);
+    ovnha_close(directory);
     return ok ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 

@@ -14,6 +14,7 @@
 #include "agent/base/log.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/ovsdb/row_replay.h"
@@ -34,9 +35,7 @@ static enum ovnha_result examine(const char *path, off_t size,
     if (result == OVNHA_OK) {
         result = ovnha_default_sets_find(&log, schema, misreading, correction, err);
     }
-    if (log.fd >= 0) {
-        close(log.fd);
-    }
+    ovnha_close(log.fd);
     json_decref(schema);
     return result;
 }
@@ -75,9 +74,7 @@ static int append(const char *path, const json_t *record)
     if (!errnum && (!ovnha_db_log_write(fd, record) || fdatasync(fd) != 0)) {
         errnum = errno;
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum;
 }
 

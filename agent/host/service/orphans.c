@@ -8,12 +8,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <ovnha/process_handle.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/base/proc.h"
 
 #define COMMAND_LINE_MAX 8192
@@ -40,12 +40,10 @@ static bool has_option(const char *arguments, size_t length, const char *option,
 
 static bool shares_mount_namespace(pid_t pid)
 {
-    struct stat ours, its;
     char path[64];
 
     snprintf(path, sizeof path, "/proc/%d/ns/mnt", (int)pid);
-    return stat("/proc/self/ns/mnt", &ours) == 0 && stat(path, &its) == 0 &&
-           ours.st_ino == its.st_ino;
+    return ovnha_is_same_file("/proc/self/ns/mnt", path);
 }
 
 static bool is_program(const char *path, const char *program)

@@ -13,6 +13,8 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/file_access.h"
+
 #define PATH_SIZE (PATH_MAX + NAME_MAX + 2)
 
 /* As in follow_symlinks() of Open vSwitch. */
@@ -65,19 +67,6 @@ static void follow_links(const char *path, char target[PATH_SIZE])
     }
 }
 
-static void create_with_parents(const char *directory)
-{
-    char part[PATH_MAX];
-
-    ovnha_text_copy(part, sizeof part, directory);
-    for (char *slash = strchr(part + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-        *slash = '\0';
-        (void)mkdir(part, 0755);
-        *slash = '/';
-    }
-    (void)mkdir(part, 0755);
-}
-
 /* A link in a directory of root's is the administrator's. */
 static bool is_in_roots_directory(const char *path)
 {
@@ -103,7 +92,8 @@ enum ovnha_result ovnha_server_files_give_directory(const struct ovnha_server_us
     for (size_t n = strlen(path); n > 1 && path[n - 1] == '/'; n--) {
         path[n - 1] = '\0';
     }
-    create_with_parents(path);
+    (void)ovnha_make_parents(path);
+    (void)mkdir(path, 0755);
     if (!is_link(path)) {
         return ovnha_server_user_give(user, path, err);
     }

@@ -64,6 +64,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/clients.md \
 	doc/concepts.md \
 	doc/constraints.svg \
+	doc/crmsh.md \
 	doc/daemon-options.md \
 	doc/development/README.md \
 	doc/development/architecture.md \

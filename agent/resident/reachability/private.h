@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_RESIDENT_REACHABILITY_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_REACHABILITY_PRIVATE_H
 
+#include <string.h>
+
 #include "agent/host/listeners/client_arrivals.h"
 #include "agent/host/listeners/client_probe.h"
 #include "agent/host/listeners/relay_ports.h"
@@ -129,7 +131,6 @@ static inline struct resident_port *ovnha_ports_relay(struct resident_reachabili
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay);
-bool ovnha_port_is_tls(const struct resident_port *port);
 
 /* attempts.c */
 void ovnha_attempts_run(struct resident *r, struct resident_port *port);
@@ -166,6 +167,11 @@ bool ovnha_reports_was_served_first(const struct resident *r,
 /* The active node's latest judgement, which may be this node's own. */
 enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                                           const struct resident_port *port);
+
+static inline bool ovnha_port_is_tls(const struct resident_port *port)
+{
+    return strncmp(port->method, "ssl:", 4) == 0;
+}
 
 static inline void ovnha_port_note_use(const struct resident *r,
                                        struct resident_port *port, bool is_used)

@@ -12,11 +12,6 @@
 
 #define RELAY_LOOK_MS 1000
 
-bool ovnha_port_is_tls(const struct resident_port *port)
-{
-    return strncmp(port->method, "ssl:", 4) == 0;
-}
-
 /* Reports and the file are by method, so attempts in another protocol never count. */
 static void set_protocol(const struct resident *r, struct resident_port *port,
                          enum ovnha_protocol protocol)

@@ -113,8 +113,8 @@ static int review_quarantined(const char *path)
     char report[PATH_MAX + 8];
     struct ovnha_err err;
 
-    if (fnmatch("*/quarantine/*", path, 0) != 0 || strstr(path, "/../") ||
-        access(path, F_OK) != 0) {
+    if (fnmatch("*/quarantine/ovn*_db.*", path, 0) != 0 ||
+        fnmatch("*/quarantine/*/*", path, 0) == 0 || access(path, F_OK) != 0) {
         fprintf(stderr,
                 "ovnha: --done requires a name that 'ovnha salvage' lists, or the path "
                 "of a quarantined file on this node, not %s\n",

@@ -134,6 +134,8 @@ is "only the file is left" "$(echo "$quarantine"/*)" "$file"
 refused "a mistyped name is refused" ovnha salvage --done "$file.x"
 refused "so is a file outside the quarantine" ovnha salvage --done "$work/other.json"
 ok "that file stays" test -e "$work/other.json"
+install -D "$work/other.json" "$work/quarantine/ovnnb_db.1/manifest.json"
+refused "so is a file below another directory of that name" ovnha salvage --done "$work/quarantine/ovnnb_db.1/manifest.json"
 
 expecting="the quarantine has many files"
 start_empty

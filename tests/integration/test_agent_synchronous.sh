@@ -161,7 +161,7 @@ expect 1 promote 0
 nbctl 1 set-connection ptcp:6641
 expect 1 demote 0
 check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
-check_gate_beside 127.0.0.9 6641 0
+check_gate_beside 127.0.0.9 6641 1 "^nb_master_port: '6641' is already in use"
 
 expecting="a user's row replaces ovnha's"
 expect 1 promote 0

@@ -22,6 +22,7 @@
 /* With this many queries, the reply fills a jumbo frame.  The request is larger still. */
 #define LARGE_OPERATIONS 140
 #define LARGE_MS         1000
+#define QUICK_MS         250 /* a slower server would miss that time without any loss */
 
 static const struct ovnha_database *database_of(const struct ovnha_client_probe *probe)
 {
@@ -169,6 +170,7 @@ static void attempt(const struct ovnha_client_probe *probe,
                     struct ovnha_probe_result *out)
 {
     json_t *operations = make_query(probe), *results = NULL;
+    const ovnha_msec began_at = ovnha_now();
 
     out->attempt = OVNHA_ATTEMPT_FAILED;
     const enum ovnha_result result =
@@ -183,8 +185,9 @@ static void attempt(const struct ovnha_client_probe *probe,
         ovnha_fail(&out->err, result, "no response");
     } else if (json_array_size(json_object_get(json_array_get(results, 0), "rows"))) {
         out->attempt = OVNHA_ATTEMPT_SERVED;
-        out->loses_large_packets =
-            probe->tries_large_packets && loses_large_packets(probe, operations);
+        out->loses_large_packets = probe->tries_large_packets &&
+                                   ovnha_now() - began_at < QUICK_MS &&
+                                   loses_large_packets(probe, operations);
     } else if (result == OVNHA_OK) {
         ovnha_fail(&out->err, OVNHA_ERR_PROTOCOL,
                    "the server that answers does not have this cluster's database");

@@ -14,8 +14,8 @@
 #define QUERY_PERCENT 50
 
 /* ovnha's own row may be missing or outdated until the promotion, so its address comes
- * from the parameters.  A row of the user can replace it.  Other addresses are not
- * checked: the gate starts without them, and every node could lack them. */
+ * from the parameters.  A row of the user can replace it.  Rows that do not include
+ * that address are not checked: clients are served without them. */
 static enum ovnha_result check_client_port(const struct ovnha_settings *settings,
                                            size_t i, const json_t *rows, uint16_t port,
                                            const char *role, const char *suffix,
@@ -25,22 +25,27 @@ static enum ovnha_result check_client_port(const struct ovnha_settings *settings
     const char *address = ovnha_gate_address("", settings);
     char target[OVNHA_METHOD_SIZE];
     struct ovnha_connection own;
-    bool is_displaced = false, is_covered = false;
+    enum ovnha_result result = OVNHA_OK;
+    bool is_displaced = false;
 
     ovnha_method_passive(target, db->protocol, address, port);
     ovnha_connection_parse_target(target, &own);
     own.role = role;
-    for (size_t k = 0; k < json_array_size(rows); k++) {
+    for (size_t k = 0; k < json_array_size(rows) && result == OVNHA_OK; k++) {
         struct ovnha_connection row;
 
         ovnha_connection_parse(json_array_get(rows, k), &row);
         if (row.port == port && !row.owner[0]) {
             is_displaced = is_displaced || ovnha_connection_displaces(&row, &own);
-            is_covered = is_covered || ovnha_connections_overlap(&row, &own);
+            if (ovnha_connections_overlap(&row, &own)) {
+                result = ovnha_port_check_one(settings, db,
+                                              ovnha_gate_address(row.addr, settings),
+                                              port, suffix, err);
+            }
         }
     }
-    return is_displaced && !is_covered
-               ? OVNHA_OK
+    return is_displaced || result != OVNHA_OK
+               ? result
                : ovnha_port_check_one(settings, db, address, port, suffix, err);
 }
 

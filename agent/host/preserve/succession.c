@@ -23,7 +23,8 @@ static enum ovnha_result transact(const struct ovnha_context *context, size_t i,
                               results, ovnha_deadline_after(ovnha_now(), ANSWER_MS), err);
 }
 
-/* One transaction, so that no replica sees the new generation without the list. */
+/* One transaction, so that no replica sees the new generation without the list.  The
+ * barrier changes, because that of an abandoned switchover would pass for a handover. */
 static enum ovnha_result renew(const struct ovnha_context *context, size_t i,
                                const char *parent, const char *generation,
                                struct ovnha_err *err)
@@ -45,9 +46,12 @@ static enum ovnha_result renew(const struct ovnha_context *context, size_t i,
                              ? ovnha_marks_set_complete(database, resource, complete)
                              : json_array();
     json_t *marker = ovnha_marks_set_generation(database, resource, generation, parent);
+    json_t *barrier = ovnha_marks_set_barrier(database, resource, generation);
 
     json_array_extend(operations, marker);
+    json_array_extend(operations, barrier);
     json_decref(marker);
+    json_decref(barrier);
     result = transact(context, i, operations, &results, err);
     json_decref(results);
     return result;

@@ -310,11 +310,26 @@ static enum ovnha_result load_again(struct ovnha_file_repair *r, struct ovnha_er
     return result;
 }
 
+static enum ovnha_result preserve_file(struct ovnha_file_repair *r, struct ovnha_err *err)
+{
+    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_err why;
+    const enum ovnha_result result =
+        ovnha_quarantine_add(r->context, r->db, r->found->path, OVNHA_QUARANTINE_DAMAGED,
+                             false, preserved, err);
+
+    if (result == OVNHA_OK &&
+        report(r->context, r->db, &r->verdict, preserved, &why) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", why.text);
+    }
+    return explain(r, result, err);
+}
+
 /* ovsdb-server skips a record that has a valid checksum but cannot be applied, and only
  * logs that.  It logs no other error under this name while it starts. */
 static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err *err)
 {
-    char path[OVNHA_PATH_SIZE], kept[OVNHA_QUARANTINE_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     name_log(r, path);
     struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC),
@@ -329,11 +344,10 @@ static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err
              OVNHA_NO ||
          log.size <= r->log_size) &&
         !r->found->skipped_record && load_again(r, err) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING,
-                  "cannot tell whether all of %s was loaded, so a copy is kept: %s",
+        r->verdict.problem = "suspected: the log is silent, and a second load has failed";
+        ovnha_log(LOG_WARNING, "cannot tell whether all of %s was loaded: %s",
                   r->found->path, err->text);
-        (void)!ovnha_quarantine_add(r->context, r->db, r->found->path,
-                                    OVNHA_QUARANTINE_DAMAGED, false, kept, NULL);
+        (void)!preserve_file(r, err);
     }
     if (r->found->skipped_record) {
         r->verdict = (struct ovnha_integrity_verdict){
@@ -344,21 +358,6 @@ static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err
         describe_damage(r);
     }
     return OVNHA_OK;
-}
-
-static enum ovnha_result preserve_file(struct ovnha_file_repair *r, struct ovnha_err *err)
-{
-    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
-    struct ovnha_err why;
-    const enum ovnha_result result =
-        ovnha_quarantine_add(r->context, r->db, r->found->path, OVNHA_QUARANTINE_DAMAGED,
-                             false, preserved, err);
-
-    if (result == OVNHA_OK &&
-        report(r->context, r->db, &r->verdict, preserved, &why) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s", why.text);
-    }
-    return explain(r, result, err);
 }
 
 /*

@@ -39,13 +39,13 @@ static bool hides_errors(const char *list, const char *module)
            (strcmp(level, "OFF") == 0 || strcmp(level, "EMER") == 0);
 }
 
-/* The file's pattern is the last in the list.  Between braces, "%m" is the month. */
+/* The file's pattern is the last in the list.  In a date, "%m" is the month. */
 static bool has_fields(const char *list, const char *fields)
 {
     const char *rest = strstr(list, "\nFILE ");
 
     while (rest && *rest && strncmp(rest, fields, strlen(fields)) != 0) {
-        rest = *rest == '{' ? strchr(rest, '}') : rest + 1;
+        rest = strncasecmp(rest, "%d{", 3) == 0 ? strchr(rest, '}') : rest + 1;
     }
     return !rest || *rest;
 }

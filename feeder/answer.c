@@ -11,6 +11,7 @@
 #include "gate/buffer.h"
 #include "gate/log.h"
 #include "kept.h"
+#include "libovnha/ovsdb/file_lock.h"
 
 /* Each row that has changed since the kept hashes is fetched, and has its bucket listed.
  * Beyond this share or number of rows, a scan costs less. */
@@ -134,13 +135,26 @@ static void add_changes(struct feeder_rows *rows, const struct feeder_rows *chan
     }
 }
 
-/* Each changed row counts `factor` times. */
+static pid_t server_of(const struct feeder_file *file)
+{
+    struct ovnha_file_lock lock;
+
+    return ovnha_database_lock_query(file->path, &lock, NULL) == OVNHA_OK ? lock.pid : 0;
+}
+
+/* Each changed row counts `factor` times.  A server that has started since the scan may
+ * have met damage, and lack the later records, so the checksums are verified again. */
 static bool is_usable(struct feeder_kept *kept, struct feeder_file *file, size_t factor,
                       bool adds_changes)
 {
     struct feeder_rows changed = {.schema = &file->schema};
 
-    if (!skip_prefix(file, &kept->prefix)) {
+    file->trusted =
+        kept->server && kept->server == server_of(file) ? kept->prefix.offset : 0;
+    const bool has_prefix = skip_prefix(file, &kept->prefix);
+
+    file->trusted = 0;
+    if (!has_prefix) {
         return false;
     }
     find_changes(file, &changed);
@@ -175,12 +189,12 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
                                      const uint8_t key[FEEDER_KEY_SIZE])
 {
     struct feeder_kept kept = {.rows.schema = &file->schema};
-    const bool is_loaded = feeder_kept_load(&kept, file->kept, key);
+    const pid_t server = server_of(file);
     int error = 0;
 
-    file->trusted = kept.prefix.offset;
-    if (!is_loaded || !is_usable(&kept, file, RENEWAL_FACTOR, false)) {
-        file->trusted = 0;
+    if (!feeder_kept_load(&kept, file->kept, key) || kept.server != server ||
+        !is_usable(&kept, file, RENEWAL_FACTOR, false)) {
+        kept.server = server;
         hash_file(file, &kept, NULL, true);
         error = file->result == OVNHA_OK ? feeder_kept_store(&kept, file->kept, key) : 0;
     }
@@ -189,8 +203,6 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
                  : file->result;
 }
 
-/* Every checksum is verified even with kept hashes, because a server that has started on
- * a damaged file lacks the later records. */
 static json_t *answer_sums(const struct feeder_question *question,
                            struct feeder_file *file)
 {

@@ -16,7 +16,7 @@
 #include "libovnha/base/digest.h"
 
 /* The rows are stored as they are in memory, so no other version may read them. */
-#define FORMAT "ovnha hashes 1 " PACKAGE_VERSION
+#define FORMAT "ovnha hashes 2 " PACKAGE_VERSION
 
 /* The servers and Pacemaker need the same file system. */
 #define SPARE_BYTES ((uint64_t)64 * 1024 * 1024)
@@ -25,6 +25,7 @@ struct header {
     char format[64];
     uint8_t key[FEEDER_KEY_SIZE];
     struct feeder_prefix prefix;
+    int64_t server;
     uint32_t n_rows, n_references;
 };
 
@@ -85,6 +86,7 @@ int feeder_kept_store(const struct feeder_kept *kept, const char *path,
         .path = path, .temporary = temporary, .durability = OVNHA_SYNC_NONE};
     struct contents contents = {.header = {.format = FORMAT,
                                            .prefix = kept->prefix,
+                                           .server = kept->server,
                                            .n_rows = (uint32_t)kept->rows.n,
                                            .n_references = (uint32_t)kept->references.n}};
 
@@ -112,6 +114,7 @@ static bool read_rest(int fd, struct contents *contents, struct feeder_kept *kep
 
     feeder_kept_free(kept);
     kept->prefix = contents->header.prefix;
+    kept->server = (pid_t)contents->header.server;
     kept->rows.n = kept->rows.capacity = contents->header.n_rows;
     kept->rows.row = gate_alloc(kept->rows.n * sizeof *kept->rows.row);
     kept->references.n = contents->header.n_references;

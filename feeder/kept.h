@@ -9,6 +9,7 @@
 /* Initialize `rows.schema` and leave the rest zero. */
 struct feeder_kept {
     struct feeder_prefix prefix; /* that was scanned */
+    pid_t server;                /* that had the file then, or 0 */
     struct feeder_rows rows;     /* after a load, only feeder_rows_get() finds them */
     struct feeder_references references;
 };

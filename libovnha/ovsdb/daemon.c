@@ -86,28 +86,12 @@ static enum ovnha_result ask_control(const char *path, struct witness *witness,
                : ovnha_fail(err, OVNHA_ERR_SYSTEM, "%s", words.text);
 }
 
-/* The lock is `.NAME.~lock~` beside the file that `database` leads to in the end:
- * OVS follows symbolic links first (lib/lockfile.c). */
 static enum ovnha_result ask_database(const char *database, struct witness *witness,
                                       struct ovnha_err *err)
 {
-    char real[PATH_MAX];
-    char lock[PATH_MAX + 16];
-    const char *slash;
-
-    if (!realpath(database, real)) {
-        if (errno == ENOENT || errno == ENOTDIR || ovnha_disk_has_failed(errno)) {
-            snprintf(real, sizeof real, "%.*s", (int)sizeof real - 1, database);
-        } else {
-            return ovnha_fail_errno(err, errno, "cannot find %s", database);
-        }
-    }
-    slash = strrchr(real, '/');
-    snprintf(lock, sizeof lock, "%.*s.%s.~lock~", slash ? (int)(slash - real) + 1 : 0,
-             real, slash ? slash + 1 : real);
     struct ovnha_file_lock found;
     struct ovnha_err words;
-    const enum ovnha_result result = ovnha_file_lock_query(lock, &found, &words);
+    const enum ovnha_result result = ovnha_database_lock_query(database, &found, &words);
 
     *witness = (struct witness){found.is_held, found.pid};
     /* A stop must succeed on a file system that has failed, where no server can write. */

@@ -4,7 +4,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
+
+#include "../base/disk_error.h"
 
 enum ovnha_result ovnha_file_lock_query(const char *path, struct ovnha_file_lock *lock,
                                         struct ovnha_err *err)
@@ -28,6 +34,27 @@ enum ovnha_result ovnha_file_lock_query(const char *path, struct ovnha_file_lock
     lock->is_held = found.l_type != F_UNLCK;
     lock->pid = lock->is_held && found.l_pid > 0 ? found.l_pid : 0;
     return OVNHA_OK;
+}
+
+/* The lock is `.NAME.~lock~` beside the file, after symbolic links are followed. */
+enum ovnha_result ovnha_database_lock_query(const char *database,
+                                            struct ovnha_file_lock *lock,
+                                            struct ovnha_err *err)
+{
+    char real[PATH_MAX], path[PATH_MAX + 16];
+
+    if (!realpath(database, real)) {
+        if (errno != ENOENT && errno != ENOTDIR && !ovnha_disk_has_failed(errno)) {
+            *lock = (struct ovnha_file_lock){.errnum = errno};
+            return ovnha_fail_errno(err, errno, "cannot find %s", database);
+        }
+        snprintf(real, sizeof real, "%.*s", (int)sizeof real - 1, database);
+    }
+    const char *slash = strrchr(real, '/');
+
+    snprintf(path, sizeof path, "%.*s.%s.~lock~", slash ? (int)(slash - real) + 1 : 0,
+             real, slash ? slash + 1 : real);
+    return ovnha_file_lock_query(path, lock, err);
 }
 
 pid_t ovnha_pidfile_holder(const char *pidfile)

@@ -19,6 +19,9 @@ struct ovnha_file_lock {
 
 enum ovnha_result ovnha_file_lock_query(const char *path, struct ovnha_file_lock *lock,
                                         struct ovnha_err *err);
+enum ovnha_result ovnha_database_lock_query(const char *database,
+                                            struct ovnha_file_lock *lock,
+                                            struct ovnha_err *err);
 
 /* The process that holds `pidfile`, or 0.  Unlike ovnha_daemon_look(), this never
  * searches all processes for the monitor of a crashed one. */

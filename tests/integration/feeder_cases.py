@@ -639,6 +639,18 @@ def a_replica_adds_its_later_changes_to_its_kept_hashes(lab):
 
 
 @case
+def kept_hashes_do_not_hide_damage_that_a_server_has_met(lab):
+    active, replica = lab.pair()
+    with_kept_hashes(active, replica)
+    replica.kill()
+    with open(replica.file, "r+b") as file:
+        file.seek(file.read().index(b"row 7"))
+        file.write(b"R")
+    replica.restart()
+    same(replica.follow(active).until(lambda status: status["failure"])["failure"], "damaged")
+
+
+@case
 def a_replica_scans_if_a_weak_target_returns_that_its_kept_hashes_have(lab):
     active, replica = lab.pair()
     with_kept_hashes(active, replica)

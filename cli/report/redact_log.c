@@ -79,18 +79,28 @@ static bool redact_ovn_line(FILE *out, const json_t *secrets, const char *line)
     return true;
 }
 
+/* The attribute manager has many messages with "NAME[NODE]" before a value. */
+static const char *find_attribute(const char *line)
+{
+    const char *process = strstr(line, "attrd");
+    const char *message = process ? strchr(process, ']') : NULL;
+    const char *node = message ? strchr(message, '[') : NULL;
+
+    return node ? memrchr(message, ' ', (size_t)(node - message)) : NULL;
+}
+
 /* Pacemaker logs the former values of node attributes, which the CIB no longer has, and
  * each line of an agent's output as "DEVICE[PID] [ LINE ]". */
 static size_t harmless_length(const char *line)
 {
-    static const char *const changes[] = {": Setting ", " doing create ",
+    static const char *const changes[] = {" ", ": Setting ", " doing create ",
                                           " doing modify "};
     const char *cut = strstr(line, " [ ");
     char name[128];
 
     cut = cut ? cut + strlen(" [") : line + strlen(line);
     for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
-        const char *at = strstr(line, changes[i]);
+        const char *at = i == 0 ? find_attribute(line) : strstr(line, changes[i]);
         int end = 0;
 
         at = at ? at + strlen(changes[i]) : "";

@@ -174,6 +174,12 @@ static void test_logs(void **state)
          FENCED "(log_action)  warning: fence_sandbox[509] stderr: (removed)\n"},
         {PCMK "ovn1 pacemaker-attrd[4]: Setting site[ovn1]: old -> (unset)",
          PCMK "ovn1 pacemaker-attrd[4]: Setting site[ (removed)\n"},
+        {PCMK
+         "ovn1 pacemaker-attrd     [116] (attrd_cib_callback) info: * Wrote site[ovn1]=old",
+         PCMK
+         "ovn1 pacemaker-attrd     [116] (attrd_cib_callback) info: * Wrote site[ (removed)\n"},
+        {PCMK "ovn1 pacemaker-attrd[4]: * site[ovn1]=old",
+         PCMK "ovn1 pacemaker-attrd[4]: * site[ (removed)\n"},
         {PCMK "ovn1 pacemaker-controld[4]: aborted by s doing modify site=old: change",
          PCMK "ovn1 pacemaker-controld[4]: aborted by s doing modify site=(removed)\n"},
         {PCMK "ovn1 pacemaker-attrd[4]: Setting master-ovndb[ovn1]: 5 -> 100", NULL},

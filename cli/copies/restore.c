@@ -408,6 +408,28 @@ static enum ovnha_result carry_out(struct job *job, struct ovnha_err *err)
     return result ? result : ovnha_restore_progress_end(&job->progress, err);
 }
 
+static size_t count_in_sync(const struct ovnha_overview *view)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < view->n_nodes; i++) {
+        n += view->node[i].in_sync;
+    }
+    return n;
+}
+
+/* The replicas need a moment to join the new generation, and the status would alarm. */
+static void await_replicas(const struct ovnha_cli *cli, const struct job *job)
+{
+    static struct ovnha_cli_site now;
+
+    for (int i = 0; i < RENEWALS_MAX && ovnha_cli_look(cli, &now) &&
+                    count_in_sync(&now.view) < count_in_sync(&job->site.view);
+         i++) {
+        poll(NULL, 0, RENEW_WAIT_MS);
+    }
+}
+
 static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
 {
     struct ovnha_err err;
@@ -420,6 +442,7 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
         ovnha_restore_print_failure(&job->progress, &err);
         return EXIT_CRITICAL;
     }
+    await_replicas(cli, job);
     ovnha_restore_print_success(&job->progress);
     (void)ovnha_cli_status(cli);
     return EXIT_OK;

@@ -359,11 +359,11 @@ static void find_repair(const struct ovnha_overview *o,
         snprintf(what, sizeof what,
                  "this is a defect of Open vSwitch, which a client that repeats the "
                  "transaction triggers again");
-    } else if (damage->preserved[0]) {
+    } else if (damage->preserved[0] && !damage->was_running) {
         snprintf(what, sizeof what,
                  "check the disk; writes that reached no replica may exist only in "
-                 "%.160s (%s)",
-                 damage->preserved, OVNHA_SEE("Damaged database file"));
+                 "%.160s",
+                 damage->preserved);
     } else {
         snprintf(what, sizeof what, "check the disk");
     }

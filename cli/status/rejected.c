@@ -73,7 +73,7 @@ static void advise(struct ovnha_findings *findings,
     if (name && cluster->db && is_same(resource, cluster->db->id)) {
         ovnha_advise(
             findings,
-            "the node's log has the reason; correct the value: ovnha restart --set %s=VALUE",
+            "'ovnha doctor' has the reason; correct the value, or omit it for the default: ovnha restart --set %s=VALUE",
             name);
     } else if (found && ovnha_cli_is_relay(found)) {
         ovnha_advise(findings,

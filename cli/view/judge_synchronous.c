@@ -385,10 +385,12 @@ static void judge_listeners(struct ovnha_findings *f,
                            "clients can connect only through ovnha-gate",
                            db->name, ovnha_cli_word_or(db->gate.unserved.item[i], "?"));
         set_db(f, db);
-        ovnha_advise(f,
-                     "move its clients to the client port, then remove the row: %s "
-                     "remove %s . %s UUID",
-                     database->client_tool, database->root_table, database->connections);
+        ovnha_advise(
+            f,
+            "move its clients to the client port, then remove the row, whose UUID '%s list connection' shows: %s "
+            "remove %s . %s UUID",
+            database->client_tool, database->client_tool, database->root_table,
+            database->connections);
     }
 }
 

@@ -36,6 +36,7 @@ struct ovnha_overview_damage {
     char report[OVNHA_ERR_SIZE];
     bool replaced; /* by another file, rather than damaged: there is no offset */
     bool repaired;
+    bool was_running; /* the server still had all the data */
     char repair_error[OVNHA_OVERVIEW_TEXT]; /* of the last attempt, or "" */
 };
 

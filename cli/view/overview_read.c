@@ -276,6 +276,7 @@ static void take_damage(struct ovnha_overview_damage *damage, json_t *from)
                            ? flag(from, "replaced")
                            : ovnha_problem_is_replacement(damage->problem);
     damage->offset = damage->replaced ? -1 : number(from, "offset");
+    damage->was_running = flag(from, "running");
     damage->repaired = flag(from, "repaired");
 }
 

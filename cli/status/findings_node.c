@@ -421,9 +421,9 @@ static void judge_resume(const char *node, const struct ovnha_overview_db *db,
             "the %s server on %s cannot write a log file, in which a replica "
             "reports the changes that it has skipped",
             db->name, node);
-        ovnha_advise(f,
-                     "free space for the log, undo vlog/close with vlog/reopen, or let "
-                     "ovn-ctl pass a regular file");
+        ovnha_advise(
+            f, "free space for the log, repair its path and run vlog/reopen, or let "
+               "ovn-ctl pass a regular file");
     }
 }
 

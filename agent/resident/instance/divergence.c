@@ -9,6 +9,7 @@
 
 #include <qb/qblog.h>
 
+#include "agent/host/database/ask.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 
@@ -137,6 +138,16 @@ static bool has_been_silent(struct resident *r, size_t i)
     return was_on == OVNHA_NO;
 }
 
+/* No barrier counts until the next turn has seen the result. */
+static void reopen_log(struct resident *r, size_t i)
+{
+    static const struct ovnha_unixctl_command reopen = {.method = "vlog/reopen"};
+
+    (void)!ovnha_ask_daemon(r->context->paths.control[i], &reopen, 1, NULL,
+                            r->context->deadline, NULL);
+    r->instance->log_check[i].has_failed = true;
+}
+
 /* Each reload costs the active server, so the pause before it grows if that recurs. */
 static void delay_reload(struct resident_log_check *check)
 {
@@ -165,6 +176,9 @@ void ovnha_divergence_read_logs(struct resident *r)
         const bool was_silent = (was_off || (was_missing && !log->is_missing)) &&
                                 facts->server[i].sync.link == OVNHA_LINK_REPLICATING;
 
+        if (log->is_missing && !was_missing && facts->server[i].answered) {
+            reopen_log(r, i);
+        }
         r->instance->log_check[i].has_failed &= is_replica;
         if (is_replica && (has_violation || was_silent)) {
             ovnha_resident_withdraw(

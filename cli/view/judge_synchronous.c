@@ -270,6 +270,7 @@ static void judge_remote_gates(struct ovnha_findings *f, const struct ovnha_over
 
     if (o->synchronous_strict && o->cluster.record.in_sync.n == 1) {
         find_blocked_by_strictness(f, o, node); /* the attribute can take a minute */
+        add_age(f, age * 1000);
         return;
     }
     if (stopped && age <= 0) {

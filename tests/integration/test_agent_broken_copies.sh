@@ -152,10 +152,11 @@ mount -o remount,size=6m "$(dbdir 2)"
 expecting="another one would not fit beside the copy that is there"
 reconnect 2
 is "it is kept" "$(count_rows 2) $(state 2 nb)" "2000 backup"
-expect 2 monitor 0 "${as_unpromoted[@]}"
+expect 2 monitor 190 "not enough disk space" "${as_unpromoted[@]}"
 mount -o remount,size=40m "$(dbdir 2)"
 reconnect 2
 ok_within 30 "with room again, it follows" follows 2 nb tcp:127.0.0.1:6643
+expect 2 monitor 0 "${as_unpromoted[@]}"
 expect 2 stop 0
 expect 1 stop 0
 umount "$(dbdir 2)"

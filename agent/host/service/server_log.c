@@ -65,6 +65,7 @@ enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context,
 
     if (ovnha_ask_daemon_all(control, commands, 4, replies, context->deadline, NULL) ==
             OVNHA_OK &&
+        strstr(replies[0], module) &&
         (has_fields(replies[1], "%m") ||
          ovnha_ask_daemon(control, &commands[4], 1, NULL, context->deadline, NULL) ==
              OVNHA_OK)) {

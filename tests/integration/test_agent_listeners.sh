@@ -143,6 +143,10 @@ wait_for 30 listens 0.0.0.0:16642 || bail_out "cannot occupy port 16642"
 forget_parameters 1
 run 1 start OCF_RESKEY_sb_privileged_port=16642
 is "a privileged port that is taken fails the start" "${reason%% on this node*}" "sb_privileged_port: '16642' is already in use"
+forget_parameters 1
+run 1 start OCF_RESKEY_sb_privileged_port=16642 OCF_RESKEY_synchronous=sb OCF_RESKEY_guard=yes
+is "... also if the other ports are checked after it" "${reason%% on this node*}" \
+	"sb_privileged_port: '16642' is already in use"
 kill $!
 plain=("${config[@]}")
 config+=("${use_tls[@]}" OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)

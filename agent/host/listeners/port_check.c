@@ -96,7 +96,7 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all
         /* Who has run the usual ones beside another listener goes on doing so. */
         if ((!all && db->database <= &ovnha_databases[1] &&
              !ovnha_params_is_synchronous(&context->params, i)) ||
-            is_ours) {
+            is_ours || result != OVNHA_OK) {
             continue;
         }
         result = ovnha_port_check_one(settings, db, "", db->port, "_master_port", err);

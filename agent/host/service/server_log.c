@@ -47,7 +47,7 @@ static bool has_fields(const char *list, const char *fields)
     while (rest && *rest && strncmp(rest, fields, strlen(fields)) != 0) {
         rest = strncasecmp(rest, "%d{", 3) == 0 ? strchr(rest, '}') : rest + 1;
     }
-    return !rest || *rest;
+    return rest && *rest;
 }
 
 enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
@@ -65,7 +65,7 @@ enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context,
 
     if (ovnha_ask_daemon_all(control, commands, 4, replies, context->deadline, NULL) ==
             OVNHA_OK &&
-        strstr(replies[0], module) &&
+        strstr(replies[0], module) && strstr(replies[1], "\nFILE ") &&
         (has_fields(replies[1], "%m") ||
          ovnha_ask_daemon(control, &commands[4], 1, NULL, context->deadline, NULL) ==
              OVNHA_OK)) {

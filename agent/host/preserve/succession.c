@@ -77,11 +77,12 @@ bool ovnha_has_handed_over(const struct ovnha_context *context,
     struct ovnha_db_log log = {.fd = open(entry->path, O_RDONLY | O_CLOEXEC),
                                .size = (off_t)entry->mark.size};
     const char *generation = entry->mark.generation;
+    const off_t marker =
+        ovnha_db_log_find(&log, 0, log.size, generation, strlen(generation));
     const bool has =
         strcmp(ovnha_json_string_or_empty(final, "generation"), generation) == 0 ||
-        (barrier[0] &&
-         ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) >
-             ovnha_db_log_find(&log, 0, log.size, generation, strlen(generation)));
+        (barrier[0] && marker >= 0 &&
+         ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) > marker);
 
     ovnha_close(log.fd);
     json_decref(final);

@@ -143,6 +143,9 @@ plan_check_field() {
 }
 
 plan_check_debian12() {
+	group 1 # it builds first
+	# shellcheck disable=SC2016 # expanded by that bash
+	entry step demo bash -c '"$0/bootstrap" demo; code=$?; "$0/tests/cluster/sandbox" --name demo down && exit $code' "$SOURCE"
 	group "${FIELD_JOBS[@]}"
 	tests_in field | only "$DEBIAN12_ONLY" | cluster_entries gcc
 }

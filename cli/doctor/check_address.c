@@ -198,7 +198,7 @@ void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
             ovnha_is(order->first_action, "promote") &&
             ovnha_is(order->kind, "Mandatory")) {
             ovnha_say(findings, OVNHA_FINE,
-                      "ordering constraint %s is mandatory, so Pacemaker stops %s for "
+                      "ordering constraint %s is mandatory, so Pacemaker can stop %s for "
                       "seconds when a parameter of %s changes, even without a restart",
                       order->id, address->id, cluster->db->id);
             ovnha_by_remedy(findings, "give it kind=Optional, or delete it",

@@ -171,7 +171,7 @@ static bool is_used_by(size_t option, const char *command)
 static const struct {
     const char *command, *option, *help;
 } special_help[] = {
-    {"switchover", "force", "Wait at most a minute for a relay that is behind"},
+    {"switchover", "force", "Wait at most a minute for a relay; accept an unverified node"},
     {"salvage", "force", "Also apply changes that conflict with later ones"},
     {"undo", "force", "Also revert values that later transactions have changed"},
     {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},

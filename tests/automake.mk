@@ -209,8 +209,8 @@ tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
 	cli/base/text_codes.c \
+	cli/base/verification.c \
 	cli/base/verify_session.c \
-	cli/copies/verification.c \
 	tests/integration/test_verify_real.c
 tests_unit_test_xml_LDADD = agent/libxml.a $(RULES_LIBS) $(LIBXML_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)

@@ -24,5 +24,7 @@ cli_libcli_a_SOURCES += \
 cli_ovnha_SOURCES += \
 	cli/base/spelling.c \
 	cli/base/spelling.h \
+	cli/base/verification.c \
+	cli/base/verification.h \
 	cli/base/verify_session.c \
 	cli/base/verify_session.h

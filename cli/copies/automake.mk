@@ -44,6 +44,4 @@ cli_ovnha_SOURCES += \
 	cli/copies/undo_show.c \
 	cli/copies/undo_show.h \
 	cli/copies/upgrade_check.c \
-	cli/copies/verification.c \
-	cli/copies/verification.h \
 	cli/copies/verify.c

@@ -6,7 +6,7 @@
 
 #include "cli/base/common.h"
 #include "cli/base/progress.h"
-#include "verification.h"
+#include "cli/base/verification.h"
 #include "libovnha/base/json_member.h"
 
 /* The default limit, and what it gains with the size of each database. */

@@ -10,10 +10,12 @@
 #include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
+#include "cli/base/verification.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
+#include "libovnha/base/json_member.h"
 #include "move.h"
 #include "not_ready.h"
 #include "outage.h"
@@ -556,6 +558,38 @@ static bool warm_target(struct ovnha_cli_work *work, const char *resource,
     return true;
 }
 
+/* Returns true if `node` has the active node's contents, or if --force accepts the doubt.
+ * A node that differs leaves the in-sync set, so the repeated checks refuse it. */
+static bool verify_target(struct ovnha_cli_work *work, const char *resource,
+                          const char *node)
+{
+    struct ovnha_verify_session session;
+    struct ovnha_err err = {"it was not compared"};
+    json_t *results;
+    bool is_equal = false;
+
+    ovnha_cli_tell(work, "%s cannot log the changes that it skips: verifying it", node);
+    ovnha_verify_session_init(&session, resource);
+    (void)!ovnha_verification_run(&session, &results, work->deadline, &err);
+    for (size_t i = 0; i < json_array_size(results); i++) {
+        const json_t *one = json_array_get(results, i);
+        const char *content = ovnha_json_string_or_empty(one, "content");
+
+        if (strcmp(ovnha_json_string_or_empty(one, "node"), node) == 0 &&
+            !(is_equal = strcmp(content, "equal") == 0)) {
+            ovnha_fail(&err, OVNHA_ERR_CONFLICT, "%s: %s", content,
+                       ovnha_json_string_or_empty(one, "reason"));
+            break;
+        }
+    }
+    json_decref(results);
+    if (!is_equal && !work->cli->force) {
+        ovnha_cli_complain(work, "not done: %s may lack changes (%s): run 'ovnha verify'",
+                           node, err.text);
+    }
+    return is_equal || work->cli->force;
+}
+
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
@@ -572,7 +606,12 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
-    return awaited ? move_after_wait(work, m) : move_now(work, &m);
+    const bool lacks_log = ovnha_lacks_log(cluster->db->id, to);
+
+    if (lacks_log && !verify_target(work, cluster->db->id, to)) {
+        return EXIT_CRITICAL;
+    }
+    return awaited || lacks_log ? move_after_wait(work, m) : move_now(work, &m);
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

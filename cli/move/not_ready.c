@@ -38,3 +38,16 @@ bool ovnha_serves_other_clients(const char *resource, const char *database)
     ovnha_overview_free(overview);
     return serves;
 }
+
+bool ovnha_lacks_log(const char *resource, const char *node)
+{
+    struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+    const struct ovnha_overview_node *found = ovnha_overview_node(overview, node);
+    bool lacks = false;
+
+    for (size_t i = 0; found && i < found->n_dbs; i++) {
+        lacks = lacks || found->db[i].lacks_log;
+    }
+    ovnha_overview_free(overview);
+    return lacks;
+}

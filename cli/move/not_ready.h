@@ -13,4 +13,7 @@ struct ovnha_finding ovnha_explain_not_ready(const char *resource,
  * be unable to reach it. */
 bool ovnha_serves_other_clients(const char *resource, const char *database);
 
+/* Whether a server on `node` has no log in which to report a change that it skips. */
+bool ovnha_lacks_log(const char *resource, const char *node);
+
 #endif

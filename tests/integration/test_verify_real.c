@@ -9,7 +9,7 @@
 #include "agent/loop/child.h"
 #include "agent/host/verify/verify_steps.h"
 #include "cli/base/common.h"
-#include "cli/copies/verification.h"
+#include "cli/base/verification.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 
 /* `ovnha verify` on a real active server and a real replica.  Steps go straight to each

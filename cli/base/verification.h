@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_CLI_COPIES_VERIFICATION_H
-#define OVNHA_CLI_COPIES_VERIFICATION_H
+#ifndef OVNHA_CLI_BASE_VERIFICATION_H
+#define OVNHA_CLI_BASE_VERIFICATION_H
 
 #include "cli/base/verify_session.h"
 

@@ -128,6 +128,7 @@ unit_tests = \
 	tests/unit/test_rows \
 	tests/unit/test_run_northd \
 	tests/unit/test_schema \
+	tests/unit/test_server_log \
 	tests/unit/test_server_options \
 	tests/unit/test_salvage \
 	tests/unit/test_scope \
@@ -146,6 +147,7 @@ unit_tests = \
 	tests/unit/test_subprocess \
 	tests/unit/test_switchover \
 	tests/unit/test_slow_replica \
+	tests/unit/test_succession \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
 	tests/unit/test_daemon_start \

@@ -5,11 +5,13 @@
 #include <sys/un.h>
 
 #include <ovnha/unix_connect.h>
+#include <uuid/uuid.h>
 
 #include "agent/loop/child.h"
 #include "agent/host/verify/verify_steps.h"
 #include "cli/base/common.h"
 #include "cli/base/verification.h"
+#include "libovnha/copies/content_digest.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 
 /* `ovnha verify` on a real active server and a real replica.  Steps go straight to each
@@ -17,9 +19,14 @@
 
 enum { ACTIVE, REPLICA, N_NODES, N_WRITERS = 3 };
 
+/* From this number on, a writer changes a row in the victim's bucket. */
+#define BUSY_BESIDE_VICTIM N_WRITERS
+
 /* The replica gets the second byte wherever the active sends the first. */
 #define SENT     '~'
 #define RECEIVED '^'
+
+#define VICTIM "51515151-5252-5252-5353-535354545454"
 
 static const char *const names[N_NODES] = {"active", "replica"};
 static struct place *place;
@@ -62,6 +69,42 @@ static json_t *insertion(const char *table, const char *name)
 {
     return json_pack("{s:s,s:s,s:{s:s}}", "op", "insert", "table", table, "row", "name",
                      name);
+}
+
+static size_t bucket_of(const char *uuid)
+{
+    struct ovnha_digest digest = {0};
+    size_t bucket = 0;
+
+    ovnha_digest_update(&digest, uuid, NULL, NULL);
+    while (!digest.changed[bucket]) {
+        bucket++;
+    }
+    return bucket;
+}
+
+/* A difference is proved only in a window in which its bucket does not change, so the
+ * rows that clients write must not fall into the victim's bucket by chance. */
+static json_t *new_set(const char *name, bool is_beside_victim)
+{
+    json_t *operation = insertion("Address_Set", name);
+    char text[OVNHA_UUID_SIZE];
+    uuid_t uuid;
+
+    do {
+        uuid_generate(uuid);
+        uuid_unparse_lower(uuid, text);
+    } while ((bucket_of(text) == bucket_of(VICTIM)) != is_beside_victim);
+    json_object_set_new(operation, "uuid", json_string(text));
+    return operation;
+}
+
+static void insert_victim(void)
+{
+    json_t *operation = insertion("Address_Set", "victim~");
+
+    json_object_set_new(operation, "uuid", json_string(VICTIM));
+    assert_true(transact(ACTIVE, json_pack("[o]", operation)));
 }
 
 static void await_replica(const char *name)
@@ -122,7 +165,8 @@ static void start_servers(void)
         char name[32];
 
         snprintf(name, sizeof name, "set%d", i);
-        json_array_append_new(operations, insertion("Address_Set", name));
+        json_array_append_new(operations,
+                              new_set(name, i >= BUSY_BESIDE_VICTIM && i < 10));
     }
     assert_true(transact(ACTIVE, operations));
     start_replica();
@@ -140,7 +184,7 @@ static void write_forever(int writer)
         (void)transact(ACTIVE,
                        json_pack("[o,{s:s,s:s,s:[[s,s,s]]},{s:s,s:s,s:[],s:[[s,s,i]]},"
                                  "{s:s,s:s,s:[[s,s,s]],s:{s:s}}]",
-                                 insertion("Address_Set", name), "op", "delete", "table",
+                                 new_set(name, false), "op", "delete", "table",
                                  "Address_Set", "where", "name", "==", gone, "op",
                                  "mutate", "table", "NB_Global", "where", "mutations",
                                  "nb_cfg", "+=", 1, "op", "update", "table",
@@ -317,7 +361,7 @@ static void one_wrong_byte_is_found_in_a_table_that_clients_write(void **state)
 {
     (void)state;
     start_servers();
-    assert_true(transact(ACTIVE, json_pack("[o]", insertion("Address_Set", "victim~"))));
+    insert_victim();
     start_writers();
     assert_int_equal(verify(GENEROUS_MS), EXIT_CRITICAL);
     assert_string_equal(said(REPLICA, "content"), "diverged");
@@ -325,6 +369,18 @@ static void one_wrong_byte_is_found_in_a_table_that_clients_write(void **state)
     assert_int_equal(n_exclusions, 1);
     run_program((const char *const[]){"grep", "-qF", "victim^",
                                       said(REPLICA, "preserved"), NULL});
+}
+
+/* The result is inconclusive, unless the writer happens to pause for a window. */
+static void a_busy_row_beside_a_wrong_byte_never_makes_it_equal(void **state)
+{
+    (void)state;
+    start_servers();
+    insert_victim();
+    in_background(write_forever, BUSY_BESIDE_VICTIM);
+    in_background(write_forever, BUSY_BESIDE_VICTIM + 1);
+    assert_in_range(verify(GENEROUS_MS), EXIT_CRITICAL, EXIT_UNKNOWN);
+    assert_only_table("Address_Set");
 }
 
 /* The transaction changes the switch first, so the server keeps its reference. */
@@ -450,6 +506,7 @@ int main(void)
         TEST(equal_servers_are_equal_while_clients_write),
         TEST(the_time_limit_grows_with_the_files),
         TEST(one_wrong_byte_is_found_in_a_table_that_clients_write),
+        TEST(a_busy_row_beside_a_wrong_byte_never_makes_it_equal),
         TEST(a_dangling_reference_is_no_difference),
         TEST(ephemeral_columns_are_not_compared),
         TEST(a_damaged_file_is_found),

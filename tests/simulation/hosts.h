@@ -57,7 +57,7 @@ struct managed {
     bool is_left_alone;    /* nothing is called for here, for whatever reason */
     unsigned role_changes; /* promotions and demotions that were called for */
     char notify_of[OVNHA_NODE_SIZE]; /* who was promoted, and is to be told */
-    ovnha_msec monitor_at;
+    ovnha_msec monitor_at, start_at;
 };
 
 /* What it says is in the host's world. */

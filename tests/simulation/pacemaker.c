@@ -21,6 +21,8 @@
 #define MONITOR_MS 10000
 #define STOP_MS    100 /* for the program to stop the servers */
 #define FENCE_MS   1000
+/* Pacemaker repeats a failed start only when the failure has expired. */
+#define EXPIRY_MS 1000
 
 bool has_fencing, is_in_maintenance, keeps_monitors, ignores_negative_scores;
 unsigned n_voluntary_moves, n_failed_operations;
@@ -89,6 +91,7 @@ static void take_result(struct host *host, enum ovnha_ocf code)
     } else if (strcmp(action, "start") == 0) {
         managed->role = ROLE_STARTED;
         managed->is_to_recover = !worked;
+        managed->start_at = worked ? 0 : ovnha_now() + EXPIRY_MS;
     } else if (strcmp(action, "promote") == 0) {
         managed->role = ROLE_PROMOTED;
         managed->rests_on_monitor = false;
@@ -336,7 +339,9 @@ static void manage_host(struct host *host)
     } else if (managed->role == ROLE_STARTED && is_to_stop) {
         call(host, "stop");
     } else if (managed->role == ROLE_STOPPED && !is_to_stop && !host->helper) {
-        call(host, "start");
+        if (ovnha_now() >= managed->start_at) {
+            call(host, "start");
+        }
     } else if (managed->role == ROLE_STOPPED && !is_to_stop &&
                host->helper->core->exit.stopped) {
         /* A start first ends a daemon that has stayed to vote. */

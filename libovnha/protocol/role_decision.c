@@ -460,15 +460,17 @@ static void find_better_node(struct turn *t, bool is_promotable)
 {
     const struct ovnha_role_facts *f = t->facts;
     const struct ovnha_voters *online = &f->replication->online;
+    struct ovnha_repl_state newest; /* which this node may not have stored yet */
     const bool may_lack_writes = is_promotable && !f->has_completed &&
                                  !peer_serves(f, true) &&
-                                 ovnha_repl_is_lagging(f->record, f->replication->self);
+                                 ovnha_promotion_newest(f->replication, &newest) &&
+                                 ovnha_repl_is_lagging(&newest, f->replication->self);
     bool is_candidate = false;
 
     for (size_t i = 0; i < online->n && may_lack_writes && !is_candidate; i++) {
         const struct ovnha_peer_facts *peer = find_peer(f, online->voter[i].node);
 
-        if (ovnha_repl_is_current(f->record, online->voter[i].node) &&
+        if (ovnha_repl_is_current(&newest, online->voter[i].node) &&
             !(peer->is_present && peer->is_ineligible) && !peer->contender.failed_turn) {
             t->better_node = online->voter[i].node;
             is_candidate = peer->is_present && peer->is_candidate;

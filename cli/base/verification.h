@@ -6,6 +6,9 @@
 
 /* The decisions of `ovnha verify`.  All I/O goes through the session. */
 
+/* What a default time limit gains with the size of each database. */
+#define OVNHA_VERIFY_MS_PER_MB 2000
+
 /* Checks the files, compares each replica with the active server, and removes diverged
  * replicas from the in-sync set.  *results is the array "results" of the JSON output,
  * a new reference; NULL after a failure, which means that nothing was checked. */

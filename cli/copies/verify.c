@@ -9,9 +9,7 @@
 #include "cli/base/verification.h"
 #include "libovnha/base/json_member.h"
 
-/* The default limit, and what it gains with the size of each database. */
 #define TIMEOUT_MS (180L * 1000)
-#define MS_PER_MB  2000
 
 static void print_table(const json_t *results)
 {
@@ -91,7 +89,7 @@ int ovnha_cli_verify(const struct ovnha_cli *cli)
 
     if (ovnha_cli_choose_resource(cli, resource)) {
         ovnha_verify_session_init(&session, resource);
-        session.ms_per_mb = cli->timeout_ms > 0 ? 0 : MS_PER_MB;
+        session.ms_per_mb = cli->timeout_ms > 0 ? 0 : OVNHA_VERIFY_MS_PER_MB;
         ovnha_activity_begin(cli);
         const enum ovnha_result result =
             ovnha_verification_run(&session, &results, deadline, &err);

@@ -216,8 +216,7 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
     const bool is_guarded = ovnha_repl_exists(record);
 
     if (is_guarded && active && strcmp(record->active, active) != 0) {
-        snprintf(why, 300,
-                 "ovnha has not recorded %s as the active node yet", active);
+        snprintf(why, 300, "ovnha has not recorded %s as the active node yet", active);
         return false;
     }
     for (size_t i = 0; i < n; i++) {
@@ -270,7 +269,8 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
             json_decref(judged);
             if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
-                hopeless = true; /* a constraint may keep every other node from the role */
+                hopeless =
+                    true; /* a constraint may keep every other node from the role */
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),
                                                       now.state),
                               "S_IDLE") != 0) {
@@ -297,8 +297,8 @@ static const char *cause(enum ovnha_cli_move_state state)
     return state == OVNHA_CLI_STRAYED ? "failed" : "timed out (--timeout)";
 }
 
-/* Who was in sync and up before is to be so again, except `leaving`, which may be "": it is
- * about to stop, and after an upgrade of the other nodes it cannot replicate. */
+/* Who was in sync and up before is to be so again, except `leaving`, which may be "": it
+ * is about to stop, and after an upgrade of the other nodes it cannot replicate. */
 static bool await_others(struct ovnha_cli_work *work,
                          const struct ovnha_cli_cluster *cluster, const char *to,
                          const char *leaving)
@@ -559,35 +559,43 @@ static bool warm_target(struct ovnha_cli_work *work, const char *resource,
 }
 
 /* Returns true if `node` has the active node's contents, or if --force accepts the doubt.
- * A node that differs leaves the in-sync set, so the repeated checks refuse it. */
+ */
 static bool verify_target(struct ovnha_cli_work *work, const char *resource,
                           const char *node)
 {
     struct ovnha_verify_session session;
     struct ovnha_err err = {"it was not compared"};
     json_t *results;
-    bool is_equal = false;
+    size_t n_results = 0, n_equal = 0;
+    bool may_force = work->cli->force;
 
     ovnha_cli_tell(work, "%s cannot log the changes that it skips: verifying it", node);
     ovnha_verify_session_init(&session, resource);
+    session.ms_per_mb = work->cli->timeout_ms > 0 ? 0 : OVNHA_VERIFY_MS_PER_MB;
     (void)!ovnha_verification_run(&session, &results, work->deadline, &err);
     for (size_t i = 0; i < json_array_size(results); i++) {
         const json_t *one = json_array_get(results, i);
         const char *content = ovnha_json_string_or_empty(one, "content");
 
-        if (strcmp(ovnha_json_string_or_empty(one, "node"), node) == 0 &&
-            !(is_equal = strcmp(content, "equal") == 0)) {
+        if (strcmp(ovnha_json_string_or_empty(one, "node"), node) != 0) {
+            continue;
+        }
+        n_results++;
+        n_equal += strcmp(content, "equal") == 0;
+        if (strcmp(content, "equal") != 0) {
             ovnha_fail(&err, OVNHA_ERR_CONFLICT, "%s: %s", content,
                        ovnha_json_string_or_empty(one, "reason"));
-            break;
+            may_force = may_force && strcmp(content, "diverged") != 0;
         }
     }
     json_decref(results);
-    if (!is_equal && !work->cli->force) {
+    const bool accepts = may_force || (n_equal > 0 && n_equal == n_results);
+
+    if (!accepts) {
         ovnha_cli_complain(work, "not done: %s may lack changes (%s): run 'ovnha verify'",
                            node, err.text);
     }
-    return is_equal || work->cli->force;
+    return accepts;
 }
 
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
@@ -606,7 +614,9 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
-    const bool lacks_log = ovnha_lacks_log(cluster->db->id, to);
+    /* Without an active node, a refusal would only prolong the outage. */
+    const bool lacks_log =
+        ovnha_cli_cluster_promoted(cluster) && ovnha_lacks_log(cluster->db->id, to);
 
     if (lacks_log && !verify_target(work, cluster->db->id, to)) {
         return EXIT_CRITICAL;

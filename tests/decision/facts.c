@@ -156,9 +156,8 @@ static bool set_field(struct scene *scene, const struct field *field, void *base
 }
 
 /* `word` is NODE=STANDING. */
-static bool set_standing(struct scene *scene, char *word)
+static bool set_standing(struct ovnha_repl_state *record, char *word)
 {
-    struct ovnha_repl_state *record = &scene->record;
     struct ovnha_member entry = {.attachment = "t1"};
 
     ovnha_text_copy(entry.node, sizeof entry.node, strsep(&word, "="));
@@ -217,7 +216,14 @@ static bool apply_word(struct scene *scene, const char *key, char *word)
         ovnha_voters_put(&scene->replication.online, word, "");
         return true;
     }
-    return strcmp(key, "record") == 0 && set_standing(scene, word);
+    if (strcmp(key, "newer") == 0) {
+        if (!ovnha_repl_exists(&scene->newer)) {
+            scene->newer = scene->record;
+        }
+        scene->newer.revision++;
+        return set_standing(&scene->newer, word);
+    }
+    return strcmp(key, "record") == 0 && set_standing(&scene->record, word);
 }
 
 const char *scene_apply(struct scene *scene, const char *key, char *words)
@@ -269,10 +275,11 @@ void scene_init(struct scene *scene)
     }
 }
 
-/* All nodes have the same record, and the other two have kept their power. */
+/* The other two nodes have the same record, and have kept their power. */
 static void add_reports(struct scene *scene)
 {
     struct ovnha_promotion_facts *all = &scene->replication;
+    const bool has_newer = ovnha_repl_exists(&scene->newer);
 
     all->n_reports = 0;
     for (size_t i = 0; i < N(names); i++) {
@@ -281,7 +288,7 @@ static void add_reports(struct scene *scene)
 
             *report = (struct ovnha_node_report){
                 .id = "",
-                .record = &scene->record,
+                .record = i > 0 && has_newer ? &scene->newer : &scene->record,
                 .unbroken = i > 0 || scene->facts.is_unbroken,
                 .candidate = i > 0 && scene->facts.peer[i - 1].is_candidate};
             ovnha_text_copy(report->node, sizeof report->node, names[i]);

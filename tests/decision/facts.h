@@ -11,6 +11,7 @@ struct scene {
     struct ovnha_role_facts facts;
     struct ovnha_role_memory memory;
     struct ovnha_repl_state record;
+    struct ovnha_repl_state newer; /* what the other nodes store, if it exists */
     struct ovnha_promotion_facts replication;
     struct ovnha_order_facts order;
     char text[8][LINE_SIZE]; /* to which the facts point */

@@ -17,6 +17,7 @@
 #include "constraint.h"
 #include "move.h"
 #include "mover.h"
+#include "not_ready.h"
 
 #define LOOK_MS 300
 
@@ -92,6 +93,15 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
                     : "The databases may be left WITHOUT AN ACTIVE NODE");
     if (!ovnha_cli_confirm(work, question)) {
         return EXIT_CRITICAL;
+    }
+    /* Pacemaker chooses the successor, so each candidate counts as a target. */
+    for (size_t i = 0; i < cluster->record.in_sync.n; i++) {
+        const char *to = cluster->record.in_sync.member[i].node;
+
+        if (strcmp(to, node->name) != 0 && ovnha_lacks_log(cluster->db->id, to) &&
+            ovnha_verify_target(work, cluster->db->id, to) != EXIT_OK) {
+            return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
+        }
     }
     const int told = ban(work, cluster, node->name);
 

@@ -10,12 +10,10 @@
 #include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
-#include "cli/base/verification.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
-#include "libovnha/base/json_member.h"
 #include "move.h"
 #include "not_ready.h"
 #include "outage.h"
@@ -498,7 +496,7 @@ static int move_after_wait(struct ovnha_cli_work *work, struct move m)
     if (ovnha_cli_look_when_idle(work, &now)) {
         ovnha_cli_preflight_again(m.cluster, &now, m.to, m.leaving, &findings);
         if (findings.n > 0) {
-            ovnha_cli_tell(work, "the cluster changed while %s was loading", m.to);
+            ovnha_cli_tell(work, "the cluster changed during the wait for %s", m.to);
         }
         (void)ovnha_cli_tell_findings(work, &findings);
         m.cluster = &now;
@@ -558,46 +556,6 @@ static bool warm_target(struct ovnha_cli_work *work, const char *resource,
     return true;
 }
 
-/* Returns true if `node` has the active node's contents, or if --force accepts the doubt.
- */
-static bool verify_target(struct ovnha_cli_work *work, const char *resource,
-                          const char *node)
-{
-    struct ovnha_verify_session session;
-    struct ovnha_err err = {"it was not compared"};
-    json_t *results;
-    size_t n_results = 0, n_equal = 0;
-    bool may_force = work->cli->force;
-
-    ovnha_cli_tell(work, "%s cannot log the changes that it skips: verifying it", node);
-    ovnha_verify_session_init(&session, resource);
-    session.ms_per_mb = work->cli->timeout_ms > 0 ? 0 : OVNHA_VERIFY_MS_PER_MB;
-    (void)!ovnha_verification_run(&session, &results, work->deadline, &err);
-    for (size_t i = 0; i < json_array_size(results); i++) {
-        const json_t *one = json_array_get(results, i);
-        const char *content = ovnha_json_string_or_empty(one, "content");
-
-        if (strcmp(ovnha_json_string_or_empty(one, "node"), node) != 0) {
-            continue;
-        }
-        n_results++;
-        n_equal += strcmp(content, "equal") == 0;
-        if (strcmp(content, "equal") != 0) {
-            ovnha_fail(&err, OVNHA_ERR_CONFLICT, "%s: %s", content,
-                       ovnha_json_string_or_empty(one, "reason"));
-            may_force = may_force && strcmp(content, "diverged") != 0;
-        }
-    }
-    json_decref(results);
-    const bool accepts = may_force || (n_equal > 0 && n_equal == n_results);
-
-    if (!accepts) {
-        ovnha_cli_complain(work, "not done: %s may lack changes (%s): run 'ovnha verify'",
-                           node, err.text);
-    }
-    return accepts;
-}
-
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
@@ -618,8 +576,8 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
     const bool lacks_log =
         ovnha_cli_cluster_promoted(cluster) && ovnha_lacks_log(cluster->db->id, to);
 
-    if (lacks_log && !verify_target(work, cluster->db->id, to)) {
-        return EXIT_CRITICAL;
+    if (lacks_log && ovnha_verify_target(work, cluster->db->id, to) != EXIT_OK) {
+        return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
     return awaited || lacks_log ? move_after_wait(work, m) : move_now(work, &m);
 }

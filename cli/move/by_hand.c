@@ -99,7 +99,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
         const char *to = cluster->record.in_sync.member[i].node;
 
         if (strcmp(to, node->name) != 0 && ovnha_lacks_log(cluster->db->id, to) &&
-            ovnha_verify_target(work, cluster->db->id, to) != EXIT_OK) {
+            ovnha_cli_verify_target(work, cluster->db->id, to) != EXIT_OK) {
             return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
         }
     }

@@ -10,10 +10,12 @@
 #include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
+#include "cli/base/verification.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
+#include "libovnha/base/json_member.h"
 #include "move.h"
 #include "not_ready.h"
 #include "outage.h"
@@ -496,7 +498,7 @@ static int move_after_wait(struct ovnha_cli_work *work, struct move m)
     if (ovnha_cli_look_when_idle(work, &now)) {
         ovnha_cli_preflight_again(m.cluster, &now, m.to, m.leaving, &findings);
         if (findings.n > 0) {
-            ovnha_cli_tell(work, "the cluster changed during the wait for %s", m.to);
+            ovnha_cli_tell(work, "the cluster changed while %s was loading", m.to);
         }
         (void)ovnha_cli_tell_findings(work, &findings);
         m.cluster = &now;
@@ -556,6 +558,35 @@ static bool warm_target(struct ovnha_cli_work *work, const char *resource,
     return true;
 }
 
+int ovnha_cli_verify_target(struct ovnha_cli_work *work, const char *resource,
+                            const char *node)
+{
+    struct ovnha_verify_session session;
+    struct ovnha_err err = {"inconclusive; --force accepts that"};
+    json_t *results;
+
+    ovnha_cli_tell(work, "%s cannot log the changes that it skips: verifying it", node);
+    ovnha_verify_session_init(&session, resource);
+    session.ms_per_mb = work->cli->timeout_ms > 0 ? 0 : OVNHA_VERIFY_MS_PER_MB;
+    (void)!ovnha_verification_run(&session, &results, work->deadline, &err);
+    for (size_t i = json_array_size(results); i-- > 0;) {
+        if (strcmp(ovnha_json_string(json_array_get(results, i), "node"), node) != 0) {
+            json_array_remove(results, i);
+        }
+    }
+    const int code = ovnha_verification_exit_code(results);
+
+    json_decref(results);
+    ovnha_cli_renew_deadline(work);
+    if (code == EXIT_OK || (code != EXIT_CRITICAL && work->cli->force)) {
+        ovnha_cli_tell(work, "%s is %s", node, code == EXIT_OK ? "equal" : "unverified");
+        return EXIT_OK;
+    }
+    return ovnha_cli_complain(
+        work, "not done: %s may lack changes (%s): run 'ovnha verify'", node,
+        code == EXIT_CRITICAL ? "diverged or damaged" : err.text);
+}
+
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
@@ -576,7 +607,7 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
     const bool lacks_log =
         ovnha_cli_cluster_promoted(cluster) && ovnha_lacks_log(cluster->db->id, to);
 
-    if (lacks_log && ovnha_verify_target(work, cluster->db->id, to) != EXIT_OK) {
+    if (lacks_log && ovnha_cli_verify_target(work, cluster->db->id, to) != EXIT_OK) {
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
     return awaited || lacks_log ? move_after_wait(work, m) : move_now(work, &m);

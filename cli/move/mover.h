@@ -22,6 +22,10 @@
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *to);
 
+/* EXIT_OK if `node` has the active node's contents, or if --force accepts the doubt. */
+int ovnha_cli_verify_target(struct ovnha_cli_work *work, const char *resource,
+                            const char *node);
+
 /* What takes the former active node out of service.  `moved` is the exit code of the
  * switchover, and the result is that of the whole. */
 struct ovnha_cli_sequel {

@@ -2,7 +2,7 @@
 #ifndef OVNHA_CLI_MOVE_NOT_READY_H
 #define OVNHA_CLI_MOVE_NOT_READY_H
 
-#include "work.h"
+#include "cli/view/finding.h"
 
 /* Pacemaker knows only the score of a node that is not ready.  For such a finding, this
  * asks the daemons for the reason, and returns `finding` unchanged if they give none. */
@@ -15,9 +15,5 @@ bool ovnha_serves_other_clients(const char *resource, const char *database);
 
 /* Whether a server on `node` has no log in which to report a change that it skips. */
 bool ovnha_lacks_log(const char *resource, const char *node);
-
-/* EXIT_OK if `node` has the active node's contents, or if --force accepts the doubt. */
-int ovnha_verify_target(struct ovnha_cli_work *work, const char *resource,
-                        const char *node);
 
 #endif

@@ -8,6 +8,7 @@
 #include "gate/command_line.h"
 #include "gate/control.h"
 #include "gate/log.h"
+#include "libovnha/base/text_match.h"
 
 #define DEFAULT_ANSWER_TIMEOUT_MS 30000
 #define DEFAULT_TIMEOUT_MS        120000
@@ -50,20 +51,13 @@ static void set_timeout(void *options, const char *text)
     ((struct feeder_options *)options)->timeout = parse_timeout(text);
 }
 
-/* Returns what follows `prefix`, or NULL. */
-static const char *after(const char *text, const char *prefix)
-{
-    // NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): gate_require() exits
-    return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
-}
-
 static void parse_active(struct feeder_options *options)
 {
-    const char *ssl = after(options->active, "ssl:");
-    const char *address = ssl ? ssl : after(options->active, "tcp:");
+    const char *ssl = ovnha_skip_prefix(options->active, "ssl:");
+    const char *address = ssl ? ssl : ovnha_skip_prefix(options->active, "tcp:");
 
     options->uses_tls = ssl != NULL;
-    options->active_path = after(options->active, "unix:");
+    options->active_path = ovnha_skip_prefix(options->active, "unix:");
     if (address ? !gate_address_parse(address, &options->active_address)
                 : !options->active_path || !options->active_path[0]) {
         gate_fatal(

@@ -5,20 +5,16 @@
 #include <string.h>
 
 #include "agent/resident/accept.h"
+#include "libovnha/base/text_match.h"
 #include "libovnha/rules/step_facts.h"
 
 static bool starts_with_verb(const char *text)
 {
-    static const char *const verbs[] = {"is ",      "has ",      "may ",
-                                        "cannot ",  "detected ", "holds ",
-                                        "carries ", "waits ",    "waits: "};
+    static const char *const verbs[] = {"is ",       "has ",   "may ",     "cannot ",
+                                        "detected ", "holds ", "carries ", "waits ",
+                                        "waits: ",   NULL};
 
-    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
-        if (strncmp(text, verbs[i], strlen(verbs[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return ovnha_starts_with_any(text, verbs);
 }
 
 /* The first match decides.  Each code has the command and the grammar of the texts that

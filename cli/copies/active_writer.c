@@ -24,6 +24,7 @@
 #include "cli/base/container.h"
 #include "cli/base/container_exec.h"
 #include "cli/base/progress.h"
+#include "libovnha/base/text_match.h"
 #include "libovnha/ovsdb/weak_refs.h"
 #include "libovnha/ovsdb/patient_client.h"
 #include "libovnha/rules/connections.h"
@@ -59,14 +60,10 @@ static void add_argument(struct command *command, const char *argument)
 static bool is_tls_option(const char *argument)
 {
     static const char *const prefixes[] = {
-        "--private-key=", "--certificate=", "--ca-cert=", "--ssl-"};
+        "--private-key=", "--certificate=", "--ca-cert=", "--ssl-", NULL};
 
-    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
-        if (strncmp(argument, prefixes[i], strlen(prefixes[i])) == 0) {
-            return !strstr(argument, "=db:"); /* the relay has no database yet */
-        }
-    }
-    return false;
+    return ovnha_starts_with_any(argument, prefixes) &&
+           !strstr(argument, "=db:"); /* the relay has no database yet */
 }
 
 /* The local server's command line names the files that the active accepts. */

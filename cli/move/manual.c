@@ -13,6 +13,7 @@
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "cli/view/cluster.h"
+#include "libovnha/base/text_match.h"
 
 #define DEFAULT_WAIT_MS 180000
 #define CLUSTER_MS      15000
@@ -49,16 +50,11 @@ static bool check_unmanaged(const char *resource)
  * that names no node for a manual one. */
 static bool is_of_operation(const char *variable)
 {
-    static const char *const prefixes[] = {META "on_node", META "notify_",
-                                           META "name",    META "interval",
-                                           META "role",    "OCF_CHECK_LEVEL"};
+    static const char *const prefixes[] = {
+        META "on_node", META "notify_",    META "name", META "interval",
+        META "role",    "OCF_CHECK_LEVEL", NULL};
 
-    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
-        if (strncmp(variable, prefixes[i], strlen(prefixes[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return ovnha_starts_with_any(variable, prefixes);
 }
 
 /* An operation carries the resource's parameters.  The daemon's environment has those

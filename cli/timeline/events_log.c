@@ -8,6 +8,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/text_match.h"
 #include "libovnha/protocol/repl_state.h"
 
 /*
@@ -186,11 +187,6 @@ static void read_foreign(struct ovnha_events *events, const struct ovnha_log_ent
  * Lines of the agent.
  */
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 static bool is(const struct ovnha_log_line *line, const char *format)
 {
     return strcmp(line->format, format) == 0;
@@ -201,19 +197,20 @@ static void weigh(struct ovnha_event *event, const struct ovnha_log_line *line,
 {
     const bool step = is(line, OVNHA_LINE_STEP_DONE);
 
-    event->serves = step && begins_with(values->value[0], "promote") &&
-                    begins_with(values->value[1], "open-clients");
-    event->restarted =
-        is(line, OVNHA_LINE_RESTART_OVER) && begins_with(values->value[0], "is done");
+    event->serves = step && ovnha_starts_with(values->value[0], "promote") &&
+                    ovnha_starts_with(values->value[1], "open-clients");
+    event->restarted = is(line, OVNHA_LINE_RESTART_OVER) &&
+                       ovnha_starts_with(values->value[0], "is done");
     event->ends_service = is(line, OVNHA_LINE_PROCESS_ENDED) ||
                           is(line, OVNHA_LINE_READ_ONLY) ||
-                          (step && begins_with(values->value[0], "demote") &&
+                          (step && ovnha_starts_with(values->value[0], "demote") &&
                            (strstr(values->value[1], "follow ") ||
                             strstr(values->value[1], "close-clients ")));
-    event->cause = event->ends_service || is(line, OVNHA_LINE_RECOVERY) ||
-                   is(line, OVNHA_LINE_STALL) || is(line, OVNHA_LINE_COROSYNC_GONE) ||
-                   (is(line, OVNHA_LINE_QUORUM) && begins_with(values->value[0], "no")) ||
-                   (is(line, OVNHA_LINE_SCORE) && begins_with(values->value[0], "-"));
+    event->cause =
+        event->ends_service || is(line, OVNHA_LINE_RECOVERY) ||
+        is(line, OVNHA_LINE_STALL) || is(line, OVNHA_LINE_COROSYNC_GONE) ||
+        (is(line, OVNHA_LINE_QUORUM) && ovnha_starts_with(values->value[0], "no")) ||
+        (is(line, OVNHA_LINE_SCORE) && ovnha_starts_with(values->value[0], "-"));
 }
 
 /* The record as people read it; a line that was cut stays as it is. */

@@ -8,6 +8,8 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/text_match.h"
+
 /* The first rule that matches counts.  In a sentence, "$N" stands for value N of the
  * format, and "@N" for the same with a subject if it lacks one. */
 static const struct {
@@ -113,24 +115,14 @@ static const struct deed steps[] = {
 
 #define LENGTH(rows) (sizeof(rows) / sizeof(rows)[0])
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 /* The daemon's reasons are often about the node, as in "is active". */
 static bool lacks_subject(const char *reason)
 {
-    static const char *const verbs[] = {"is ",     "has ",        "was ",
-                                        "cannot ", "became ",     "waits ",
-                                        "lacks ",  "replicates ", "replicated "};
+    static const char *const verbs[] = {"is ",         "has ",   "was ",   "cannot ",
+                                        "became ",     "waits ", "lacks ", "replicates ",
+                                        "replicated ", NULL};
 
-    for (size_t i = 0; i < LENGTH(verbs); i++) {
-        if (begins_with(reason, verbs[i])) {
-            return true;
-        }
-    }
-    return false;
+    return ovnha_starts_with_any(reason, verbs);
 }
 
 static void append(struct ovnha_sentence *sentence, const char *text)
@@ -189,7 +181,7 @@ static bool describe_step(struct ovnha_sentence *sentence, const char *text)
 
     expand(sentence, "$0: ", &values);
     return append_deed(sentence, steps, LENGTH(steps),
-                       step + (begins_with(step, optional) ? strlen(optional) : 0),
+                       step + (ovnha_starts_with(step, optional) ? strlen(optional) : 0),
                        has_failed ? values.value[3] : NULL);
 }
 

@@ -45,6 +45,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/subprocess.c \
 	libovnha/base/subprocess.h \
 	libovnha/base/text.c \
+	libovnha/base/text_match.h \
 	libovnha/base/wait.c \
 	libovnha/base/wait.h \
 	libovnha/base/wall_clock.h

@@ -15,6 +15,7 @@
 
 #include <ovnha/process_handle.h>
 
+#include "text_match.h"
 #include "close.h"
 #include "spool.h"
 #include "subprocess.h"
@@ -120,16 +121,6 @@ static void drain_rest(struct source *source)
  * Start.
  */
 
-static bool is_dropped(const char *variable, const char *const *prefixes)
-{
-    for (; prefixes && *prefixes; prefixes++) {
-        if (strncmp(variable, *prefixes, strlen(*prefixes)) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_replaced(const char *variable, const char *const *add)
 {
     const size_t name = strcspn(variable, "=");
@@ -156,7 +147,7 @@ static char **make_environment(const struct ovnha_spawn *spawn)
     }
     list = calloc(most, sizeof *list);
     for (char **variable = environ; list && variable && *variable; variable++) {
-        if (!is_dropped(*variable, spawn->env_drop) &&
+        if (!ovnha_starts_with_any(*variable, spawn->env_drop) &&
             !is_replaced(*variable, spawn->env_add)) {
             list[n++] = *variable;
         }

@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/text_match.h"
 #include "previous.h"
 
 #define CONVERSIONS_KEPT 5
@@ -28,15 +29,10 @@ const char *ovnha_kept_parse_time(const char *text, time_t *time)
     return rest;
 }
 
-static const char *skip(const char *text, const char *prefix)
-{
-    return text && strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix)
-                                                              : NULL;
-}
-
 static bool parse_quarantined(const char *name, struct ovnha_kept_file *file)
 {
-    const char *rest = skip(skip(name, file->database->basename), ".");
+    const char *rest =
+        ovnha_skip_prefix(ovnha_skip_prefix(name, file->database->basename), ".");
     int end = 0;
 
     rest = rest ? ovnha_kept_parse_time(rest, &file->time) : NULL;
@@ -49,7 +45,8 @@ static bool parse_quarantined(const char *name, struct ovnha_kept_file *file)
 
 static bool parse_converted(const char *name, struct ovnha_kept_file *file)
 {
-    const char *rest = skip(skip(name, file->database->name), "-before-conversion-");
+    const char *rest = ovnha_skip_prefix(ovnha_skip_prefix(name, file->database->name),
+                                         "-before-conversion-");
 
     rest = rest ? strchr(rest, '-') : NULL;
     rest = rest ? ovnha_kept_parse_time(rest + 1, &file->time) : NULL;

@@ -14,6 +14,7 @@
 #include "agent/base/log.h"
 #include "agent/base/params.h"
 #include "libovnha/base/earlier.h"
+#include "libovnha/base/text_match.h"
 
 /* It is there when systemd runs the host (sd_booted(3)). */
 #define SYSTEMD_RUNS "/run/systemd/system"
@@ -51,11 +52,6 @@ static void add(char *text, size_t size, const char *gap, const char *word)
     snprintf(text + used, size - used, "%s%s", used ? gap : "", word);
 }
 
-static bool starts_with(const char *line, const char *prefix)
-{
-    return strncmp(line, prefix, strlen(prefix)) == 0;
-}
-
 /* "UnitFileState=enabled-runtime" is enabled, too; a masked one is not. */
 static void take_property(struct unit *unit, const char *line)
 {
@@ -65,11 +61,12 @@ static void take_property(struct unit *unit, const char *line)
         return;
     }
     value++;
-    if (starts_with(line, "Id=")) {
+    if (ovnha_starts_with(line, "Id=")) {
         ovnha_text_copy(unit->id, sizeof unit->id, value);
-    } else if (starts_with(line, "UnitFileState=")) {
-        unit->enabled = starts_with(value, "enabled") || strcmp(value, "generated") == 0;
-    } else if (starts_with(line, "ActiveState=")) {
+    } else if (ovnha_starts_with(line, "UnitFileState=")) {
+        unit->enabled = ovnha_starts_with(value, "enabled") ||
+                        strcmp(value, "generated") == 0;
+    } else if (ovnha_starts_with(line, "ActiveState=")) {
         unit->active = strcmp(value, "active") == 0 || strcmp(value, "activating") == 0 ||
                        strcmp(value, "reloading") == 0;
     }

@@ -14,6 +14,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/service/words.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/text_match.h"
 #include "libovnha/rules/connections.h"
 
 /* A busy local server must not make the attempt overdue. */
@@ -57,18 +58,13 @@ static unsigned find_defects(const struct ovnha_tls_files *tls)
     return verdict.is_known ? verdict.defects : OVNHA_TLS_ANY_DEFECT;
 }
 
-static bool is_from(const char *error, const char *call)
-{
-    return strncmp(error, call, strlen(call)) == 0;
-}
-
 /* Skips notices, such as that a protocol is deprecated. */
 static const char *find_tls_error(const char *output)
 {
     const char *line = strstr(output, "|stream_ssl|");
 
-    while (line && !is_from(line, "|stream_ssl|ERR|") &&
-           !is_from((char *)memrchr(line, '|', strcspn(line, "\n")), "|SSL_")) {
+    while (line && !ovnha_starts_with(line, "|stream_ssl|ERR|") &&
+           !ovnha_starts_with((char *)memrchr(line, '|', strcspn(line, "\n")), "|SSL_")) {
         line = strstr(line + 1, "|stream_ssl|");
     }
     return line;
@@ -93,7 +89,7 @@ static void judge_tls_error(const char *output, const struct ovnha_tls_files *tl
     const char *error = (char *)memrchr(line, '|', strcspn(line, "\n")) + 1;
     const unsigned defects = find_defects(tls);
     const bool is_after_handshake =
-        is_from(error, "SSL_read") || is_from(error, "SSL_write");
+        ovnha_starts_with(error, "SSL_read") || ovnha_starts_with(error, "SSL_write");
     const bool is_unfit = (is_after_handshake || strstr(error, " alert ")) &&
                           defects & ~OVNHA_TLS_NO_SERVER;
 
@@ -104,7 +100,7 @@ static void judge_tls_error(const char *output, const struct ovnha_tls_files *tl
     out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
     out->distrusts_itself = defects & ~(OVNHA_TLS_NO_SERVER | OVNHA_TLS_NO_CLIENT);
     out->is_own_fault =
-        is_unfit || !(is_after_handshake || is_from(error, "SSL_connect"));
+        is_unfit || !(is_after_handshake || ovnha_starts_with(error, "SSL_connect"));
 }
 
 static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 
 #include "answer.h"
 #include "gate/log.h"
@@ -56,12 +55,8 @@ static enum ovnha_result check_server(const char *path, const char *id,
     enum ovnha_result result = jsonrpc_connect_unix(path, deadline, &server, err);
 
     if (result == OVNHA_OK) {
-        struct ucred peer = {.pid = 0};
-        socklen_t size = sizeof peer;
-
         /* The wait outlasts the deadline while the server makes progress. */
-        (void)getsockopt(server.fd, SOL_SOCKET, SO_PEERCRED, &peer, &size);
-        server.patience.pid = peer.pid;
+        server.patience.pid = jsonrpc_peer_pid(&server);
         result = check_id(&server, id, deadline, err);
         result = result ? result : check_file(&server, file, err);
         jsonrpc_close(&server);

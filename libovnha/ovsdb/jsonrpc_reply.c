@@ -3,8 +3,18 @@
 #include "jsonrpc_reply.h"
 
 #include <string.h>
+#include <sys/socket.h>
 
 #include "../base/json_member.h"
+
+pid_t jsonrpc_peer_pid(const struct jsonrpc_socket *sock)
+{
+    struct ucred peer = {0};
+    socklen_t size = sizeof peer;
+
+    (void)getsockopt(sock->fd, SOL_SOCKET, SO_PEERCRED, &peer, &size);
+    return peer.pid;
+}
 
 bool jsonrpc_is_reply(const json_t *message)
 {

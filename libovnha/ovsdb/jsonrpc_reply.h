@@ -16,6 +16,9 @@ struct jsonrpc_handler {
     void *aux;
 };
 
+/* The process that listens.  Returns 0 unless `sock` is a Unix socket. */
+pid_t jsonrpc_peer_pid(const struct jsonrpc_socket *sock);
+
 bool jsonrpc_is_reply(const json_t *message);
 
 /* Handles a message that is not a reply.  Answers an echo request, because a server

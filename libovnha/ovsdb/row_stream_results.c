@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 
 #include "../base/spool.h"
 #include "json_pull.h"
@@ -195,15 +194,6 @@ static enum ovnha_result finish(struct exchange *x, struct ovnha_err *err)
     return result;
 }
 
-/* Returns 0 unless `fd` is a Unix socket. */
-static pid_t peer_pid(int fd)
-{
-    struct ucred peer;
-    socklen_t size = sizeof peer;
-
-    return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
-}
-
 enum ovnha_result ovnha_row_stream_transact_after(
     const char *method, const char *database, json_t *first, FILE *operations, size_t n,
     const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err)
@@ -222,7 +212,7 @@ enum ovnha_result ovnha_row_stream_transact_after(
         return result;
     }
     if (deadline == OVNHA_NO_DEADLINE) {
-        x.sock.patience.pid = peer_pid(x.sock.fd);
+        x.sock.patience.pid = jsonrpc_peer_pid(&x.sock);
     }
     json_t *params = make_params(database, first);
     result = send_request(&x, params, operations, err);

@@ -5,9 +5,9 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 
 #include "client_state.h"
+#include "jsonrpc_reply.h"
 #include "patient_client.h"
 #include "unixctl_reply.h"
 
@@ -50,11 +50,7 @@ void ovnha_unixctl_close(struct ovnha_unixctl *ctl)
 
 pid_t ovnha_unixctl_peer(const struct ovnha_unixctl *ctl)
 {
-    struct ucred peer = {0};
-    socklen_t size = sizeof peer;
-
-    return getsockopt(ctl->sock.fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid
-                                                                                : 0;
+    return jsonrpc_peer_pid(&ctl->sock);
 }
 
 enum ovnha_result ovnha_unixctl_send(struct ovnha_unixctl *ctl,

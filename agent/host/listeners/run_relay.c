@@ -24,6 +24,7 @@
 #include "relay_ports.h"
 #include "stream.h"
 #include "libovnha/base/earlier.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/base/server_progress.h"
 
 /* Kept for printing the reason and exiting. */
@@ -112,23 +113,6 @@ static json_t *answer(const json_t *results, const char *column)
         json_array_get(json_object_get(json_array_get(results, 0), "rows"), 0), column);
 }
 
-/* The port is in a map, where the server has bound it. */
-static bool has_port(const json_t *status)
-{
-    size_t i;
-    json_t *pair;
-
-    json_array_foreach(json_array_get(status, 1), i, pair)
-    {
-        const char *key = json_string_value(json_array_get(pair, 0));
-
-        if (key && strcmp(key, "bound_port") == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                             ovnha_msec deadline, pid_t *pid)
 {
@@ -157,7 +141,9 @@ enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                      "==", relay->params.database->schema, "columns",
                                      "connected"),
                            &source, deadline, NULL) == OVNHA_OK) {
-        state = !has_port(answer(listener, "status"))        ? OVNHA_RELAY_DEAF
+        /* The port is in a map, where the server has bound it. */
+        state = !ovnha_json_map_value(answer(listener, "status"), "bound_port")
+                    ? OVNHA_RELAY_DEAF
                 : !json_is_true(answer(source, "connected")) ? OVNHA_RELAY_CUT_OFF
                                                              : OVNHA_RELAY_SERVES;
     }

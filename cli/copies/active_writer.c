@@ -16,7 +16,6 @@
 #include <unistd.h>
 
 #include <ovnha/database.h>
-#include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
 
@@ -25,6 +24,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/base/progress.h"
 #include "libovnha/base/text_match.h"
+#include "libovnha/ovsdb/ask_once.h"
 #include "libovnha/ovsdb/weak_refs.h"
 #include "libovnha/ovsdb/patient_client.h"
 #include "libovnha/rules/connections.h"
@@ -117,14 +117,12 @@ static enum ovnha_result await_relay(struct ovnha_active_writer *writer, const c
     deadline = soon < deadline ? soon : deadline;
     while (!ready && ovnha_child_runs(&writer->relay) &&
            !ovnha_deadline_passed(deadline, ovnha_now())) {
-        struct ovnha_ovsdb *db = NULL;
         json_t *schema = NULL;
 
         (void)poll(NULL, 0, RETRY_MS);
-        ready = ovnha_ovsdb_open(writer->method, deadline, &db, NULL) == OVNHA_OK &&
-                ovnha_ovsdb_get_schema(db, name, &schema, deadline, NULL) == OVNHA_OK;
+        ready =
+            ovnha_ask_schema(writer->method, name, &schema, deadline, NULL) == OVNHA_OK;
         json_decref(schema);
-        ovnha_ovsdb_close(db);
     }
     return ready ? OVNHA_OK
                  : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
@@ -213,13 +211,8 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
 {
     const struct ovnha_database *database = ovnha_database_find(place->db);
     json_t *query = ovnha_connections_query(database), *results = NULL;
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(place->socket, deadline, &db, err);
-
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_ovsdb_transact(db, database->schema, query, &results, deadline, err);
-    }
+    enum ovnha_result result = ovnha_ask_database(place->socket, database->schema, query,
+                                                  &results, deadline, err);
     json_t *rows = json_object_get(json_array_get(results, 0), "rows");
 
     if (result == OVNHA_OK && json_array_size(rows) == 0) {
@@ -231,8 +224,6 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
             "%s has no listener that accepts unrestricted writes: on the active node, run this command or the script that 'ovnha salvage NAME' prints",
             database->schema);
     }
-    ovnha_ovsdb_close(db);
-    json_decref(query);
     json_decref(results);
     return result;
 }

@@ -5,13 +5,13 @@
 #include <stdlib.h>
 
 #include <ovnha/marks.h>
-#include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
 #include "cli/view/restore_mark.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/base/shell_word.h"
+#include "libovnha/ovsdb/ask_once.h"
 
 void ovnha_restore_progress_add(struct ovnha_restore_progress *progress,
                                 const struct ovnha_cli_server *server)
@@ -31,17 +31,9 @@ static enum ovnha_result transact(const char *method,
                                   struct ovnha_err *err)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_SILENCE_MS);
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
 
-    *results = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_transact(db, database->schema, operations, results, deadline,
-                                      err);
-    }
-    ovnha_ovsdb_close(db);
-    json_decref(operations);
-    return result;
+    return ovnha_ask_database(method, database->schema, operations, results, deadline,
+                              err);
 }
 
 /* After an unfinished restore, this run's backup already has restored data. */

@@ -13,7 +13,6 @@
 
 #include <nettle/base16.h>
 
-#include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 
 #include "cli/base/program.h"
@@ -22,6 +21,7 @@
 #include "libovnha/base/digest.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
+#include "libovnha/ovsdb/ask_once.h"
 #include "libovnha/ovsdb/row_stream.h"
 #include "saved_file.h"
 
@@ -51,15 +51,9 @@ enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema, struct ovnha_err *err)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_SILENCE_MS);
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(server->local_socket, deadline, &db, err);
 
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_ovsdb_get_schema(db, server->database->schema, schema, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    return result;
+    return ovnha_ask_schema(server->local_socket, server->database->schema, schema,
+                            deadline, err);
 }
 
 /* What a backup file contains. */

@@ -7,12 +7,12 @@
 #include <string.h>
 
 #include <ovnha/marks.h>
-#include <ovnha/ovsdb.h>
 #include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
 #include "libovnha/base/hash.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/ovsdb/ask_once.h"
 #include "salvage_model.h"
 
 #define KEY_SIZE (OVNHA_NODE_SIZE + 32)
@@ -28,14 +28,9 @@ static enum ovnha_result transact(const struct ovnha_inheritance_request *reques
     enum ovnha_result result = OVNHA_ERR_LOST;
 
     for (int n = 0; n < ATTEMPTS && result == OVNHA_ERR_LOST; n++) {
-        struct ovnha_ovsdb *db = NULL;
-
-        result = ovnha_ovsdb_open(request->socket, request->deadline, &db, err);
-        if (result == OVNHA_OK) {
-            result = ovnha_ovsdb_transact(db, request->database->schema, operations,
-                                          results, request->deadline, err);
-        }
-        ovnha_ovsdb_close(db);
+        result =
+            ovnha_ask_database(request->socket, request->database->schema,
+                               json_incref(operations), results, request->deadline, err);
     }
     json_decref(operations);
     return result;

@@ -5,12 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/ovsdb.h>
-
 #include "../ovsdb/ownership.h"
 #include "../ovsdb/row_replay.h"
 #include "../base/patience.h"
 #include "libovnha/base/no_memory.h"
+#include "libovnha/ovsdb/ask_once.h"
 
 struct reader {
     struct salvage *s;
@@ -65,13 +64,9 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
     const struct ovnha_row_visitor visitor = {.row = take_server_row, .aux = s};
     const ovnha_msec deadline = ovnha_wait_deadline(s->request->deadline);
     const char *name = s->database->schema;
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(socket, deadline, &db, err);
+    enum ovnha_result result =
+        ovnha_ask_schema(socket, name, &s->server_schema, deadline, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_get_schema(db, name, &s->server_schema, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
     if (result == OVNHA_OK) {
         result = ovnha_row_store_new(s->server_schema, &s->server, err);
     }

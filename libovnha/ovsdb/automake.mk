@@ -2,6 +2,7 @@
 # OVSDB's servers: find them, ask them.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/ovsdb/ask_once.h \
 	libovnha/ovsdb/client_state.h \
 	libovnha/ovsdb/daemon.c \
 	libovnha/ovsdb/database.c \

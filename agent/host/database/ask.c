@@ -46,36 +46,6 @@ enum ovnha_result ovnha_ask_daemon(const char *control,
     return result;
 }
 
-enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
-                                     json_t *operations, json_t **results,
-                                     ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
-
-    *results = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_transact(db, schema, operations, results, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    json_decref(operations);
-    return result;
-}
-
-enum ovnha_result ovnha_ask_schema(const char *method, const char *name, json_t **schema,
-                                   ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
-
-    *schema = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_get_schema(db, name, schema, deadline, err);
-    }
-    ovnha_ovsdb_close(db);
-    return result;
-}
-
 struct ovnha_daemon ovnha_pidfile_look(const char *pidfile)
 {
     struct ovnha_daemon process;

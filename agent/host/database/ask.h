@@ -7,6 +7,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/context.h"
+#include "libovnha/ovsdb/ask_once.h"
 
 /* A conversation of one question: connect, ask, hang up. */
 
@@ -26,25 +27,13 @@ enum ovnha_result ovnha_ask_daemon_all(const char *control,
                                        size_t n, char **replies, ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* One transaction.  `operations` are taken, whatever comes of it; *results are a new
- * reference, or NULL. */
-enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
-                                     json_t *operations, json_t **results,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The same for the local server `i`.  After `deadline`, it waits for as long as that
- * server makes progress, up to a part of the operation's remaining time.  The daemon's
- * main loop must not call it. */
+/* As ovnha_ask_database(), for the local server `i`.  After `deadline`, it waits for as
+ * long as that server makes progress, up to a part of the operation's remaining time.
+ * The daemon's main loop must not call it. */
 enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
                                              size_t i, json_t *operations,
                                              json_t **results, ovnha_msec deadline,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* *schema is a new reference, or NULL. */
-enum ovnha_result ovnha_ask_schema(const char *method, const char *name, json_t **schema,
-                                   ovnha_msec deadline,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Has the local server `i` compact its file.  After `deadline`, it waits for as long as
  * that server makes progress, so only a task may call it. */

@@ -19,11 +19,9 @@ static ssize_t read_text(const char *path, char *text, size_t size)
 {
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     const ssize_t n = fd < 0 ? -1 : read(fd, text, size - 1);
-    const int errnum = errno;
 
     ovnha_close(fd);
     text[n > 0 ? n : 0] = '\0';
-    errno = errnum;
     return n;
 }
 

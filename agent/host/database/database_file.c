@@ -267,10 +267,7 @@ int ovnha_disk_room_lacks(const char *path, uint64_t bytes)
     if (slash) {
         *slash = '\0';
     }
-    if (statvfs(directory, &disk) != 0) {
-        return 0;
-    }
-    if (has_plenty(&disk, bytes)) {
+    if (statvfs(directory, &disk) != 0 || has_plenty(&disk, bytes)) {
         return 0;
     }
     if (!(disk.f_flag & ST_RDONLY) && ovnha_disk_spare(&disk, bytes + NEEDED) < 0) {

@@ -15,6 +15,7 @@
 
 #include <ovnha/database.h>
 
+#include "libovnha/base/close.h"
 #include "libovnha/base/subprocess.h"
 
 /* UID_MIN of login.defs(5) on all supported distributions. */
@@ -216,9 +217,7 @@ enum ovnha_result ovnha_server_user_give(const struct ovnha_server_user *user,
         result = ovnha_fail_errno(err, errno, "cannot change the owner of %s to %s", path,
                                   user->name);
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return result;
 }
 

@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "libovnha/base/close.h"
 #include "libovnha/base/subprocess.h"
 
 /* Children that were released before they had ended. */
@@ -85,9 +86,7 @@ void ovnha_child_end(struct ovnha_child *child)
 
 void ovnha_child_release(struct ovnha_child *child)
 {
-    if (child->fd >= 0) {
-        close(child->fd);
-    }
+    ovnha_close(child->fd);
     child->fd = -1;
     for (size_t i = 0; ovnha_child_runs(child) && i < N_RELEASED; i++) {
         if (released[i] == 0) {

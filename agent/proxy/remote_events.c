@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/close.h"
 #include "outage.h"
 #include "watchdog.h"
 
@@ -40,9 +41,7 @@ void ovnha_remote_events_init(struct ovnha_remote_events *events,
 void ovnha_remote_events_destroy(struct ovnha_remote_events *events)
 {
     ovnha_wire_close(&events->quorum);
-    if (events->ring_fd >= 0) {
-        close(events->ring_fd);
-    }
+    ovnha_close(events->ring_fd);
 }
 
 /*

@@ -15,6 +15,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/hash.h"
 #include "libovnha/ovsdb/snapshot_file.h"
 #include "libovnha/base/disk_spare.h"
@@ -123,9 +124,7 @@ enum ovnha_result ovnha_database_file_read_named(const char *path, const char *w
     } else {
         result = ovnha_database_file_read(fd, status.st_size, wanted, file, err);
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s", path);
     }
@@ -210,9 +209,7 @@ bool ovnha_database_file_is_by_tool(const char *path)
         ovnha_db_log_read_header(&log, schema.end, &first) == OVNHA_DB_LOG_OK &&
         (find(&log, &first, BY_TOOL_COMPACT) >= 0 || find(&log, &first, BY_TOOL_CONVERT) >= 0);
 
-    if (log.fd >= 0) {
-        close(log.fd);
-    }
+    ovnha_close(log.fd);
     return by_tool;
 }
 

@@ -14,6 +14,7 @@
 #include "agent/state/record_file.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/damage_report.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/owned_file.h"
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"
@@ -70,9 +71,7 @@ static enum ovnha_result truncate_database(const struct ovnha_context *context, 
     const int fd = ovnha_owned_file_open(path, O_WRONLY);
     const int errnum = fd >= 0 && ftruncate(fd, verdict->offset) == 0 ? 0 : errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return errnum ? ovnha_fail_errno(err, errnum, "cannot truncate %s", path) : OVNHA_OK;
 }
 
@@ -337,9 +336,7 @@ static enum ovnha_result check_log(struct ovnha_file_repair *r, struct ovnha_err
 
     r->found->skipped_record =
         ovnha_db_log_find(&log, r->log_size, log.size, SKIPPED, strlen(SKIPPED)) >= 0;
-    if (log.fd >= 0) {
-        close(log.fd);
-    }
+    ovnha_close(log.fd);
     if ((ovnha_server_log_enable(r->context, r->db, "ovsdb_server", "|%c%T|%p|") ==
              OVNHA_NO ||
          log.size <= r->log_size) &&

@@ -15,6 +15,7 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/close.h"
 
 /* Of a file's end, where the barrier is looked for: what OVNHA_TAIL_ROWS_MAX rows come
  * to, and some more. */
@@ -81,9 +82,7 @@ static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_er
                                 &handover->tails.rows[i], err)
               : ovnha_fail_errno(err, errno, "cannot read %s", path);
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     free(bytes);
     return result;
 }

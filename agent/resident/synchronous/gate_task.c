@@ -13,6 +13,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/close.h"
 
 #define TASK_MS  3000
 #define PROBE_MS 30000
@@ -48,9 +49,7 @@ static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
                                       "an earlier write to %s has not reached the disk",
                                       context->paths.file[i]);
         }
-        if (fd >= 0) {
-            close(fd);
-        }
+        ovnha_close(fd);
     }
     return result;
 }

@@ -18,6 +18,7 @@
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "cli/base/temporary.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/digest.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
@@ -40,9 +41,7 @@ static enum ovnha_result sync_path(const char *path, struct ovnha_err *err)
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     const int rc = fd >= 0 ? fsync(fd) : -1, error = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     return rc == 0 ? OVNHA_OK
                    : ovnha_fail_errno(err, error, "cannot write %s to disk", path);
 }
@@ -149,9 +148,7 @@ static enum ovnha_result sha256_of(const char *path, char hex[SHA256_HEX_SIZE],
     }
     const int errnum = errno;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     OVNHA_DIGEST(sha256_digest, &context, sizeof digest, digest);
     base16_encode_update(hex, sizeof digest, digest);
     hex[SHA256_HEX_SIZE - 1] = '\0';
@@ -222,9 +219,7 @@ static enum ovnha_result write_manifest(const struct ovnha_cli_site *site,
     const enum ovnha_result result =
         written ? OVNHA_OK : ovnha_fail_errno(err, errno, "cannot write %s", path);
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     json_decref(manifest);
     return result;
 }

@@ -16,11 +16,6 @@
 #define DIRECTORY  (O_RDONLY | O_DIRECTORY | O_CLOEXEC)
 #define COPY_CHUNK ((size_t)1 << 24)
 
-static void close_if_open(int fd)
-{
-    ovnha_close(fd);
-}
-
 /* Takes over 'parent_fd', the descriptor of the directory 'parent' or -1. */
 static enum ovnha_result create(struct ovnha_cli_scratch *scratch, int parent_fd,
                                 const char *parent, const char *prefix,
@@ -89,8 +84,8 @@ enum ovnha_result ovnha_cli_scratch_copy(const struct ovnha_cli_scratch *scratch
     }
     const int errnum = errno;
 
-    close_if_open(from);
-    close_if_open(to);
+    ovnha_close(from);
+    ovnha_close(to);
     return n == 0 ? OVNHA_OK
                   : ovnha_fail_errno(err, errnum, "cannot copy %s to %s", file,
                                      scratch->path);
@@ -102,7 +97,7 @@ enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
 {
     struct stat status;
 
-    close_if_open(scratch->held_fd);
+    ovnha_close(scratch->held_fd);
     scratch->held_fd = openat(scratch->fd, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (scratch->held_fd < 0 || fstat(scratch->held_fd, &status) != 0 ||
         !S_ISREG(status.st_mode)) {
@@ -118,7 +113,7 @@ void ovnha_cli_scratch_close(struct ovnha_cli_scratch *scratch)
     if (!scratch->path[0]) {
         return;
     }
-    close_if_open(scratch->held_fd);
+    ovnha_close(scratch->held_fd);
     ovnha_temporary_remove(&scratch->directory);
     scratch->path[0] = '\0';
 }

@@ -31,6 +31,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/close.h"
 #include "libovnha/base/subprocess.h"
 #include "cli/view/kept_list.h"
 
@@ -348,9 +349,7 @@ static bool can_connect(const char *address, const char *service, char why[160])
     /* socket(7): what connect() says when the limit has passed */
     snprintf(why, 160, "%s",
              ok ? "" : strerror(errno == EINPROGRESS ? ETIMEDOUT : errno));
-    if (fd >= 0) {
-        close(fd);
-    }
+    ovnha_close(fd);
     freeaddrinfo(info);
     return ok;
 }

@@ -216,7 +216,8 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
     const bool is_guarded = ovnha_repl_exists(record);
 
     if (is_guarded && active && strcmp(record->active, active) != 0) {
-        snprintf(why, 300, "ovnha has not recorded %s as the active node yet", active);
+        snprintf(why, 300,
+                 "ovnha has not recorded %s as the active node yet", active);
         return false;
     }
     for (size_t i = 0; i < n; i++) {
@@ -269,8 +270,7 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
             json_decref(judged);
             if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
-                hopeless =
-                    true; /* a constraint may keep every other node from the role */
+                hopeless = true; /* a constraint may keep every other node from the role */
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),
                                                       now.state),
                               "S_IDLE") != 0) {
@@ -297,8 +297,8 @@ static const char *cause(enum ovnha_cli_move_state state)
     return state == OVNHA_CLI_STRAYED ? "failed" : "timed out (--timeout)";
 }
 
-/* Who was in sync and up before is to be so again, except `leaving`, which may be "": it
- * is about to stop, and after an upgrade of the other nodes it cannot replicate. */
+/* Who was in sync and up before is to be so again, except `leaving`, which may be "": it is
+ * about to stop, and after an upgrade of the other nodes it cannot replicate. */
 static bool await_others(struct ovnha_cli_work *work,
                          const struct ovnha_cli_cluster *cluster, const char *to,
                          const char *leaving)

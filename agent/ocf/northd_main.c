@@ -4,7 +4,6 @@
  * database and works, the others stand by. */
 
 #include <poll.h>
-#include <string.h>
 
 #include "agent/base/context.h"
 #include "agent/base/env.h"

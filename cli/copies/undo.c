@@ -13,7 +13,6 @@
 #include <time.h>
 
 #include <ovnha/candidacy.h>
-#include <ovnha/text.h>
 
 #include "active_writer.h"
 #include "cli/base/progress.h"

@@ -2,7 +2,6 @@
 /* Checks the configuration of a bundle, and of the proxy that guards it. */
 #include "doctor.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

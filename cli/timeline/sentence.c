@@ -2,7 +2,6 @@
 /* Turns the agent's log lines into plain sentences. */
 #include "sentence.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/log_line.h>

@@ -5,7 +5,6 @@
  * change, and adding it again does not look like a removal; see ovsdb/row_replay.h. */
 #include "salvage_model.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "row_index.h"

@@ -7,7 +7,6 @@
 #include <poll.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "libovnha/base/close.h"
 

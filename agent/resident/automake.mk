@@ -67,6 +67,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/pacemaker/private.h \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
+	agent/resident/peers/attachment_file.c \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \

@@ -51,6 +51,9 @@ bool ovnha_instance_is_confirmed(const struct resident *r);
 
 /* Events. */
 
+/* All servers replicate from `source`. */
+void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
+                                     const char *source);
 /* The attachment is over, and so is its confirmation.  The caller announces that. */
 void ovnha_instance_attachment_ended(struct resident *r);
 /* After a routine check.  False is ignored while a server does not respond. */

@@ -218,6 +218,9 @@ json_t *ovnha_peers_schemas_to_json(const struct resident *r);
 void ovnha_resident_load_withdrawal(struct resident *r);
 /* Starts, continues or repeats the write, and waits up to `wait_ms` for it. */
 void ovnha_peers_save_withdrawal(struct resident *r, int wait_ms);
+/* For an orderly exit, and for the start, which learns whether the attachment goes on. */
+void ovnha_peers_save_attachment(const struct resident *r);
+bool ovnha_peers_load_attachment(struct resident *r);
 /* Whether a voter reports progress in saving a replication state. */
 bool ovnha_peers_voter_is_storing(const struct resident *r);
 /* Call before a check of the servers, and ovnha_resident_beat() after it. */

@@ -219,6 +219,14 @@ static bool is_superseded(const struct ovnha_duty_facts *facts,
     return may_lag(facts, partner) && has_current_replica(facts);
 }
 
+/* The last replica keeps its place while its daemon is being replaced. */
+static bool may_return(const struct ovnha_duty_facts *facts,
+                       const struct ovnha_partner *partner)
+{
+    return partner && partner->within_lag && !partner->leaves &&
+           standing(facts, partner) != OVNHA_GATE_STALLED && !has_current_replica(facts);
+}
+
 /* An in-sync node that is gone, or that lacks more than max_lag or an unknown amount. */
 static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
 {
@@ -230,7 +238,8 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
         const bool is_lost =
             partner && partner->present
                 ? !is_current(facts, partner) && !may_lag(facts, partner)
-                : current_voters(facts)->n > 2 || (partner && partner->off);
+                : (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
+                      (partner && partner->off);
 
         if (is_lost && strcmp(member->node, facts->self) != 0) {
             return member;

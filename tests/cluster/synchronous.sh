@@ -120,12 +120,24 @@ set_parameter() { # NAME VALUE: an empty value deletes it
 	on "$(observer)" crm_resource --resource "$RESOURCE" "${change[@]}"
 }
 
-# A reload replaces the daemons.  A replica can take over only once its new token is recorded.
+# The value is in effect when every daemon has been replaced.
 reload_parameter() { # NAME VALUE
 	local before
 	if answers "$2" on "$(observer)" crm_resource --resource "$RESOURCE" --get-parameter "$1"; then return 0; fi
-	before=$(replica_tokens) && set_parameter "$1" "$2" || return
-	wait_for 10 has_only_new_tokens "$before" || true
+	before=$(daemons) && set_parameter "$1" "$2" || return
+	wait_for 10 has_only_new_daemons "$before" || true
+}
+
+daemons() {
+	local host pid
+	for host in $(hosts); do
+		pid=$(helper_pid "$host") && echo "$host $pid" || return
+	done
+}
+
+has_only_new_daemons() { # FORMER-DAEMONS
+	local running
+	running=$(daemons) && ! grep -qxF -- "$1" <<<"$running"
 }
 
 replica_tokens() {

@@ -210,6 +210,9 @@ struct duty next_duty(const struct config *config, const struct world *world,
     struct duty_query query = describe_peers(config, world, step.a);
 
     for (unsigned h = 0; h < config->n; h++) {
+        if (step.b && !host->old && !world->host[h].old) {
+            query.within_lag |= bit(h);
+        }
         if (h == step.a || !has(query.present, h)) {
             continue;
         }
@@ -222,9 +225,6 @@ struct duty next_duty(const struct config *config, const struct world *world,
         query.attachment[h] = host->session[h];
         query.token[h] = host->memory.token[h];
         query.confirmed[h] = world->host[h].confirmed;
-        if (step.b && !host->old && !world->host[h].old) {
-            query.within_lag |= bit(h);
-        }
         if (config->options & STRICT && world->host[h].unbroken) {
             query.unbroken |= bit(h);
         }

@@ -229,6 +229,7 @@ static const struct {
     {"command", &command_stories},
     {"administrator", &(const struct stories){commands, 2}},
     {"slow_disk", &slow_disk_stories},
+    {"reload", &reload_stories},
 };
 
 #define STORIES_MAX 500

@@ -141,6 +141,7 @@ void ovnha_resident_check_exit(struct resident *r)
         if (!ovnha_sync_is_unsaved(r)) {
             ovnha_final_state_save(r);
         }
+        ovnha_peers_save_attachment(r);
         say_goodbye(r);
         if (votes) {
             qb_log(LOG_NOTICE, "the instance has stopped; the daemon stays to vote on "

@@ -237,9 +237,6 @@ struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, 
 bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,
                               const char *excluded);
 
-/* All servers replicate from `source`. */
-void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
-                                     const char *source);
 /* The token of the current attachment was read back from all databases. */
 void ovnha_instance_attachment_confirmed(struct resident *r);
 

@@ -24,11 +24,6 @@
 #include "agent/resident/view.h"
 #include "agent/state/writer.h"
 
-#define BEAT_MS 1000
-
-/* A replica that keeps up can appear to be one beat behind. */
-#define SLOW_MS (2 * BEAT_MS)
-
 /*
  * The own streams, as a replica.
  */

@@ -17,6 +17,7 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 
@@ -159,7 +160,7 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
     if (ovnha_peers_is_strict(r)) {
         const ovnha_msec lag = largest_lag(r, peer);
 
-        return peer->ranks_lagging &&
+        return peer->ranks_lagging && ovnha_resident_is_cluster_member(r, peer->nodeid) &&
                (ovnha_peers_lag_never_bars(r) ||
                 (peer->lag.entry[0] && (lag == 0 || lag < max_lag)));
     }
@@ -235,7 +236,8 @@ static void measure(const struct resident *r, struct resident_peer *peer, bool i
 
     peer->state.provisional = peer->state.provisional && entry &&
                               ovnha_entry_lags(entry) && ovnha_resident_is_recorded(r);
-    if (!entry || !peer->state.present || !is_measuring(r)) {
+    if (!entry || !ovnha_resident_is_cluster_member(r, peer->nodeid) ||
+        !is_measuring(r)) {
         peer->lag.entry[0] = '\0';
         return;
     }

@@ -10,6 +10,11 @@
 #include "client_stamp.h"
 #include "periods.h"
 
+#define BEAT_MS 1000
+
+/* A replica that keeps up can appear to be one beat behind. */
+#define SLOW_MS (2 * BEAT_MS)
+
 struct resident_withdrawal_file {
     struct ovnha_io_job job;
     char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */

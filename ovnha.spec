@@ -131,7 +131,7 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
-* Sat Jan 02 2027 ovnha maintainers <maintainers@ovnha.example> - 1.2.0-1
+* Sun Jan 03 2027 ovnha maintainers <maintainers@ovnha.example> - 1.2.0-1
 - New version: see CHANGELOG.
 
 * Fri Jan 01 2027 ovnha maintainers <maintainers@ovnha.example> - 1.1.0-1

@@ -47,8 +47,6 @@ void ovnha_sync_note_opening(struct resident *r);
 /* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
  * needs the peers' reports. */
 void ovnha_sync_continuity_lost(struct resident *r);
-/* The previous daemon had kept both until a moment ago. */
-void ovnha_sync_continuity_inherited(struct resident *r);
 /* Updates ovnha_sync_judgement(). */
 void ovnha_sync_update_judgement(struct resident *r);
 

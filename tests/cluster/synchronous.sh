@@ -129,15 +129,12 @@ reload_parameter() { # NAME VALUE
 }
 
 daemons() {
-	local host pid
-	for host in $(hosts); do
-		pid=$(helper_pid "$host") && echo "$host $pid" || return
-	done
+	local host
+	for host in $(hosts); do echo "$host $(helper_pid "$host")"; done
 }
 
-has_only_new_daemons() { # FORMER-DAEMONS
-	local running
-	running=$(daemons) && ! grep -qxF -- "$1" <<<"$running"
+has_only_new_daemons() { # FORMER-DAEMONS: and no host is without one
+	! grep -qxE -- "$1"$'\n''[^ ]* ' <<<"$(daemons)"
 }
 
 replica_tokens() {

@@ -101,6 +101,23 @@ static void reload_makes_no_revision(void **state)
     }
 }
 
+/* The time without a daemon must not add up towards max_lag. */
+static void reload_leaves_a_replica_its_whole_allowance(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 2);
+    for (int i = 0; i < 5; i++) {
+        put_off_monitors();
+        ask_to_exit(others[0]);
+        pass(1000);
+        begin_helper(others[0]);
+        pass(10000);
+    }
+    others[0]->is_refused[SB] = true;
+    pass(3000);
+    assert_true(is_in_sync(active, others[0]));
+}
+
 static void assert_attaches_anew(void (*meanwhile)(struct host *host))
 {
     char before[OVNHA_UUID_SIZE];
@@ -162,11 +179,13 @@ static void reload_that_takes_long_passes_nothing_on(void **state)
 static void reload_removes_a_stalled_replica(void **state)
 {
     (void)state;
-    start_in(ASYNCHRONOUS, 2);
-    others[0]->is_stuck = true;
-    pass(MAX_LOSS_MS - 3000);
-    reload(&(struct order){.loss_ms = -1});
-    assert_waits_for_the_active();
+    for (int ms = 0; ms <= 1000; ms += 1000) {
+        start_in(ASYNCHRONOUS, 2);
+        others[0]->is_stuck = true;
+        pass(MAX_LOSS_MS - 3000);
+        reload(&(struct order){.replicas_ms = ms, .loss_ms = -1});
+        assert_waits_for_the_active();
+    }
 }
 
 /* No daemon on the active node can remove the replica. */
@@ -204,6 +223,7 @@ static const struct CMUnitTest stories[] = {
     STORY(reload_and_a_host_loss_with_new_daemons_fail_over),
     STORY(reload_keeps_the_last_of_two_replicas),
     STORY(reload_makes_no_revision),
+    STORY(reload_leaves_a_replica_its_whole_allowance),
     STORY(reload_notices_a_new_connection),
     STORY(reload_passes_the_attachment_on_only_once),
     STORY(reload_that_takes_long_passes_nothing_on),

@@ -70,9 +70,6 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_load_record(r);
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
-        if (ovnha_peers_load_attachment(r)) {
-            ovnha_sync_continuity_inherited(r);
-        }
         ovnha_divergence_load(r);
         ovnha_ports_load(r);
         ovnha_resident_load_change(r);

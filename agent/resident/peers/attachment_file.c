@@ -26,7 +26,8 @@ void ovnha_peers_save_attachment(const struct resident *r)
     struct ovnha_err err;
 
     if (!r->peers->beat.was_member || ovnha_resident_quorum(r) != OVNHA_YES || !active ||
-        active->beat.lag_ms >= SLOW_MS) {
+        active->beat.lag_ms >= SLOW_MS ||
+        !ovnha_deadline_passed(r->peers->beat.slow_until, ovnha_now())) {
         return;
     }
     json_t *streams = json_array();

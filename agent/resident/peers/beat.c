@@ -492,6 +492,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
+            if (peer->beat.lag_ms >= SLOW_MS) {
+                r->peers->beat.slow_until = ovnha_deadline_after(ovnha_now(), 2 * SLOW_MS);
+            }
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             if (json_is_integer(failure)) {

@@ -226,6 +226,8 @@ static void step(const struct resident *r, struct resident_peer *peer, bool atta
     /* A replica cannot reconnect to a server that does not respond. */
     if (!attached && ovnha_resident_is_serving(r)) {
         peer->lag.detached_ms += passed;
+    } else if (attached) {
+        peer->lag.detached_ms = 0; /* only its daemon was missing */
     }
 }
 

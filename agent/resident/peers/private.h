@@ -13,7 +13,7 @@
 #define BEAT_MS 1000
 
 /* A replica that keeps up can appear to be one beat behind. */
-#define SLOW_MS (2 * BEAT_MS)
+#define SLOW_MS ((ovnha_msec)2 * BEAT_MS)
 
 struct resident_withdrawal_file {
     struct ovnha_io_job job;
@@ -30,6 +30,7 @@ struct resident_beat {
     struct resident_stream sample[OVNHA_DB_MAX];
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
+    ovnha_msec slow_until; /* by then, a new active daemon has measured the lag again */
     struct ovnha_withdrawal withdrawal;
     char withdrawn[OVNHA_UUID_SIZE];
     struct resident_withdrawal_file file;

@@ -43,11 +43,6 @@ void ovnha_sync_continuity_lost(struct resident *r)
     r->sync->lived_through = false;
 }
 
-void ovnha_sync_continuity_inherited(struct resident *r)
-{
-    r->sync->lived_through = true;
-}
-
 void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,
                          bool exists)
 {

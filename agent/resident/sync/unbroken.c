@@ -13,6 +13,8 @@
 
 #include <unistd.h>
 
+#include "agent/resident/peers.h"
+
 /* A new daemon reads what the previous one has stored.  A start that finds a torn
  * file removes the file `unbroken`, and leaves `kept-power`. */
 void ovnha_resident_load_unbroken(struct resident *r)
@@ -22,6 +24,7 @@ void ovnha_resident_load_unbroken(struct resident *r)
     ovnha_context_path(r->context, OVNHA_STATE_KEPT_POWER, path);
     r->sync->unbroken = access(r->context->paths.unbroken, F_OK) == 0;
     r->sync->kept_power = access(path, F_OK) == 0;
+    r->sync->lived_through = ovnha_peers_load_attachment(r);
 }
 
 void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)

@@ -7,7 +7,7 @@
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
 Name:           ovnha
-Version:        1.2.0
+Version:        1.3.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -131,6 +131,9 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
+* Sun Jan 03 2027 ovnha maintainers <maintainers@ovnha.example> - 1.3.0-1
+- New version: see CHANGELOG.
+
 * Sun Jan 03 2027 ovnha maintainers <maintainers@ovnha.example> - 1.2.0-1
 - New version: see CHANGELOG.
 

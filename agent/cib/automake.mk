@@ -17,6 +17,8 @@ agent_libxml_a_SOURCES = \
 	agent/cib/guard_config.h \
 	agent/cib/managed.c \
 	agent/cib/managed.h \
+	agent/cib/node_status.c \
+	agent/cib/node_status.h \
 	agent/cib/nvpairs.c \
 	agent/cib/nvpairs.h \
 	agent/cib/resources.c \

@@ -16,6 +16,12 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/saved_cib.h \
 	agent/cluster/cib.c \
 	agent/cluster/cib.h \
+	agent/cluster/cib_connection.c \
+	agent/cluster/cib_connection.h \
+	agent/cluster/cib_copy.c \
+	agent/cluster/cib_copy.h \
+	agent/cluster/fencer.c \
+	agent/cluster/fencer.h \
 	agent/cluster/crm_mon.c \
 	agent/cluster/crm_mon.h \
 	agent/cluster/group.c \

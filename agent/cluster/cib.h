@@ -25,8 +25,8 @@ void ovnha_cib_free(struct ovnha_cib *cib);
 enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *record,
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The configuration and the node attributes are read for each call, unless there is a
- * snapshot of them.  It lasts until the next one. */
+/* Each call checks the CIB for changes, unless there is a snapshot.  That lasts until the
+ * next one, or until the version is read. */
 enum ovnha_result ovnha_cib_take_snapshot(struct ovnha_cib *cib,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
@@ -59,7 +59,7 @@ enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
 enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node,
-                                       struct ovnha_node_state *state,
+                                       struct ovnha_node_status *status,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Put `fresh` in the place of exactly `old`; OVNHA_ERR_CONFLICT when the CIB holds

@@ -65,7 +65,10 @@ static void change(cpg_handle_t cpg, const struct cpg_name *name,
     (void)joined;
     for (size_t i = 0; group && i < n_left; i++) {
         if (!is_among(members, n_members, left[i].nodeid)) {
-            group->callbacks.left(left[i].nodeid, group->aux);
+            const bool has_exited = left[i].reason == CPG_REASON_LEAVE ||
+                                    left[i].reason == CPG_REASON_PROCDOWN;
+
+            group->callbacks.left(left[i].nodeid, has_exited, group->aux);
         }
     }
     if (group && n_joined > 0) {

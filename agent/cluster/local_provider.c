@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cib.h"
+#include "fencer.h"
 #include "group.h"
 #include "publish.h"
 #include "quorum.h"
@@ -193,10 +194,16 @@ static json_t *local_get_bans(const struct ovnha_provider *p)
 }
 
 static enum ovnha_result local_get_node(const struct ovnha_provider *p, const char *node,
-                                        struct ovnha_node_state *state,
+                                        struct ovnha_node_status *status,
                                         struct ovnha_err *err)
 {
-    return ovnha_cib_node_state(local_of(p)->cib, node, state, err);
+    return ovnha_cib_node_state(local_of(p)->cib, node, status, err);
+}
+
+static json_t *local_get_fencings(const struct ovnha_provider *p, struct ovnha_err *err)
+{
+    (void)p;
+    return ovnha_fencer_results(err);
 }
 
 static enum ovnha_result local_get_ended(const struct ovnha_provider *p, const char *node,
@@ -277,6 +284,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .get_bans = local_get_bans,
     .get_node = local_get_node,
     .get_ended = local_get_ended,
+    .get_fencings = local_get_fencings,
     .saved_version = local_saved_version,
     .saved_is_unmanaged = local_saved_is_unmanaged,
     .get_placement = local_get_placement,

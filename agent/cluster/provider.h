@@ -15,6 +15,7 @@
 #include "agent/cluster/forecast.h"
 #include "agent/cluster/nodes.h"
 #include "agent/cluster/placement.h"
+#include "libovnha/protocol/liveness.h"
 #include "libovnha/protocol/repl_state.h"
 
 /* The daemon's only interface to the cluster.  local_provider.c implements it with this
@@ -43,8 +44,10 @@ struct ovnha_group {
 /* A callback may send messages, but must not leave the group. */
 struct ovnha_group_callbacks {
     void (*message)(uint32_t nodeid, json_t *message, void *aux);
-    void (*left)(uint32_t nodeid, void *aux); /* the node's last member has left */
-    void (*joined)(void *aux);                /* any member, including this one */
+    /* The node's last member has left.  `has_exited` if its own Corosync reported that,
+     * and not if the node was lost. */
+    void (*left)(uint32_t nodeid, bool has_exited, void *aux);
+    void (*joined)(void *aux); /* any member, including this one */
 };
 
 /* Reports the node IDs of the current membership, and whether it has quorum. */
@@ -61,12 +64,9 @@ typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t
 /* Likewise: the promoted-max of the resource, or "". */
 #define OVNHA_CIB_PROMOTED_MAX "#promoted-max"
 
-/* What Pacemaker knows of the instance on a node. */
-struct ovnha_node_state {
-    bool went;   /* the node was fenced or has shut down, or the instance is stopped */
-    bool is_off; /* that, or the node is absent and fencing is disabled */
-    bool is_unfenced; /* fencing is enabled, and the instance ran when it was last seen */
-};
+/* The limit for one call to the CIB manager.  A busy one can take many seconds, and a call
+ * that is given up and repeated only adds to its work. */
+#define OVNHA_CIB_CALL_MS 60000
 
 /* What follows from a lost connection. */
 enum ovnha_outage {
@@ -156,8 +156,8 @@ struct ovnha_provider_class {
                                      const struct ovnha_repl_state *old,
                                      const struct ovnha_repl_state *fresh,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
-    /* Reads the configuration and the node attributes.  Until the next call, they answer
-     * all questions about properties, management, bans and attributes. */
+    /* Reads the CIB if it has changed.  Until the next call, that answers all questions
+     * about properties, management, bans, attributes and nodes. */
     enum ovnha_result (*take_snapshot)(const struct ovnha_provider *p,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
     /* A cluster property, or "" if it is not set. */
@@ -172,12 +172,16 @@ struct ovnha_provider_class {
      * on failure. */
     json_t *(*get_bans)(const struct ovnha_provider *p);
     enum ovnha_result (*get_node)(const struct ovnha_provider *p, const char *node,
-                                  struct ovnha_node_state *state,
+                                  struct ovnha_node_status *status,
                                   struct ovnha_err *err) OVNHA_MUST_USE;
     /* OVNHA_ATTRIBUTE_ENDED of `node`, or "".  Only a proxied daemon asks. */
     enum ovnha_result (*get_ended)(const struct ovnha_provider *p, const char *node,
                                    char generation[OVNHA_UUID_SIZE],
                                    struct ovnha_err *err) OVNHA_MUST_USE;
+
+    /* The nodes that the fencer has fenced, as a new object {NODE: ID}; NULL on failure.
+     * The ID changes with each success.  Call it in a child process. */
+    json_t *(*get_fencings)(const struct ovnha_provider *p, struct ovnha_err *err);
 
     /* Pacemaker's copy of the CIB on disk, which is readable after Pacemaker has stopped.
      * The version changes with each write, and is 0 if there is no copy. */

@@ -12,6 +12,8 @@ agent_libagent_a_SOURCES += \
 	agent/proxy/wire.h
 
 agent_libhelper_a_SOURCES += \
+	agent/proxy/node_status_json.c \
+	agent/proxy/node_status_json.h \
 	agent/proxy/placement_json.c \
 	agent/proxy/placement_json.h \
 	agent/proxy/proxy_provider.c \

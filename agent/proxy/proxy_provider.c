@@ -9,7 +9,9 @@
 
 #include <ovnha/text.h>
 
+#include "agent/cluster/fencer.h"
 #include "agent/cluster/publish.h"
+#include "node_status_json.h"
 #include "placement_json.h"
 #include "remote_events.h"
 #include "requests.h"
@@ -17,6 +19,9 @@
 /* Calls are suspended after a timeout. */
 #define CALL_MS   5000
 #define SILENT_MS 5000
+
+/* For the calls in which the proxy waits for the CIB manager. */
+#define CIB_MS (OVNHA_CIB_CALL_MS + CALL_MS)
 
 struct remote {
     struct ovnha_remote_events events; /* first: see remote_events.h */
@@ -186,7 +191,7 @@ static enum ovnha_result remote_read_record(const struct ovnha_provider *p,
                                             struct ovnha_err *err)
 {
     json_t *reply;
-    enum ovnha_result result = call(p, "read-record", NULL, &reply, err);
+    enum ovnha_result result = call_within(p, "read-record", NULL, CIB_MS, &reply, err);
     const char *text = json_string_value(json_object_get(reply, "record"));
 
     memset(record, 0, sizeof *record);
@@ -213,7 +218,8 @@ static enum ovnha_result remote_swap_record(const struct ovnha_provider *p,
     json_t *arguments =
         json_pack("{s:o,s:o}", "old", record_to_json(old), "new", record_to_json(fresh));
     json_t *reply;
-    const enum ovnha_result result = call(p, "swap-record", arguments, &reply, err);
+    const enum ovnha_result result =
+        call_within(p, "swap-record", arguments, CIB_MS, &reply, err);
 
     return conclude(result, reply, true, err);
 }
@@ -223,7 +229,8 @@ static enum ovnha_result remote_take_snapshot(const struct ovnha_provider *p,
                                               struct ovnha_err *err)
 {
     json_t *reply;
-    const enum ovnha_result result = call(p, "take-snapshot", NULL, &reply, err);
+    const enum ovnha_result result =
+        call_within(p, "take-snapshot", NULL, CIB_MS, &reply, err);
 
     return conclude(result == OVNHA_ERR_REFUSED ? OVNHA_OK : result, reply, true, err);
 }
@@ -233,8 +240,8 @@ static enum ovnha_result remote_get_property(const struct ovnha_provider *p,
                                              struct ovnha_err *err)
 {
     json_t *reply;
-    const enum ovnha_result result =
-        call(p, "get-property", json_pack("{s:s}", "name", name), &reply, err);
+    const enum ovnha_result result = call_within(
+        p, "get-property", json_pack("{s:s}", "name", name), CIB_MS, &reply, err);
     const char *text = json_string_value(json_object_get(reply, "value"));
 
     ovnha_text_copy(value, size, text ? text : "");
@@ -303,17 +310,25 @@ static json_t *remote_get_bans(const struct ovnha_provider *p)
 
 /* `node` is a host, so the fencing of its guest does not count. */
 static enum ovnha_result remote_get_node(const struct ovnha_provider *p, const char *node,
-                                         struct ovnha_node_state *state,
+                                         struct ovnha_node_status *status,
                                          struct ovnha_err *err)
 {
     json_t *reply;
     const enum ovnha_result result =
         call(p, "node-is-off", json_pack("{s:s}", "node", node), &reply, err);
 
-    state->went = json_is_true(json_object_get(reply, "went"));
-    state->is_off = json_is_true(json_object_get(reply, "off"));
-    state->is_unfenced = json_is_true(json_object_get(reply, "unfenced"));
-    return conclude(result, reply, json_is_boolean(json_object_get(reply, "off")), err);
+    return conclude(result, reply, ovnha_node_status_from_json(reply, status), err);
+}
+
+static json_t *remote_get_fencings(const struct ovnha_provider *p, struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result =
+        call_within(p, "get-fencings", NULL, OVNHA_FENCER_MAX_MS + CALL_MS, &reply, err);
+    json_t *fencings = json_object_get(reply, "fencings");
+
+    fencings = json_is_object(fencings) ? json_incref(fencings) : NULL;
+    return conclude(result, reply, fencings != NULL, err) == OVNHA_OK ? fencings : NULL;
 }
 
 static enum ovnha_result remote_get_ended(const struct ovnha_provider *p,
@@ -414,6 +429,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .get_bans = remote_get_bans,
     .get_node = remote_get_node,
     .get_ended = remote_get_ended,
+    .get_fencings = remote_get_fencings,
     .saved_version = remote_saved_version,
     .saved_is_unmanaged = remote_saved_is_unmanaged,
     .get_placement = remote_get_placement,

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_status_json.h"
 #include "placement_json.h"
 #include "wire.h"
 
@@ -138,13 +139,19 @@ static enum ovnha_result get_bans(struct call *call)
 
 static enum ovnha_result node_is_off(struct call *call)
 {
-    struct ovnha_node_state state = {0};
+    struct ovnha_node_status status = {0};
     const enum ovnha_result result =
-        call->cluster->ops->get_node(call->cluster, call->node, &state, &call->err);
+        call->cluster->ops->get_node(call->cluster, call->node, &status, &call->err);
 
-    call->values = json_pack("{s:b,s:b,s:b}", "off", state.is_off, "went", state.went,
-                             "unfenced", state.is_unfenced);
+    call->values = ovnha_node_status_to_json(&status);
     return result;
+}
+
+static enum ovnha_result get_fencings(struct call *call)
+{
+    call->values = json_pack("{s:o}", "fencings",
+                             call->cluster->ops->get_fencings(call->cluster, &call->err));
+    return call->values ? OVNHA_OK : OVNHA_ERR_UNAVAILABLE;
 }
 
 static enum ovnha_result get_ended(struct call *call)
@@ -217,6 +224,7 @@ static const struct {
     {"get-bans", get_bans, false},
     {"node-is-off", node_is_off, true},
     {"get-ended", get_ended, true},
+    {"get-fencings", get_fencings, false},
     {"saved-version", saved_version, false},
     {"saved-is-unmanaged", saved_is_unmanaged, true},
     {"get-placement", get_placement, false},

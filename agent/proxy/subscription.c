@@ -197,9 +197,10 @@ static void delivered(uint32_t nodeid, json_t *message, void *stream)
                            (json_int_t)nodeid, "message", message));
 }
 
-static void left(uint32_t nodeid, void *stream)
+static void left(uint32_t nodeid, bool has_exited, void *stream)
 {
-    emit(stream, json_pack("{s:s,s:I}", "event", "left", "node", (json_int_t)nodeid));
+    emit(stream, json_pack("{s:s,s:I,s:b}", "event", "left", "node", (json_int_t)nodeid,
+                           "exited", has_exited));
 }
 
 static void joined(void *stream)

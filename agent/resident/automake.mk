@@ -71,8 +71,10 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \
+	agent/resident/peers/evidence.c \
 	agent/resident/peers/failures.c \
 	agent/resident/peers/hear.c \
+	agent/resident/peers/knowledge_file.c \
 	agent/resident/peers/lag.c \
 	agent/resident/peers/listeners.c \
 	agent/resident/peers/members.c \

@@ -72,6 +72,8 @@ struct resident_drained {
 struct resident_peer {
     uint32_t nodeid;
     struct ovnha_partner state;
+    struct ovnha_node_knowledge knowledge;
+    ovnha_msec status_due_at; /* only a view that was read from then on is news of it */
     char barrier[OVNHA_UUID_SIZE];      /* the one that it has written, or "" */
     char barrier_seen[OVNHA_UUID_SIZE]; /* the last one in its databases */
     struct ovnha_tails tails;           /* written after `barrier` */
@@ -182,8 +184,14 @@ void ovnha_resident_keep_members(struct resident *r);
 void ovnha_resident_all_nodes(const struct resident *r, struct ovnha_voters *nodes);
 /* All nodes except those on which Pacemaker never runs an instance. */
 void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *nodes);
-/* Asks Pacemaker about absent nodes, if a decision depends on them. */
-void ovnha_resident_look_for_absent(struct resident *r);
+/* Call once, when the record has been loaded. */
+void ovnha_peers_recall_evidence(struct resident *r);
+/* Call on every turn, after ovnha_view_keep(). */
+void ovnha_peers_gather_evidence(struct resident *r);
+/* By the evidence so far (protocol/liveness.h). */
+bool ovnha_peers_is_off(const struct resident *r, const char *node);
+/* Whether the fencer is about to say if an absent node was fenced. */
+bool ovnha_peers_awaits_fencer(const struct resident *r);
 
 /* Placement, for which a child runs Pacemaker's scheduler. */
 
@@ -206,7 +214,7 @@ void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent);
 bool ovnha_peers_has_told(const struct resident *r, const json_t *urgent);
 void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message);
 /* The node's daemon has left the group. */
-void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
+void ovnha_resident_lose(struct resident *r, uint32_t nodeid, bool has_exited);
 /* Returns false if the message is not a heartbeat. */
 bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message);
 /* A new object {NODE: FAILURE}. */

@@ -4,13 +4,13 @@
 
 #include "agent/resident/base.h"
 
-/* The cluster view: all that the daemon knows of the CIB.  A child process reads it every
+/* The cluster view: all that the daemon knows of the CIB.  A child process checks it every
  * two seconds and on request, so the loop never waits for a read. */
 
 struct resident_view_node {
     char name[OVNHA_NODE_SIZE];
     bool is_unmanaged;
-    struct ovnha_node_state state; /* not read for this node */
+    struct ovnha_node_status status; /* not read for this node */
     char ban[OVNHA_NODE_SIZE];     /* the constraint that bans it from the role, or "" */
     char ended[OVNHA_UUID_SIZE];   /* OVNHA_ATTRIBUTE_ENDED; read only in a bundle */
 };
@@ -25,6 +25,7 @@ struct resident_maintenance {
 struct resident_view {
     /* False if the last read has failed or is overdue.  The rest keeps its values. */
     bool is_known;
+    bool is_slow; /* it is unknown only because an answer is still to come */
     struct ovnha_err error;
     ovnha_msec read_at; /* the start of the last successful read */
     char version[48];   /* OVNHA_CIB_VERSION, or "" */
@@ -75,9 +76,9 @@ void ovnha_view_refresh(struct resident *r);
 /* Consults Pacemaker's saved file, for a daemon that has lost Corosync. */
 void ovnha_view_read_saved(struct resident *r);
 
-/* Replaces exactly the view's record in the CIB, and waits up to 5 s for the result,
+/* Replaces exactly the view's record in the CIB, and waits up to 2 s for the result,
  * which is that of swap_record in provider.h.  After a conflict, the view has the CIB's
- * record. */
+ * record.  If the view is slow afterwards, the swap may still happen. */
 enum ovnha_result ovnha_view_swap_record(struct resident *r,
                                          const struct ovnha_repl_state *fresh,
                                          struct ovnha_err *err) OVNHA_MUST_USE;

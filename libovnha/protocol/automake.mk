@@ -10,6 +10,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/duty.h \
 	libovnha/protocol/lag.c \
 	libovnha/protocol/lag.h \
+	libovnha/protocol/liveness.c \
+	libovnha/protocol/liveness.h \
 	libovnha/protocol/majority.h \
 	libovnha/protocol/promotion.c \
 	libovnha/protocol/promotion.h \

@@ -88,7 +88,10 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
             (partner && stores(partner, &facts->record))) {
             tally.with++;
         } else if (partner) {
-            tally.off += partner->blank || (final ? partner->went : partner->off);
+            const bool is_off = ovnha_partner_is_off(partner) &&
+                                (!final || ovnha_evidence_is_final(partner->evidence));
+
+            tally.off += partner->blank || is_off;
         } else {
             /* The host has a new ID, so the voter's disk and its record are gone. */
             const struct ovnha_partner *host = find_partner(facts, voter->node);
@@ -239,7 +242,7 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
             partner && partner->present
                 ? !is_current(facts, partner) && !may_lag(facts, partner)
                 : (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
-                      (partner && partner->off);
+                      (partner && ovnha_partner_is_off(partner));
 
         if (is_lost && strcmp(member->node, facts->self) != 0) {
             return member;

@@ -2,6 +2,7 @@
 #ifndef OVNHA_PROTOCOL_DUTY_H
 #define OVNHA_PROTOCOL_DUTY_H
 
+#include "liveness.h"
 #include "repl_state.h"
 
 /* What the active node must do to keep the record accurate.  The daemon performs the most
@@ -13,11 +14,10 @@ struct ovnha_partner {
     char id[OVNHA_UUID_SIZE]; /* "": unknown, or its version supports only format 1 */
     bool present;             /* its daemon is in the group */
     bool blank;               /* ... and has no record */
-    bool off;                 /* absent, and known to be off */
-    bool went;                /* ... because it was fenced or shut down cleanly */
     bool leaves;              /* it is stopping cleanly, or has done so */
     bool has_failed_disk;     /* it can store no record until that is repaired */
     bool removed;             /* absent, and no longer in the cluster */
+    enum ovnha_evidence evidence;     /* whether it is off, and why */
     char attachment[OVNHA_UUID_SIZE]; /* its replication session, or "" */
     char token[OVNHA_UUID_SIZE];      /* the last token written for it */
     char confirmed[OVNHA_UUID_SIZE];  /* the token that it has read back */
@@ -28,6 +28,13 @@ struct ovnha_partner {
     bool provisional; /* it is lagging only in case this node's promotion fails */
     struct ovnha_repl_state kept; /* its record, as last reported */
 };
+
+/* A daemon that outlives its instance still votes. */
+static inline bool ovnha_partner_is_off(const struct ovnha_partner *partner)
+{
+    return !partner->present &&
+           ovnha_evidence_liveness(partner->evidence) == OVNHA_LIVENESS_OFF;
+}
 
 /* What the gates report about a replica in synchronous mode (awaited.h). */
 enum ovnha_gate_standing {

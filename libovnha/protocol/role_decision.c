@@ -344,7 +344,7 @@ static void find_holder(struct turn *t)
                            (h->is_present && h->says_rival) ||
                            f->now < t->memory->holder_stays_until;
     const bool seems_dead =
-        !h->is_heard && h->answers == OVNHA_NO && (h->is_member || !h->is_unfenced);
+        !h->is_heard && h->answers == OVNHA_NO && (h->is_member || h->is_off);
 
     out->probes_holder = may_serve && !h->is_heard;
     out->holder_serves = may_serve && (h->is_heard || h->answers == OVNHA_YES);

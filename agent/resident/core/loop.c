@@ -83,6 +83,7 @@ static void note_phase(struct resident *r)
 static void look(struct resident *r)
 {
     ovnha_view_keep(r);
+    ovnha_peers_gather_evidence(r);
     ovnha_resident_sample_streams(r);
     if (ovnha_reporting_is_asked(r)) {
         ovnha_resident_look(r);
@@ -126,7 +127,6 @@ static void learn_of_others(struct resident *r)
     }
     ovnha_resident_keep_members(r);
     ovnha_resident_keep_placement(r);
-    ovnha_resident_look_for_absent(r);
 }
 
 /* A child publishes the score while the record is kept up.  True: look again soon. */

@@ -68,6 +68,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_join_clients(r);
         ovnha_resident_load_unbroken(r);
         ovnha_resident_load_record(r);
+        ovnha_peers_recall_evidence(r);
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
         ovnha_divergence_load(r);

@@ -45,8 +45,7 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .is_unmanaged = in_view.is_unmanaged,
         .in_maintenance = ovnha_view_is_in_maintenance(r, record->active),
         .is_gated = peer->beat.gated,
-        .is_off = in_view.state.is_off,
-        .is_unfenced = in_view.state.is_unfenced};
+        .is_off = ovnha_peers_is_off(r, record->active)};
     if (strcmp(r->decision->holder.node, record->active) == 0) {
         /* The silence of a node that has rejoined since may have been a network fault. */
         const bool is_outdated = facts->is_member && r->decision->holder.asked_at <
@@ -68,8 +67,7 @@ static void gather_peer(const struct resident *r, size_t p,
 
     facts->name = peer->state.node;
     facts->is_present = peer->state.present;
-    facts->is_off =
-        peer->state.leaves || ovnha_view_node(r, peer->state.node).state.is_off;
+    facts->is_off = ovnha_partner_is_off(&peer->state);
     facts->serves = peer->beat.serves;
     facts->measures = peer->beat.measures;
     facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);

@@ -60,11 +60,11 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     ovnha_resident_wake(r);
 }
 
-static void lost(uint32_t nodeid, void *aux)
+static void lost(uint32_t nodeid, bool has_exited, void *aux)
 {
     struct resident *r = aux;
 
-    ovnha_resident_lose(r, nodeid);
+    ovnha_resident_lose(r, nodeid, has_exited);
     ovnha_resident_check_promotion(r);
     ovnha_resident_wake(r);
 }

@@ -11,6 +11,7 @@
 #include "agent/host/operation/role_probe.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
@@ -33,9 +34,20 @@ static bool awaits_view(struct resident *r, const struct resident_call *call)
     }
     const enum ovnha_tristate has_view = ovnha_view_await_since(r, call->called_at);
 
-    return has_view == OVNHA_UNKNOWN ||
-           (has_view == OVNHA_NO && promotes &&
-            !ovnha_deadline_passed(call->called_at + CIB_MS, ovnha_now()));
+    if (has_view == OVNHA_UNKNOWN || !promotes) {
+        return has_view == OVNHA_UNKNOWN;
+    }
+    /* The fencing that Pacemaker has waited for shows only in a newer view. */
+    const bool is_patient = !ovnha_deadline_passed(call->patience, ovnha_now());
+
+    if (ovnha_peers_awaits_fencer(r)) {
+        return is_patient;
+    }
+    if (ovnha_view(r)->is_slow) {
+        return is_patient && ovnha_view(r)->read_at < call->called_at;
+    }
+    return has_view == OVNHA_NO &&
+           !ovnha_deadline_passed(call->called_at + CIB_MS, ovnha_now());
 }
 
 enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)

@@ -125,6 +125,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
         take_in(peer, message, &record);
         take_drained(r, &peer->drained, json_object_get(message, "drained"));
         forget_former_name(r, peer);
+        ovnha_peers_note_heard(r, peer);
     }
     ovnha_sync_recall_failure(
         r, json_integer_value(json_object_get(json_object_get(message, "failures"),
@@ -133,7 +134,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
                                FLAG("serving") && strcmp(record.active, node) == 0);
 }
 
-void ovnha_resident_lose(struct resident *r, uint32_t nodeid)
+void ovnha_resident_lose(struct resident *r, uint32_t nodeid, bool has_exited)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         if (r->peers->peer[i].nodeid == nodeid) {
@@ -146,6 +147,7 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid)
             memset(r->peers->peer[i].beat.stream, 0,
                    sizeof r->peers->peer[i].beat.stream);
             ovnha_resident_tails_clear(&r->peers->peer[i].tails);
+            ovnha_peers_note_lost(r, &r->peers->peer[i], has_exited);
         }
     }
 }

@@ -16,6 +16,8 @@ void ovnha_peers_destroy(struct resident_peers *peers)
     json_decref(peers->periods.report);
     ovnha_task_abandon(&peers->periods.task);
     json_decref(peers->beat.told);
+    ovnha_task_kill(&peers->fencer.task);
+    json_decref(peers->saved_knowledge);
 }
 
 size_t ovnha_peers_count(const struct resident *r)

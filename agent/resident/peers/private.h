@@ -47,6 +47,19 @@ struct resident_placement {
     struct ovnha_placement live; /* the last answer about the cluster in that time */
 };
 
+/* The ID of each peer's fencing results. */
+struct resident_fencings {
+    size_t n;
+    uint32_t id[OVNHA_NODES_MAX];
+};
+
+struct resident_fencer {
+    struct ovnha_task task;
+    ovnha_msec again_at; /* if an answer is still wanted then; or 0 */
+    bool is_first_try;
+    bool has_failed;
+};
+
 struct resident_peers {
     struct ovnha_group *group;
     bool told_serving; /* in the last state message */
@@ -54,6 +67,8 @@ struct resident_peers {
     ovnha_msec nodes_due; /* of the next check for removed nodes */
     size_t n_peers;
     struct resident_peer peer[OVNHA_NODES_MAX];
+    struct resident_fencer fencer;
+    json_t *saved_knowledge;
     struct resident_placement placement;
     struct resident_beat beat;
     struct resident_periods periods;
@@ -75,6 +90,16 @@ void ovnha_peers_report_lags(const struct resident *r, json_t *beat);
 enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);
+
+/* evidence.c.  Call them after the peer's state has been updated. */
+void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer);
+void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
+                           bool has_exited);
+
+/* knowledge_file.c.  Only the peers that have an entry are loaded, and the file is written
+ * only after a change. */
+void ovnha_peers_load_knowledge(struct resident *r);
+void ovnha_peers_save_knowledge(struct resident *r);
 
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);

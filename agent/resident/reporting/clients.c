@@ -222,9 +222,10 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     }
 }
 
-static void lost(uint32_t nodeid, void *aux)
+static void lost(uint32_t nodeid, bool has_exited, void *aux)
 {
     (void)nodeid;
+    (void)has_exited;
     (void)aux;
 }
 

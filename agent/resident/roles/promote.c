@@ -70,7 +70,7 @@ static void record(struct resident *r, make_record *make,
     }
     r->roles->promotion = *fresh;
     r->roles->promoting = request;
-    ovnha_resident_look_for_absent(r);
+    ovnha_peers_gather_evidence(r);
     ovnha_resident_check_promotion(r);
 }
 

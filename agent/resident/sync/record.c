@@ -3,7 +3,8 @@
  *
  * Whoever makes a record has it in his own file before anybody else can know it: a node
  * knows from its file alone whom it has to wait for.  The CIB puts makers in order: it
- * takes a record only in the place of the one that its maker knew. */
+ * takes a record only in the place of the one that its maker knew.  That ends a
+ * conflict early, but only the voters commit a record, so a slow CIB gets it later. */
 
 #include "private.h"
 
@@ -15,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/view.h"
 #include "agent/state/record_file.h"
 #include "agent/resident/roles.h"
@@ -45,7 +47,7 @@ static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err
 {
     const struct resident_view *view = ovnha_view(r);
 
-    if (!view->is_known) {
+    if (!view->is_known && !view->is_slow) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
     }
     return view->record_error.text[0]
@@ -55,6 +57,14 @@ static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err
 
 enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_err *err)
 {
+    const struct resident_view *view = ovnha_view(r);
+    /* A view that is older than the membership may lack the maintenance of a lost node. */
+    const bool is_outdated =
+        !view->read_at || view->read_at < ovnha_membership_changed_at(r);
+
+    if (view->is_slow && is_outdated) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
+    }
     const enum ovnha_result result = check_shared(r, err);
 
     if (result == OVNHA_OK) {
@@ -184,11 +194,13 @@ static enum ovnha_result put(struct resident *r, const struct ovnha_repl_state *
         return result;
     }
     result = swap_in(r, &before, fresh, err);
-    if (result != OVNHA_OK) {
+    const bool is_postponed = result == OVNHA_ERR_TIMEOUT && ovnha_view(r)->is_slow;
+
+    if (result != OVNHA_OK && !is_postponed) {
         after_failure(r, &before, result);
         return result;
     }
-    r->sync->unshared = false;
+    r->sync->unshared = is_postponed;
     log_record(OVNHA_LINE_RECORDS, &r->sync->record);
     ovnha_resident_tell(r);
     return OVNHA_OK;
@@ -327,7 +339,7 @@ void ovnha_resident_share_record(struct resident *r)
     } else if (is_to_be_shared(r) && ovnha_view_await(r) == OVNHA_YES) {
         if (ovnha_view_swap_record(r, &r->sync->record, &err) == OVNHA_OK) {
             r->sync->unshared = false;
-        } else {
+        } else if (!ovnha_view(r)->is_slow) {
             qb_log(LOG_WARNING, "%s", err.text);
         }
     }

@@ -59,7 +59,7 @@ static void add_reports(const struct resident *r, struct ovnha_promotion_facts *
         if (has_reported(peer)) {
             add_report(facts, &peer->report, &peer->state.kept, peer->state.id);
         }
-        if (!peer->state.present && peer->state.off) {
+        if (ovnha_partner_is_off(&peer->state)) {
             ovnha_voters_put(&facts->off, peer->state.node, peer->state.id);
         }
         if (peer->state.present && peer->offered &&

@@ -80,11 +80,10 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                           enum ovnha_result result)
 {
     const bool failed = task->kind == OVNHA_DUTY_LEAVE && result != OVNHA_OK;
+    const bool is_unshared =
+        r->sync->unshared && r->sync->record.leaving.n > 0 && !ovnha_view(r)->is_slow;
 
-    if (ovnha_resident_lasts(&r->sync->unrecorded,
-                             failed ||
-                                 (r->sync->unshared && r->sync->record.leaving.n > 0),
-                             UNRECORDED_MS) &&
+    if (ovnha_resident_lasts(&r->sync->unrecorded, failed || is_unshared, UNRECORDED_MS) &&
         !ovnha_view_is_unmanaged(r)) {
         ovnha_resident_turn_read_only(
             r, "cannot remove a disconnected replica from the in-sync set");

@@ -18,7 +18,7 @@ static enum ovnha_result read_node(const struct ovnha_provider *p, const json_t 
     ovnha_text_copy(node->ban, sizeof node->ban,
                     ovnha_json_string_or_empty(bans, node->name));
     if (result == OVNHA_OK && is_peer) {
-        result = p->ops->get_node(p, node->name, &node->state, err);
+        result = p->ops->get_node(p, node->name, &node->status, err);
     }
     if (result == OVNHA_OK && p->context->invocation->proxied) {
         (void)!p->ops->get_ended(p, node->name, node->ended, NULL);
@@ -57,6 +57,20 @@ static enum ovnha_result read_record(const struct ovnha_provider *p,
     return result == OVNHA_ERR_PROTOCOL ? OVNHA_OK : result;
 }
 
+/* The file is as large as the configuration, so it is parsed only after a change. */
+static bool is_in_file(const struct ovnha_provider *p,
+                       const struct resident_maintenance *before,
+                       const struct resident_view *view)
+{
+    if (!view->maintenance.is_on || !view->maintenance.file_version) {
+        return false;
+    }
+    if (before->is_on && before->file_version == view->maintenance.file_version) {
+        return before->is_in_file;
+    }
+    return p->ops->saved_is_unmanaged(p, view->node[0].name);
+}
+
 /* The versions are read first, so that they are not newer than the rest.  The proxies of
  * earlier releases lack the properties that begin with '#'. */
 static enum ovnha_result read_view(const struct ovnha_provider *p,
@@ -93,9 +107,7 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     (void)!p->ops->get_property(p, OVNHA_CIB_PROMOTED_MAX, max, sizeof max, NULL);
     view->promotes_several = ovnha_parse_score(max) > 1;
     view->maintenance.is_on = view->node[0].is_unmanaged;
-    view->maintenance.is_in_file = view->maintenance.is_on &&
-                                   view->maintenance.file_version &&
-                                   p->ops->saved_is_unmanaged(p, view->node[0].name);
+    view->maintenance.is_in_file = is_in_file(p, &request->view.maintenance, view);
     return read_record(p, view, err);
 }
 

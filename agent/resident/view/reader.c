@@ -7,6 +7,8 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include <ovnha/process_stat.h>
+
 static void serve(int fd, void *aux)
 {
     const struct resident *r = aux;
@@ -36,6 +38,16 @@ enum ovnha_result ovnha_view_reader_send(struct resident *r,
     return send(child->fd, "", 1, MSG_NOSIGNAL) == 1
                ? OVNHA_OK
                : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "ovnha-view has exited");
+}
+
+bool ovnha_view_reader_is_stopped(const struct resident *r)
+{
+    struct ovnha_process_stat stat;
+
+    if (ovnha_process_stat_read(r->viewer->child.pid, &stat, NULL) != OVNHA_OK) {
+        return false;
+    }
+    return stat.state == 'T' || stat.state == 't';
 }
 
 enum ovnha_tristate ovnha_view_reader_receive(struct resident *r, int ms)

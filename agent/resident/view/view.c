@@ -12,38 +12,45 @@
 
 #define READ_EVERY_MS 2000
 
-/* The view is unknown while a read takes longer than OVERDUE_MS.  The child is replaced
- * if its own time limits have not ended the read by LIMIT_MS. */
+/* The view is slow while a request takes longer than OVERDUE_MS, and the loop never waits
+ * longer for one.  A child that is not stopped is replaced only after LIMIT_MS, because
+ * its successor would have to fetch the whole configuration. */
 #define OVERDUE_MS 2000
-#define LIMIT_MS   20000
-#define SWAP_MS    5000
+#define LIMIT_MS   OVNHA_CIB_CALL_MS
+#define START_MS   5000
 
 /* The pause doubles with each failure. */
 #define RETRY_FIRST_MS 125
 #define RETRY_MAX_MS   4000
 
 #define SILENT "the CIB is not responding: check that pacemaker-based is running"
+#define SLOW   "the CIB is slow to respond: check the load of pacemaker-based"
 
 /*
  * Results.
  */
 
-static void become_unknown(struct resident *r, const char *why)
+static void become_unknown(struct resident *r, bool is_slow, const char *why)
 {
     struct resident_view *view = &r->viewer->view;
+    const bool has_failed = view->error.text[0] && !view->is_slow;
 
-    if (!view->error.text[0]) {
+    if (has_failed && is_slow) {
+        return; /* only an answer ends a failure */
+    }
+    if (!view->error.text[0] || view->is_slow != is_slow) {
         qb_log(LOG_WARNING, "%s", why);
     }
     ovnha_text_copy(view->error.text, sizeof view->error.text, why);
     view->is_known = false;
+    view->is_slow = is_slow;
 }
 
 static void back_off(struct resident *r, const char *why)
 {
     struct resident_viewer *self = r->viewer;
 
-    become_unknown(r, why);
+    become_unknown(r, false, why);
     self->retry_ms = !self->retry_ms                 ? RETRY_FIRST_MS
                      : self->retry_ms < RETRY_MAX_MS ? 2 * self->retry_ms
                                                      : RETRY_MAX_MS;
@@ -90,7 +97,20 @@ static void take_view(struct resident *r, ovnha_msec began_at)
     self->due = self->retry_ms ? ovnha_now() + self->retry_ms : began_at + READ_EVERY_MS;
 }
 
-static void finish_read(struct resident *r, int ms)
+static void take_swap(struct resident *r)
+{
+    struct resident_viewer *self = r->viewer;
+    const enum ovnha_result result = self->request->result;
+
+    self->view.record = self->request->view.record;
+    if (result == OVNHA_ERR_LOST || result == OVNHA_ERR_TIMEOUT ||
+        result == OVNHA_ERR_UNAVAILABLE) {
+        back_off(r, self->request->err.text);
+    }
+}
+
+/* Waits up to `ms` for the pending request, and returns whether it has a result. */
+static bool finish_request(struct resident *r, int ms)
 {
     struct resident_viewer *self = r->viewer;
     const enum ovnha_tristate has_result = ovnha_view_reader_receive(r, ms);
@@ -98,26 +118,31 @@ static void finish_read(struct resident *r, int ms)
 
     if (has_result == OVNHA_UNKNOWN) {
         if (ms > 0) {
-            become_unknown(r, SILENT);
+            become_unknown(r, true, SLOW);
         }
-        return;
+        return false;
     }
     if (self->view.is_known && self->awaited_at > self->view.read_at) {
         ovnha_resident_hasten(r);
     }
-    if (has_result == OVNHA_YES) {
-        self->sent_at = 0;
-        take_view(r, began_at);
-    } else {
+    if (has_result == OVNHA_NO) {
         abandon(r, "the process that reads the CIB (ovnha-view) has exited");
+        return false;
     }
+    self->sent_at = 0;
+    if (ovnha_repl_exists(&self->request->fresh)) {
+        take_swap(r);
+    } else {
+        take_view(r, began_at);
+    }
+    return true;
 }
 
 static int32_t readable(int32_t fd, int32_t events, void *aux)
 {
     (void)fd;
     (void)events;
-    finish_read(aux, 0);
+    (void)finish_request(aux, 0);
     return 0;
 }
 
@@ -178,7 +203,7 @@ void ovnha_view_start(struct resident *r)
 {
     ovnha_view_refresh(r);
     if (r->viewer->sent_at) {
-        finish_read(r, SWAP_MS);
+        (void)finish_request(r, START_MS);
     }
 }
 
@@ -188,14 +213,21 @@ void ovnha_view_keep(struct resident *r)
     const ovnha_msec now = ovnha_now();
 
     if (self->sent_at) {
-        finish_read(r, 0);
+        (void)finish_request(r, 0);
     }
     self->asked_at = self->is_current ? 0 : self->asked_at;
     self->is_current = self->asked_at && self->view.read_at >= self->asked_at;
     if (self->sent_at && ovnha_deadline_passed(self->sent_at + LIMIT_MS, now)) {
         abandon(r, SILENT);
     } else if (self->sent_at && ovnha_deadline_passed(self->sent_at + OVERDUE_MS, now)) {
-        become_unknown(r, SILENT);
+        become_unknown(r, true, SLOW);
+        if (ovnha_view_reader_is_stopped(r)) {
+            qb_log(LOG_WARNING, "the process that reads the CIB (ovnha-view) is stopped: "
+                                "replacing it");
+            ovnha_view_stop(r);
+            self->sent_at = 0;
+            ovnha_view_refresh(r);
+        }
     } else if (ovnha_deadline_passed(self->due, now)) {
         ovnha_view_refresh(r);
     }
@@ -240,7 +272,10 @@ enum ovnha_result ovnha_view_swap_record(struct resident *r,
     const struct ovnha_repl_state old = self->view.record;
 
     if (self->sent_at && self->view.is_known) {
-        finish_read(r, OVERDUE_MS); /* the child serves one request at a time */
+        (void)finish_request(r, OVERDUE_MS); /* the child serves one at a time */
+    }
+    if (self->view.is_slow) {
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, SLOW);
     }
     if (self->view.is_known && !ovnha_repl_same(&old, &self->view.record)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
@@ -249,17 +284,10 @@ enum ovnha_result ovnha_view_swap_record(struct resident *r,
     if (!self->view.is_known || !send_request(r, fresh)) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", self->view.error.text);
     }
-    if (ovnha_view_reader_receive(r, SWAP_MS) != OVNHA_YES) {
-        abandon(r, SILENT);
-        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, SILENT);
+    if (!finish_request(r, OVERDUE_MS)) {
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s", self->view.error.text);
     }
-    self->sent_at = 0;
-    self->view.record = self->request->view.record;
     const enum ovnha_result result = self->request->result;
 
-    if (result == OVNHA_ERR_LOST || result == OVNHA_ERR_TIMEOUT ||
-        result == OVNHA_ERR_UNAVAILABLE) {
-        back_off(r, self->request->err.text);
-    }
     return result ? ovnha_fail(err, result, "%s", self->request->err.text) : OVNHA_OK;
 }

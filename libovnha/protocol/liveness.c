@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides from events whether another node is running, off or unknown. */
+#include "liveness.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "lag.h"
+
+/* clang-format off */
+static const struct {
+    enum ovnha_liveness liveness;
+    const char *name, *text;
+} evidences[OVNHA_N_EVIDENCES] = {
+    [OVNHA_EVIDENCE_NONE] = {OVNHA_LIVENESS_UNKNOWN, "none",
+        "may be running: it has not reported since this host booted"},
+    [OVNHA_EVIDENCE_SILENT] = {OVNHA_LIVENESS_UNKNOWN, "silent",
+        "may be running: its daemon has not reported"},
+    [OVNHA_EVIDENCE_UNREACHABLE] = {OVNHA_LIVENESS_UNKNOWN, "unreachable",
+        "may be running: it is unreachable, and has not been fenced"},
+    [OVNHA_EVIDENCE_DAEMON_EXITED] = {OVNHA_LIVENESS_UNKNOWN, "daemon-exited",
+        "may be running: its daemon has exited, but its servers have not reported a stop"},
+    [OVNHA_EVIDENCE_HEARD] = {OVNHA_LIVENESS_RUNNING, "heard",
+        "is running: its daemon reports"},
+    [OVNHA_EVIDENCE_FENCED] = {OVNHA_LIVENESS_OFF, "fenced",
+        "is off: it was fenced, or confirmed to be off"},
+    [OVNHA_EVIDENCE_STOP_REPORTED] = {OVNHA_LIVENESS_OFF, "stop-reported",
+        "is off: its daemon reported that its servers have stopped"},
+    [OVNHA_EVIDENCE_STOP_RECORDED] = {OVNHA_LIVENESS_OFF, "stop-recorded",
+        "is off: Pacemaker stopped its instance, or found it stopped"},
+    [OVNHA_EVIDENCE_LEFT_CLUSTER] = {OVNHA_LIVENESS_OFF, "left-cluster",
+        "is off: it is a replica, and its daemon ended when its cluster was stopped"},
+    [OVNHA_EVIDENCE_REMOVED] = {OVNHA_LIVENESS_OFF, "removed",
+        "is off: it was removed from the cluster"},
+    [OVNHA_EVIDENCE_ASSUMED] = {OVNHA_LIVENESS_OFF, "assumed",
+        "counts as off: it is absent, and Pacemaker is configured not to fence it"},
+};
+/* clang-format on */
+
+enum ovnha_liveness ovnha_evidence_liveness(enum ovnha_evidence evidence)
+{
+    assert(evidence < OVNHA_N_EVIDENCES);
+    return evidences[evidence].liveness;
+}
+
+const char *ovnha_evidence_name(enum ovnha_evidence evidence)
+{
+    assert(evidence < OVNHA_N_EVIDENCES);
+    return evidences[evidence].name;
+}
+
+const char *ovnha_evidence_text(enum ovnha_evidence evidence)
+{
+    assert(evidence < OVNHA_N_EVIDENCES);
+    return evidences[evidence].text;
+}
+
+static bool is_off(enum ovnha_evidence evidence)
+{
+    return ovnha_evidence_liveness(evidence) == OVNHA_LIVENESS_OFF;
+}
+
+static bool is_unknown(enum ovnha_evidence evidence)
+{
+    return ovnha_evidence_liveness(evidence) == OVNHA_LIVENESS_UNKNOWN;
+}
+
+bool ovnha_evidence_is_final(enum ovnha_evidence evidence)
+{
+    return is_off(evidence) && evidence != OVNHA_EVIDENCE_ASSUMED;
+}
+
+/*
+ * Pacemaker's results.
+ */
+
+/* The node has run since the results that were read last, so they say nothing about its
+ * present instance. */
+static void spend_results(struct ovnha_node_knowledge *node)
+{
+    if (node->status.stop) {
+        node->spent_stop = node->status.stop;
+    }
+    if (node->fencing) {
+        node->spent_fencing = node->fencing;
+    }
+}
+
+static bool is_new(uint32_t result, uint32_t spent)
+{
+    return result != 0 && result != spent;
+}
+
+/* The fencer's history also lists earlier fencings, after which the node has returned.
+ * Its entry in the CIB then has a history section again, which no refresh removes. */
+static bool fencer_reports_success(const struct ovnha_node_knowledge *node)
+{
+    return node->status.entry == OVNHA_NODE_RESET &&
+           is_new(node->fencing, node->spent_fencing);
+}
+
+/* A node that is unreachable cannot announce a shutdown.  If Pacemaker expected it at one
+ * read and has reset it by the next, the controller has recorded a fencing result.  That
+ * counts even if a cleanup empties the fencer's history before it is read. */
+static bool controller_records_success(const struct ovnha_node_knowledge *node,
+                                       enum ovnha_node_entry before)
+{
+    return node->evidence == OVNHA_EVIDENCE_UNREACHABLE &&
+           before == OVNHA_NODE_EXPECTED && node->status.entry == OVNHA_NODE_RESET;
+}
+
+/* A replica cannot report that Corosync has stopped under it, but its daemon then exits.
+ * Without Pacemaker, no daemon takes its place.  An active node can continue to serve. */
+static bool has_left_cluster(const struct ovnha_node_knowledge *node, bool is_member,
+                             bool is_active)
+{
+    if (is_member || is_active) {
+        return false;
+    }
+    return node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED &&
+           node->status.entry == OVNHA_NODE_SHUT_DOWN;
+}
+
+/* A daemon reports its stop before Pacemaker records it, so only evidence that came from
+ * Pacemaker is known to be older than the start that Pacemaker shows now. */
+static bool was_started_again(const struct ovnha_node_knowledge *node)
+{
+    const bool is_from_pacemaker = node->evidence == OVNHA_EVIDENCE_FENCED ||
+                                   node->evidence == OVNHA_EVIDENCE_STOP_RECORDED;
+
+    return is_from_pacemaker && node->status.is_started;
+}
+
+/*
+ * Events.
+ */
+
+void ovnha_liveness_heard(struct ovnha_node_knowledge *node, bool has_stopped)
+{
+    if (has_stopped) {
+        node->evidence = OVNHA_EVIDENCE_STOP_REPORTED;
+    } else if (node->evidence != OVNHA_EVIDENCE_HEARD) {
+        spend_results(node);
+        node->evidence = OVNHA_EVIDENCE_HEARD;
+        node->knows_fencing = false;
+    }
+}
+
+void ovnha_liveness_lost(struct ovnha_node_knowledge *node, bool has_exited)
+{
+    if (node->evidence == OVNHA_EVIDENCE_HEARD) {
+        node->evidence =
+            has_exited ? OVNHA_EVIDENCE_DAEMON_EXITED : OVNHA_EVIDENCE_UNREACHABLE;
+    }
+}
+
+void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
+                                const struct ovnha_node_status *status, bool is_member,
+                                bool is_active)
+{
+    const enum ovnha_node_entry before = node->status.entry;
+
+    if (node->evidence == OVNHA_EVIDENCE_HEARD) {
+        /* A result can overtake the news that the daemon has gone, so it is spent only at
+         * the next read. */
+        spend_results(node);
+        node->status = *status;
+        return;
+    }
+    node->status = *status;
+    if (controller_records_success(node, before) || fencer_reports_success(node)) {
+        node->evidence = OVNHA_EVIDENCE_FENCED;
+        return;
+    }
+    if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
+        if (!is_member) {
+            /* Its last result is from a time at which its daemon was running. */
+            node->spent_stop = status->stop;
+            return;
+        }
+        node->evidence = OVNHA_EVIDENCE_SILENT;
+    }
+    if (is_new(status->stop, node->spent_stop)) {
+        node->evidence = OVNHA_EVIDENCE_STOP_RECORDED;
+    } else if (has_left_cluster(node, is_member, is_active)) {
+        node->evidence = OVNHA_EVIDENCE_LEFT_CLUSTER;
+    } else if (was_started_again(node)) {
+        spend_results(node);
+        node->evidence = OVNHA_EVIDENCE_SILENT;
+    }
+}
+
+void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing)
+{
+    node->fencing = fencing;
+    node->knows_fencing = true;
+    if (is_unknown(node->evidence) && fencer_reports_success(node)) {
+        node->evidence = OVNHA_EVIDENCE_FENCED;
+    }
+}
+
+/* The generation of the active node, the token of a replica, or "". */
+static const char *find_entry(const struct ovnha_repl_state *record, const char *name)
+{
+    if (strcmp(record->active, name) == 0) {
+        return record->generation.uuid;
+    }
+    const struct ovnha_member *member = ovnha_members_find(&record->in_sync, name);
+
+    return member ? member->attachment : "";
+}
+
+/* A node can return and leave again while this one is cut off or has no daemon.  If it
+ * could act afterwards, it has served or got in sync, which gave it a new entry. */
+void ovnha_liveness_record_stored(struct ovnha_node_knowledge *node, const char *name,
+                                  const struct ovnha_repl_state *record)
+{
+    const char *entry = find_entry(record, name);
+
+    if (!entry[0] || ovnha_lag_same_id(entry, node->entry)) {
+        return;
+    }
+    ovnha_text_copy(node->entry, sizeof node->entry, entry);
+    if (is_off(node->evidence) || node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED) {
+        node->evidence = OVNHA_EVIDENCE_SILENT;
+    }
+}
+
+void ovnha_liveness_daemon_restarted(struct ovnha_node_knowledge *node)
+{
+    node->status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
+    node->fencing = 0;
+    node->knows_fencing = false;
+    if (!is_off(node->evidence) && node->evidence != OVNHA_EVIDENCE_NONE) {
+        node->evidence = OVNHA_EVIDENCE_SILENT;
+    }
+}
+
+/*
+ * Questions.
+ */
+
+/* For a running node, the history shows which results are too old to count later. */
+bool ovnha_liveness_wants_fencing(const struct ovnha_node_knowledge *node)
+{
+    if (node->evidence == OVNHA_EVIDENCE_HEARD) {
+        return !node->knows_fencing;
+    }
+    return is_unknown(node->evidence) && node->status.entry == OVNHA_NODE_RESET;
+}
+
+/* With startup-fencing=false, the administrator vouches for nodes that were never seen. */
+static bool is_exempt_from_fencing(const struct ovnha_node_knowledge *node)
+{
+    const bool was_never_seen =
+        node->evidence == OVNHA_EVIDENCE_NONE && node->status.entry == OVNHA_NODE_UNSEEN;
+
+    return node->status.lacks_fencing ||
+           (was_never_seen && node->status.lacks_boot_fencing);
+}
+
+enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node,
+                                         const struct ovnha_node_membership *membership)
+{
+    if (!is_unknown(node->evidence)) {
+        return node->evidence;
+    }
+    if (membership->is_removed) {
+        return OVNHA_EVIDENCE_REMOVED;
+    }
+    if (membership->is_absent && is_exempt_from_fencing(node)) {
+        return OVNHA_EVIDENCE_ASSUMED;
+    }
+    return node->evidence;
+}

@@ -84,6 +84,10 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/1.1.0/host \
 	tests/released/1.1.0/interface \
 	tests/released/1.1.0/wire \
+	tests/released/1.2.0/daemon-messages \
+	tests/released/1.2.0/host \
+	tests/released/1.2.0/interface \
+	tests/released/1.2.0/wire \
 	tests/released/README.md \
 	tests/released/daemon-messages \
 	tests/released/host \

@@ -104,10 +104,11 @@ static void copy_start(const char *path, size_t size, char *copy)
 }
 
 /* The released hashes are ignored and replaced.  They cover the records up to `hashed`,
- * so new hashes of those records must give the same answers. */
-static void messages_and_kept_hashes_of_1_1_0(void **state)
+ * so new hashes of those records must give the same answers.  The database, the key and
+ * the messages are always those of 1.1.0. */
+static void replace_kept_hashes(const char *version, size_t size)
 {
-    static const size_t hashed = 81109, size = 8228;
+    static const size_t hashed = 81109;
     static struct feeder_file file;
     char hashes[] = "/tmp/ovnha-hashes-XXXXXX", database[] = "/tmp/ovnha-sb-XXXXXX";
     char path[PATH_SIZE];
@@ -115,8 +116,7 @@ static void messages_and_kept_hashes_of_1_1_0(void **state)
     size_t key_size;
     uint8_t *key = feeder_bytes_from_json(text, &key_size), found[FEEDER_KEY_SIZE];
 
-    (void)state;
-    copy_start(locate("1.1.0", "host/run/ovnha/ovndb", "sb-hashes.0", path), size,
+    copy_start(locate(version, "host/run/ovnha/ovndb", "sb-hashes.0", path), size,
                hashes);
     copy_start(locate("1.1.0", "host/var/lib/ovn", "ovnsb_db.db", path), hashed,
                database);
@@ -135,11 +135,24 @@ static void messages_and_kept_hashes_of_1_1_0(void **state)
     json_decref(text);
 }
 
+static void messages_and_kept_hashes_of_1_1_0(void **state)
+{
+    (void)state;
+    replace_kept_hashes("1.1.0", 8228);
+}
+
+static void kept_hashes_of_1_2_0(void **state)
+{
+    (void)state;
+    replace_kept_hashes("1.2.0", 8236);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(messages_of_0_4_0),
         cmocka_unit_test(messages_and_kept_hashes_of_1_1_0),
+        cmocka_unit_test(kept_hashes_of_1_2_0),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -686,6 +686,39 @@ static void test_inherited_generations(void **state)
     free(written);
 }
 
+/* The file expires after seconds, so its time must be replaced by the present one. */
+static void test_attachment(void **state)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+    json_t *released = json_load_file(path_of(RUNTIME "/attachment.json"), 0, NULL);
+    json_t *at = json_object_get(released, "at");
+    struct ovnha_context *context = &r->core->context;
+
+    (void)state;
+    serve_both(&r->instance->facts.settings);
+    ovnha_text_copy(context->paths.state_dir, OVNHA_PATH_SIZE, directory);
+    assert_int_equal(json_integer_set(at, ovnha_now()), 0);
+    assert_int_equal(ovnha_context_store(context, OVNHA_STATE_ATTACHMENT,
+                                         json_incref(released), JSON_COMPACT, NULL),
+                     OVNHA_OK);
+    assert_true(ovnha_peers_load_attachment(r));
+
+    /* It is written only with quorum, and while the active node is present. */
+    r->membership->quorate = OVNHA_YES;
+    ovnha_text_copy(r->sync->record.active, OVNHA_NODE_SIZE, "node1");
+    assert_non_null(ovnha_resident_add_peer(r, "node1"));
+    ovnha_peers_save_attachment(r);
+    json_t *written = ovnha_context_load(context, OVNHA_STATE_ATTACHMENT);
+
+    assert_true(json_integer_value(json_object_get(written, "at")) >=
+                json_integer_value(at));
+    assert_int_equal(json_object_del(released, "at"), 0);
+    assert_has_all(released, written, "attachment.json");
+    json_decref(written);
+    json_decref(released);
+    ovnha_resident_deallocate(r);
+}
+
 #define TEST(version, path, name)                                                        \
     {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
@@ -725,6 +758,7 @@ int main(void)
         TEST("1.1.0", "1.1.0/host", test_logged_divergence),
         TEST("1.1.0", "1.1.0/host", test_log_position),
         TEST("1.1.0", "1.1.0/host", test_inherited_generations),
+        TEST("1.2.0", "1.2.0/host", test_attachment),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

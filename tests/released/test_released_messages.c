@@ -104,18 +104,18 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
 }
 
 /* The daemon remembers a key when later heartbeats omit it. */
-static void check_relay_key(uint32_t nodeid, const json_t *keys)
+static void check_relay_key(uint32_t nodeid, size_t i, const json_t *keys)
 {
     const char *key = "";
 
     for (size_t k = 0; k < HASHES_MAX; k++) {
-        if (r->instance->hashes[0][k].nodeid == nodeid) {
-            key = r->instance->hashes[0][k].key;
+        if (r->instance->hashes[i][k].nodeid == nodeid) {
+            key = r->instance->hashes[i][k].key;
         }
     }
     if (keys) {
         assert_true(key[0]);
-        assert_text(key, keys, "sb");
+        assert_text(key, keys, r->instance->facts.settings.db[i].database->name);
     }
 }
 
@@ -178,7 +178,9 @@ static void replay_beat(uint32_t nodeid, json_t *message)
     callbacks->message(nodeid, message, r);
     check_beat(&r->peers->peer[p].beat, beat);
     check_reach(p, json_object_get(beat, "reach"));
-    check_relay_key(nodeid, json_object_get(beat, "relay-keys"));
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        check_relay_key(nodeid, i, json_object_get(beat, "relay-keys"));
+    }
 }
 
 static void replay_clients(json_t *message)
@@ -285,6 +287,15 @@ static void messages_of_1_1_0(void **state)
     replay("1.1.0");
 }
 
+/* The snapshot has only heartbeats, so the states of 1.1.0 introduce the peers. */
+static void messages_of_1_2_0(void **state)
+{
+    messages_of_1_1_0(state);
+    r->instance->facts.settings.db[1].database = ovnha_database_find("nb");
+    r->instance->facts.settings.n_dbs = 2;
+    replay("1.2.0");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -292,7 +303,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
         TEST(messages_of_0_4_0), TEST(messages_of_0_5_0), TEST(messages_of_1_0_0),
-        TEST(messages_of_1_1_0),
+        TEST(messages_of_1_1_0), TEST(messages_of_1_2_0),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

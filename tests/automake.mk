@@ -22,6 +22,7 @@ unit_tests = \
 	tests/unit/test_client_stamp \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
+	tests/unit/test_liveness \
 	tests/unit/test_cli_bundle \
 	tests/unit/test_cli_fencing \
 	tests/unit/test_cli_relays \

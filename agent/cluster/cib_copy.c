@@ -29,7 +29,9 @@ static bool has_same(const xmlNode *old, const xmlNode *root,
         return false;
     }
     for (; *attributes; attributes++) {
-        if (!ovnha_xml_attribute_is(old, *attributes, ovnha_xml_get(root, *attributes))) {
+        const char *value = ovnha_xml_get(root, *attributes);
+
+        if (strcmp(value, ovnha_xml_get(old, *attributes)) != 0) {
             return false;
         }
     }

@@ -11,12 +11,15 @@ static const char *const entry_names[] = {[OVNHA_NODE_UNSEEN] = "unseen",
                                           [OVNHA_NODE_SHUT_DOWN] = "shut-down",
                                           [OVNHA_NODE_RESET] = "reset"};
 
-/* The daemon of an earlier image keeps no knowledge, so it gets what one read shows. */
+/* The daemon of an earlier image keeps no knowledge, so it gets what one read shows.  To
+ * that daemon, a node that has shut down casts no vote, but may still hold the role. */
 json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
 {
-    const bool went = status->stop || status->entry == OVNHA_NODE_RESET;
+    const bool has_ended = status->stop || status->entry == OVNHA_NODE_RESET;
+    const bool has_left = status->is_absent && status->entry == OVNHA_NODE_SHUT_DOWN;
+    const bool went = has_ended || has_left;
     const bool is_assumed_off = status->is_absent && status->lacks_fencing;
-    const bool may_run = !went && status->entry != OVNHA_NODE_UNSEEN;
+    const bool may_run = !has_ended && status->entry != OVNHA_NODE_UNSEEN;
     json_t *details = json_pack(
         STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
         (json_int_t)status->stop, "started", status->is_started, "absent",
@@ -64,7 +67,10 @@ static bool read_conclusions(const json_t *reply, struct ovnha_node_status *stat
     if (!json_is_boolean(off)) {
         return false;
     }
-    status->entry = has_ended ? OVNHA_NODE_RESET : OVNHA_NODE_EXPECTED;
+    status->entry = OVNHA_NODE_EXPECTED;
+    if (went) {
+        status->entry = has_ended ? OVNHA_NODE_RESET : OVNHA_NODE_SHUT_DOWN;
+    }
     status->stop = has_ended;
     status->is_started = !has_ended;
     status->lacks_fencing = json_is_true(off) && !went;

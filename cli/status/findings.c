@@ -643,7 +643,7 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     } else if (lacks_voters) {
         ovnha_advise(f,
                      "start the missing database nodes; if one is lost permanently: pcs "
-                     "cluster node remove NODE --skip-offline");
+                     "cluster node remove NODE --skip-offline --force");
     } else {
         ovnha_advise(f, "make a replica eligible for promotion, then check it: ovnha "
                         "switchover --dry-run");

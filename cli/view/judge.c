@@ -213,7 +213,7 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_advise(f,
                      "pcs cluster start %s; " OVNHA_IF_UNREACHABLE
                      "; if the node is lost "
-                     "permanently: pcs cluster node remove %s --skip-offline",
+                     "permanently: pcs cluster node remove %s --skip-offline --force",
                      name, name);
         if ((node->maintenance || cluster->maintenance_mode || !cluster->db->managed) &&
             node->role == OVNHA_CLI_PROMOTED) {

@@ -47,7 +47,7 @@ static const struct field holder[] = {
     OF(FLAG, was_heard), OF(FLAG, is_heard), OF(FLAG, knows_generation), OF(FLAG, serves),
     OF(FLAG, holds_role), OF(FLAG, says_unmanaged), OF(FLAG, says_rival),
     OF(FLAG, is_unmanaged), OF(FLAG, in_maintenance), OF(FLAG, is_off), OF(NUMBER, answers),
-    OF(FLAG, is_unfenced), OF(FLAG, is_gated), END};
+    OF(FLAG, is_gated), END};
 #undef OF
 
 #define OF(kind, member) FIELD(ovnha_peer_facts, kind, member)

@@ -8,6 +8,7 @@
 
 #include "agent/base/params.h"
 #include "agent/base/relay_params.h"
+#include "agent/cib/node_status.h"
 #include "cli/timeline/failover.h"
 #include "cli/view/cluster.h"
 #include "tests/unit/pacemaker_data.h"
@@ -137,6 +138,23 @@ static void seed_cib(void)
     fuzz_seed_files("", "data/pacemaker/plain.cib.xml");
 }
 
+static bool check_fencings(const char *bytes, size_t length)
+{
+    json_t *fencings = ovnha_fencings_read(bytes);
+    const bool ok = fencings != NULL;
+
+    assert_true(json_object_size(fencings) == 0 || memmem(bytes, length, "status", 6));
+    json_decref(fencings);
+    return ok;
+}
+
+static void seed_fencings(void)
+{
+    fuzz_seed("<pacemaker-result><list><fence_event action='off' target='node1' "
+              "client='stonith_admin.591' origin='node2' status='success' "
+              "completed='2027-01-03 08:52:46Z'/></list></pacemaker-result>");
+}
+
 #define NOW 1795280320
 
 static bool check_log_line(const char *bytes, size_t length)
@@ -207,6 +225,7 @@ const struct fuzz_target fuzz_targets[] = {
     {"node_addresses", check_addresses, seed_addresses, 2000},
     {"relay_source", check_source, seed_source, 2000},
     {"cib", check_cib, seed_cib, 2000},
+    {"fencings", check_fencings, seed_fencings, 500},
     {"log_line", check_log_line, seed_log_line, 4000},
     {"timeline", check_timeline, seed_timeline, 200},
     {0},

@@ -69,7 +69,7 @@ static bool request_is_answered(void)
     static const char *const methods[] = {
         "ping",          "look-up-nodes",      "read-record",  "swap-record",
         "get-property",  "is-managed",         "get-bans",     "node-is-off",
-        "get-placement", "saved-is-unmanaged", "forecast-move"};
+        "get-placement", "saved-is-unmanaged", "forecast-move", "get-fencings"};
     static const char *const keys[] = {"version", "method", "ms",   "old", "new",
                                        "name",    "node",   "live", "more"};
     json_t *request =

@@ -139,6 +139,17 @@ static bool read_withdrawal(void)
     return true;
 }
 
+/* No file makes a node count as running, or as off by the configuration. */
+static bool read_liveness(void)
+{
+    const struct resident_peer *peer = ovnha_resident_add_peer(r, "node2");
+
+    ovnha_peers_load_knowledge(r);
+    assert_int_not_equal(peer->knowledge.evidence, OVNHA_EVIDENCE_HEARD);
+    assert_true(peer->knowledge.evidence < OVNHA_EVIDENCE_REMOVED);
+    return peer->knowledge.evidence != OVNHA_EVIDENCE_NONE;
+}
+
 static bool read_reached_ports(void)
 {
     ovnha_ports_load(r);
@@ -422,6 +433,9 @@ static const struct {
      "{\"format\":1,\"database\":\"nb\",\"offset\":0,\"problem\":\"checksum mismatch\","
      "\"time\":1798318912,\"preserved\":\"\",\"running\":true}"},
     {"ovnsb_db.pid.tls", read_tls_note, NULL},
+    {"liveness.json", read_liveness,
+     "{\"format\":1,\"nodes\":{\"node2\":{\"evidence\":\"fenced\",\"entry\":\"\","
+     "\"spent-stop\":3,\"spent-fencing\":5}}}"},
     {"parameters.json", read_parameters, NULL},
     {"periods", read_periods, NULL},
     {"places.json", read_places, NULL},

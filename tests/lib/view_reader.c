@@ -12,6 +12,12 @@ enum ovnha_result ovnha_view_reader_send(struct resident *r,
     return OVNHA_OK;
 }
 
+bool ovnha_view_reader_is_stopped(const struct resident *r)
+{
+    (void)r;
+    return false;
+}
+
 enum ovnha_tristate ovnha_view_reader_receive(struct resident *r, int ms)
 {
     (void)r;

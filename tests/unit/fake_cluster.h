@@ -84,14 +84,30 @@ static json_t *fake_get_bans(const struct ovnha_provider *p)
 }
 
 static enum ovnha_result fake_get_node(const struct ovnha_provider *p, const char *node,
-                                       struct ovnha_node_state *state,
+                                       struct ovnha_node_status *status,
                                        struct ovnha_err *err)
 {
     (void)p;
     (void)err;
     fake_saw_quote = fake_saw_quote || strchr(node, '\'');
-    state->is_off = state->went = state->is_unfenced = strcmp(node, "node2") == 0;
+    *status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
+    if (strcmp(node, "node2") == 0) {
+        *status = (struct ovnha_node_status){
+            .entry = OVNHA_NODE_SHUT_DOWN, .is_started = true, .is_absent = true};
+    } else if (strcmp(node, "stopped") == 0) {
+        *status = (struct ovnha_node_status){.entry = OVNHA_NODE_EXPECTED,
+                                             .stop = UINT32_MAX,
+                                             .lacks_fencing = true,
+                                             .lacks_boot_fencing = true};
+    }
     return OVNHA_OK;
+}
+
+static json_t *fake_get_fencings(const struct ovnha_provider *p, struct ovnha_err *err)
+{
+    (void)p;
+    (void)err;
+    return json_pack("{s:i}", "node2", 7);
 }
 
 static uint64_t fake_saved_version(const struct ovnha_provider *p)
@@ -140,6 +156,7 @@ static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int 
     .get_bans = fake_get_bans, .get_node = fake_get_node,                                \
     .saved_version = fake_saved_version, .saved_is_unmanaged = fake_saved_is_unmanaged,  \
     .get_placement = fake_get_placement, .forecast_move = fake_forecast_move,            \
+    .get_fencings = fake_get_fencings,                                                   \
     .look_up_nodes = fake_look_up_nodes, .take_snapshot = fake_take_snapshot
 
 #endif

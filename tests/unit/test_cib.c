@@ -14,17 +14,19 @@
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
 
+#include "agent/cib/xml.h"
 #include "agent/cluster/cib.h"
 #include "agent/cluster/forecast.h"
 
 /* A CIB without a cluster: libcib's part of it is here.  Of its nodes, a runs and b was
  * never seen; %s stands for the cluster's properties. */
-static const char nodes[] =
-    "<cib><configuration><crm_config><cluster_property_set id='p'>%s"
-    "</cluster_property_set></crm_config></configuration>"
-    "<status><node_state id='1' uname='a' in_ccm='true' crmd='online'/></status></cib>";
+#define NODES                                                                            \
+    "<configuration><crm_config><cluster_property_set id='p'>%s"                         \
+    "</cluster_property_set></crm_config></configuration>"                               \
+    "<status><node_state id='1' uname='a' in_ccm='true' crmd='online'/></status>"
 
-static char text[1024];
+static char text[2048];
+static int n_queries, n_configuration_queries;
 static struct ovnha_cib *cib;
 static cib_t connection;
 static cib_api_operations_t operations;
@@ -49,14 +51,18 @@ static int sign_off(cib_t *signed_off)
 }
 
 /* A document of its own, as libcib has it: one element, or what they are all in. */
-static xmlNode *copy(const xmlNodeSet *set)
+static xmlNode *copy(const xmlNodeSet *set, int options)
 {
+    const int depth = options & cib_no_children ? 2 : 1;
     xmlDoc *doc = xmlNewDoc((const xmlChar *)"1.0");
     xmlNode *root = set->nodeNr == 1
-                        ? xmlDocCopyNode(set->nodeTab[0], doc, 1)
+                        ? xmlDocCopyNode(set->nodeTab[0], doc, depth)
                         : xmlNewDocNode(doc, NULL, (const xmlChar *)"xpath-query", NULL);
 
     xmlDocSetRootElement(doc, root);
+    for (int i = 0; set->nodeNr > 1 && i < set->nodeNr; i++) {
+        xmlAddChild(root, xmlDocCopyNode(set->nodeTab[i], doc, depth));
+    }
     return root;
 }
 
@@ -74,7 +80,9 @@ static int query(cib_t *asked, const char *path, xmlNode **found, int options)
     assert_non_null(result);
     const bool is_there = result->nodesetval && result->nodesetval->nodeNr > 0;
 
-    *found = is_there ? copy(result->nodesetval) : NULL;
+    *found = is_there ? copy(result->nodesetval, options) : NULL;
+    n_queries++;
+    n_configuration_queries += ovnha_xml_find(*found, "configuration") != NULL;
     xmlXPathFreeObject(result);
     xmlXPathFreeContext(context);
     xmlFreeDoc(doc);
@@ -128,17 +136,30 @@ static int tear_down(void **state)
 
 #define PROPERTY(NAME, VALUE) "<nvpair id='" NAME "' name='" NAME "' value='" VALUE "'/>"
 
-static bool is_off(const char *node, const char *properties)
+/* Each text has a version of its own. */
+#define SET_CIB(FORMAT, ...)                                                             \
+    snprintf(text, sizeof text, "<cib epoch='%d'>" FORMAT "</cib>", ++epoch, __VA_ARGS__)
+
+static int epoch;
+
+static struct ovnha_node_status read_status(const char *node)
 {
     struct ovnha_err err = {""};
-    struct ovnha_node_state known;
+    struct ovnha_node_status status;
 
-    snprintf(text, sizeof text, nodes, properties);
-    if (ovnha_cib_node_state(cib, node, &known, &err) != OVNHA_OK) {
+    if (ovnha_cib_node_state(cib, node, &status, &err) != OVNHA_OK) {
         fail_msg("%s", err.text);
     }
-    assert_false(known.went);
-    return known.is_off;
+    return status;
+}
+
+static bool is_off(const char *node, const char *properties)
+{
+    SET_CIB(NODES, properties);
+    const struct ovnha_node_status status = read_status(node);
+
+    assert_int_equal(status.stop, 0);
+    return status.is_absent && status.lacks_fencing;
 }
 
 static void test_without_fencing_who_is_not_seen_is_off(void **state)
@@ -179,33 +200,88 @@ static void test_with_fencing_it_is_not_known(void **state)
 
 #define ONLINE  "in_ccm='true' crmd='online' expected='member'"
 #define LEFT    "in_ccm='false' crmd='offline' expected='down'"
-#define LAST(RESOURCE, OPERATION, CODE) "<lrm><lrm_resource " RESOURCE "><lrm_rsc_op id='x_last_0' operation='" OPERATION "' rc-code='" CODE "'/></lrm_resource></lrm>"
+#define LOST    "in_ccm='0' crmd='0' expected='member'"
+#define ONLY_PACEMAKER_LEFT "in_ccm='1700000000' crmd='0' expected='down'"
+#define HISTORY(RESOURCES) "<lrm><lrm_resources>" RESOURCES "</lrm_resources></lrm>"
+#define OPERATION(RESOURCE, NAME, CODE) "<lrm_resource " RESOURCE "><lrm_rsc_op id='x_last_0' operation='" NAME "' rc-code='" CODE "'/></lrm_resource>"
+#define LAST(RESOURCE, NAME, CODE) HISTORY(OPERATION(RESOURCE, NAME, CODE))
+#define PROXY "id='proxy' type='cluster-proxy'"
 
 static void test_the_history_shows_whether_an_instance_runs(void **state)
 {
     static const struct {
         const char *node, *history;
-        bool went, is_unfenced;
+        enum ovnha_node_entry entry;
+        bool is_stopped, is_started;
     } cases[] = {
-        {ONLINE, "", false, false},
-        {ONLINE, LAST("id='ovndb'", "start", "0"), false, true},
-        {ONLINE, LAST("id='ovndb'", "stop", "0"), true, false},
-        {ONLINE, LAST("id='ovndb'", "stop", "1"), false, true},
-        {ONLINE, LAST("id='ovndb'", "monitor", "7"), true, false},
-        {ONLINE, LAST("id='other'", "stop", "0"), false, false},
-        {LEFT, LAST("id='ovndb'", "promote", "0"), true, true},
-        {LEFT, LAST("id='proxy' type='cluster-proxy'", "start", "0"), true, true},
-        {LEFT, "", true, false},
+        {ONLINE, "", OVNHA_NODE_EXPECTED, false, false},
+        {ONLINE, LAST("id='ovndb'", "start", "0"), OVNHA_NODE_EXPECTED, false, true},
+        {ONLINE, LAST("id='ovndb'", "stop", "0"), OVNHA_NODE_EXPECTED, true, false},
+        {ONLINE, LAST("id='ovndb'", "stop", "1"), OVNHA_NODE_EXPECTED, false, true},
+        {ONLINE, LAST("id='ovndb'", "stop", "193"), OVNHA_NODE_EXPECTED, false, true},
+        {ONLINE, LAST("id='ovndb'", "monitor", "7"), OVNHA_NODE_EXPECTED, true, false},
+        {ONLINE, LAST("id='other'", "stop", "0"), OVNHA_NODE_EXPECTED, false, false},
+        {ONLINE, HISTORY(OPERATION("id='ovndb'", "monitor", "7") OPERATION(PROXY, "start", "0")), OVNHA_NODE_EXPECTED, false, true},
+        {LOST, LAST("id='ovndb'", "promote", "0"), OVNHA_NODE_EXPECTED, false, true},
+        {LOST, "", OVNHA_NODE_EXPECTED, false, false},
+        {LEFT, LAST("id='ovndb'", "promote", "0"), OVNHA_NODE_SHUT_DOWN, false, true},
+        {LEFT, LAST("id='ovndb'", "stop", "0"), OVNHA_NODE_SHUT_DOWN, true, false},
+        {LEFT, LAST(PROXY, "start", "0"), OVNHA_NODE_SHUT_DOWN, false, true},
+        {LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false}, /* after a refresh */
+        {ONLY_PACEMAKER_LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false},
+        {LEFT, "", OVNHA_NODE_RESET, false, false},
+        {"", "", OVNHA_NODE_UNSEEN, false, false},
     };
-    struct ovnha_node_state known;
 
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        snprintf(text, sizeof text, "<cib><configuration/><status><node_state uname='a' %s>%s</node_state></status></cib>", cases[i].node, cases[i].history);
-        assert_int_equal(ovnha_cib_node_state(cib, "a", &known, NULL), OVNHA_OK);
-        assert_int_equal(known.went, cases[i].went);
-        assert_int_equal(known.is_unfenced, cases[i].is_unfenced);
+        SET_CIB("<configuration/><status><node_state uname='z'>" LAST("id='ovndb'", "start", "0")
+                "</node_state><node_state uname='a' %s>%s</node_state><node_state uname='b'>"
+                LAST("id='ovndb'", "stop", "0") "</node_state></status>", cases[i].node, cases[i].history);
+        const struct ovnha_node_status status = read_status("a");
+
+        assert_int_equal(status.entry, cases[i].entry);
+        assert_int_equal(status.stop != 0, cases[i].is_stopped);
+        assert_int_equal(status.is_started, cases[i].is_started);
     }
+}
+
+/* Reads a CIB with these attributes of the root, and returns the number of queries. */
+static int read_version(const char *root, const char *policy, const char *node)
+{
+    char value[16];
+
+    snprintf(text, sizeof text,
+             "<cib %s><configuration><crm_config><cluster_property_set id='p'>"
+             PROPERTY("no-quorum-policy", "%s") "</cluster_property_set></crm_config>"
+             "</configuration><status><node_state uname='a' %s/></status></cib>", root, policy, node);
+    n_queries = n_configuration_queries = 0;
+    assert_int_equal(ovnha_cib_take_snapshot(cib, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_cib_property(cib, "no-quorum-policy", value, sizeof value, NULL), OVNHA_OK);
+    assert_string_equal(value, policy);
+    assert_int_equal(read_status("a").is_absent, strcmp(node, LOST) == 0);
+    return n_queries;
+}
+
+static void test_only_what_has_changed_is_fetched(void **state)
+{
+    (void)state;
+    read_version("epoch='1' num_updates='0'", "stop", ONLINE);
+    assert_int_equal(n_configuration_queries, 1);
+    assert_int_equal(read_version("epoch='1' num_updates='0'", "stop", ONLINE), 1);
+    assert_int_equal(n_configuration_queries, 0);
+    read_version("epoch='1' num_updates='1'", "stop", LOST);
+    assert_int_equal(n_configuration_queries, 0);
+    read_version("epoch='2' num_updates='1'", "freeze", LOST);
+
+    /* The other side of a partition has reached the same numbers. */
+    read_version("epoch='2' num_updates='1' update-origin='b'", "ignore", ONLINE);
+
+    /* So has a new CIB manager. */
+    refusal = -ENOTCONN;
+    assert_int_equal(ovnha_cib_take_snapshot(cib, NULL), OVNHA_ERR_LOST);
+    refusal = pcmk_ok;
+    read_version("epoch='2' num_updates='1' update-origin='b'", "ignore", LOST);
 }
 
 static void assert_says(enum ovnha_result result, const struct ovnha_err *err,
@@ -223,7 +299,7 @@ static void test_a_failure_says_what_was_asked(void **state)
     struct ovnha_err err;
     char policy[32];
     bool managed;
-    struct ovnha_node_state known;
+    struct ovnha_node_status known;
 
     (void)state;
     refusal = -EACCES;
@@ -236,7 +312,7 @@ static void test_a_failure_says_what_was_asked(void **state)
     assert_says(ovnha_cib_is_managed(cib, "a", &managed, &err), &err,
                 "cannot read whether the resource is managed in the CIB: ");
     assert_says(ovnha_cib_node_state(cib, "b", &known, &err), &err,
-                "cannot read fencing-enabled in the CIB: ");
+                "cannot read the node's state in the CIB: ");
 }
 
 static void test_only_a_cib_without_dates_has_a_version(void **state)
@@ -246,8 +322,8 @@ static void test_only_a_cib_without_dates_has_a_version(void **state)
 
     (void)state;
     for (size_t i = 0; i < 2; i++) {
-        snprintf(text, sizeof text, "<cib admin_epoch='1' epoch='20' num_updates='3'>"
-          "<configuration><rule>%s</rule></configuration></cib>", cases[i][0]);
+        snprintf(text, sizeof text, "<cib admin_epoch='1' epoch='2%zu' num_updates='3'>"
+          "<configuration><rule>%s</rule></configuration></cib>", i, cases[i][0]);
         assert_int_equal(ovnha_cib_property(cib, OVNHA_CIB_VERSION, version, sizeof version, NULL), OVNHA_OK);
         assert_string_equal(version, cases[i][1]);
     }
@@ -262,6 +338,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_with_fencing_it_is_not_known, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_the_history_shows_whether_an_instance_runs, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_only_what_has_changed_is_fetched, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_a_failure_says_what_was_asked, set_up,
                                         tear_down),

@@ -180,7 +180,7 @@ static void who_is_lost_stays_a_member(void **state)
 {
     (void)state;
     lose(&partner[0]);
-    partner[0].off = partner[0].went = true;
+    partner[0].evidence = OVNHA_EVIDENCE_FENCED;
     assert_string_equal(go_on(), "leave b, settle");
     assert_string_equal(members(), "abc");
 }
@@ -190,7 +190,7 @@ static void a_restart_beside_a_lost_node_keeps_the_member(void **state)
 {
     (void)state;
     lose(&partner[0]);
-    partner[0].off = true;
+    partner[0].evidence = OVNHA_EVIDENCE_ASSUMED;
     assert_string_equal(go_on(), "leave b, settle");
     go_in_order(&partner[1]);
     assert_string_equal(go_on(), "leave c, settle");
@@ -217,7 +217,7 @@ static void two_of_three_are_not_removed(void **state)
     lose(&partner[0]);
     lose(&partner[1]);
     partner[0].removed = partner[1].removed = true;
-    partner[0].off = partner[0].went = partner[1].off = partner[1].went = true;
+    partner[0].evidence = partner[1].evidence = OVNHA_EVIDENCE_FENCED;
     assert_string_equal(go_on(), "dismiss b, leave c");
     assert_false(ovnha_repl_is_committed(&facts));
 }
@@ -255,10 +255,10 @@ static void half_is_enough_when_the_others_are_off(void **state)
     ovnha_repl_attempt(&facts.record, "a", "g2");
     assert_false(ovnha_repl_is_committed(&facts));
     assert_false(ovnha_repl_is_abandoned(&facts, why));
-    partner[0].off = true;
+    partner[0].evidence = OVNHA_EVIDENCE_ASSUMED;
     assert_true(ovnha_repl_is_committed(&facts));
     assert_string_equal(go_on(), "leave b"); /* not for good: fencing is switched off */
-    partner[0].went = true;
+    partner[0].evidence = OVNHA_EVIDENCE_FENCED;
     assert_string_equal(go_on(), "settle");
 }
 

@@ -461,7 +461,7 @@ static void test_advice_fits_what_prevents_a_failover(void **state)
                 "no failover is possible if node1 fails: only 1 of 3 database nodes "
                 "would remain, but a promotion needs 2; missing: node3",
                 "start the missing database nodes; if one is lost permanently: "
-                "pcs cluster node remove NODE --skip-offline");
+                "pcs cluster node remove NODE --skip-offline --force");
     found_first("in-sync node1 node2; node2 banned",
                 "no failover is possible if node1 fails: constraint ban-1 bans ovndb "
                 "from being promoted on node2",

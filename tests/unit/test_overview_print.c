@@ -331,7 +331,7 @@ static void test_situations_name_cause_and_command(void **state)
         {"members 3; in-sync node1 node2; node3 offline",
          "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
          "fails: only 1 of 3 database nodes would remain",
-         "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
+         "lost permanently: pcs cluster node remove node3 --skip-offline --force\n"},
         {"members 2; in-sync node1 node2; node3 offline; votes-left 1",
          "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
          "fails: quorum needs 2 votes, and only 1 would remain",

@@ -92,7 +92,7 @@ static enum ovnha_result fake_send(struct ovnha_group *group, json_t *message,
 {
     (void)err;
     fake_try_send(group, message);
-    group_callbacks.left(9, callback_aux);
+    group_callbacks.left(9, true, callback_aux);
     return OVNHA_OK;
 }
 
@@ -271,10 +271,10 @@ static void on_message(uint32_t nodeid, json_t *message, void *aux)
          json_string_length(json_object_get(message, "text")));
 }
 
-static void on_left(uint32_t nodeid, void *aux)
+static void on_left(uint32_t nodeid, bool has_exited, void *aux)
 {
     (void)aux;
-    NOTE("left %u", nodeid);
+    NOTE("left %u%s", nodeid, has_exited ? " by exit" : "");
 }
 
 static void on_joined(void *aux)
@@ -337,7 +337,7 @@ static void test_record(void **state)
 static void test_queries(void **state)
 {
     static struct ovnha_placement placement, expected;
-    struct ovnha_node_state known;
+    struct ovnha_node_status known;
     char value[16];
 
     (void)state;
@@ -348,9 +348,9 @@ static void test_queries(void **state)
     assert_int_equal(ops->get_property(&client, "secret", value, sizeof value, &err),
                      OVNHA_ERR_INVALID);
     assert_int_equal(ops->get_node(&client, "node2", &known, &err), OVNHA_OK);
-    assert_true(known.is_off && known.went);
+    assert_in_range(known.entry, OVNHA_NODE_SHUT_DOWN, OVNHA_NODE_RESET);
     assert_int_equal(ops->get_node(&client, "a' or '", &known, &err), OVNHA_ERR_INVALID);
-    assert_false(known.is_off || known.went);
+    assert_int_equal(known.entry, OVNHA_NODE_UNSEEN);
     assert_true(ops->saved_version(&client) == UINT64_MAX);
     assert_int_equal(ops->look_up_nodes(&client, LIMIT_MS, &err), OVNHA_ERR_LOST);
 
@@ -437,7 +437,9 @@ static void test_wire_format(void **state)
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
     expect_reply(&wire,
                  "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
-                 "{\"off\":false,\"result\":\"ok\",\"unfenced\":false,\"went\":false}");
+                 "{\"off\":false,\"result\":\"ok\",\"status\":{\"absent\":false,"
+                 "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
+                 "\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",
@@ -502,7 +504,7 @@ static void test_group_outlives_the_listener(void **state)
         await_input(group->fd);
         assert_int_equal(ops->group_dispatch(group), OVNHA_OK);
     }
-    assert_string_equal(heard, "joined, message 7 1000000, message 7 1, left 9");
+    assert_string_equal(heard, "joined, message 7 1000000, message 7 1, left 9 by exit");
     ops->group_leave(group);
 }
 
@@ -767,6 +769,57 @@ static void test_host_of_1_1_0(void **state)
     replay_host(test_cib_version, state);
 }
 
+static void test_evidence(void **state)
+{
+    struct ovnha_node_status status;
+    json_t *fencings = ops->get_fencings(&client, &err);
+
+    (void)state;
+    assert_int_equal(json_integer_value(json_object_get(fencings, "node2")), 7);
+    json_decref(fencings);
+    assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
+    assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
+    assert_true(status.is_started && status.is_absent);
+    assert_false(status.stop || status.lacks_fencing || status.lacks_boot_fencing);
+    assert_int_equal(ops->get_node(&client, "stopped", &status, &err), OVNHA_OK);
+    assert_int_equal(status.stop, UINT32_MAX);
+    assert_true(status.lacks_fencing && status.lacks_boot_fencing);
+    assert_false(status.is_started || status.is_absent);
+}
+
+/* A node that "went" but is "unfenced" has left in maintenance, and may still serve. */
+static void send_requests_of_1_2_0(void **state)
+{
+    struct ovnha_node_status status;
+    char value[16];
+
+    (void)state;
+    assert_int_equal(ops->take_snapshot(&client, &err), OVNHA_OK);
+    assert_int_equal(ops->get_property(&client, OVNHA_CIB_SCORE, value, sizeof value, &err),
+                     OVNHA_OK);
+    assert_int_equal(
+        ops->get_property(&client, OVNHA_CIB_PROMOTED_MAX, value, sizeof value, &err),
+        OVNHA_OK);
+    assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
+    assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
+    assert_int_equal(status.stop, 0);
+    assert_int_equal(ops->get_node(&client, "node3", &status, &err), OVNHA_OK);
+    assert_int_equal(status.entry, OVNHA_NODE_EXPECTED);
+}
+
+static void test_container_of_1_2_0(void **state)
+{
+    (void)state;
+    release = "1.2.0";
+    replay_container();
+}
+
+static void test_host_of_1_2_0(void **state)
+{
+    release = "1.2.0";
+    replay_host(send_requests_of_1_2_0, state);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(void)
@@ -791,6 +844,9 @@ int main(void)
         TEST(test_host_of_1_0_0),
         TEST(test_container_of_1_1_0),
         TEST(test_host_of_1_1_0),
+        TEST(test_container_of_1_2_0),
+        TEST(test_host_of_1_2_0),
+        TEST(test_evidence),
     };
 
     setenv("PATH", "/nonexistent", 1); /* no attrd_updater */

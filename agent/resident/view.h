@@ -52,6 +52,11 @@ void ovnha_view_keep(struct resident *r);
 /* The last known values. */
 
 const struct resident_view *ovnha_view(const struct resident *r);
+/* Whether the last request has failed, as it does while Pacemaker is stopped. */
+static inline bool ovnha_view_has_failed(const struct resident *r)
+{
+    return !ovnha_view(r)->is_known && !ovnha_view(r)->is_slow;
+}
 /* A node that the view lacks has no settings of its own. */
 struct resident_view_node ovnha_view_node(const struct resident *r, const char *name);
 bool ovnha_view_is_unmanaged(const struct resident *r); /* this node */

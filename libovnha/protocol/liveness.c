@@ -192,6 +192,14 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
     }
 }
 
+/* A new controller also marks a lost node as down if it has never seen that node join. */
+void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node)
+{
+    if (node->status.entry == OVNHA_NODE_EXPECTED) {
+        node->status.entry = OVNHA_NODE_UNSEEN;
+    }
+}
+
 void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing)
 {
     node->fencing = fencing;

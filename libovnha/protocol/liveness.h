@@ -89,6 +89,9 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
                                 const struct ovnha_node_status *status, bool is_member,
                                 bool is_active);
 
+/* The CIB cannot be read.  It may be that of a new Pacemaker when it returns. */
+void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node);
+
 /* The fencer's history was read.  `fencing` is 0 if it has no success for the node. */
 void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing);
 

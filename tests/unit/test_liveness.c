@@ -116,6 +116,15 @@ static void test_a_replica_is_off_when_it_has_left_with_its_daemon(void **state)
     assert_evidence("left-cluster");
 }
 
+static void test_a_new_cib_shows_no_fencing_by_itself(void **state)
+{
+    (void)state;
+    ovnha_liveness_status_failed(&node);
+    lose_node(false);
+    read_status(&reset);
+    assert_evidence("unreachable");
+}
+
 static void test_a_fencing_is_kept(void **state)
 {
     (void)state;
@@ -300,6 +309,7 @@ int main(void)
         TEST(test_an_active_node_that_left_stays_unknown),
         TEST(test_a_stop_of_pacemaker_alone_proves_nothing),
         TEST(test_a_replica_is_off_when_it_has_left_with_its_daemon),
+        TEST(test_a_new_cib_shows_no_fencing_by_itself),
         TEST(test_a_fencing_is_kept),
         TEST(test_a_fencing_counts_only_until_the_node_has_returned),
         TEST(test_a_result_may_overtake_the_loss_of_the_daemon),

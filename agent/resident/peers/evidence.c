@@ -216,7 +216,7 @@ static void keep_asking_fencer(struct resident *r)
         fencer->again_at = 0;
         return;
     }
-    if (!ovnha_view(r)->read_at || ovnha_task_is_pending(&fencer->task)) {
+    if (ovnha_view_has_failed(r) || ovnha_task_is_pending(&fencer->task)) {
         return;
     }
     if (!ovnha_deadline_passed(fencer->again_at, ovnha_now())) {
@@ -271,6 +271,10 @@ static void take_status(const struct resident *r, struct resident_peer *peer)
     const char *name = peer->state.node;
     const struct resident_view_node node = ovnha_view_node(r, name);
 
+    if (ovnha_view_has_failed(r)) {
+        ovnha_liveness_status_failed(&peer->knowledge);
+        return;
+    }
     if (!node.name[0] || !is_view_current(r) || read_at < peer->status_due_at) {
         return;
     }

@@ -47,7 +47,7 @@ static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err
 {
     const struct resident_view *view = ovnha_view(r);
 
-    if (!view->is_known && !view->is_slow) {
+    if (ovnha_view_has_failed(r)) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
     }
     return view->record_error.text[0]

@@ -7,6 +7,7 @@
 #include <glib.h>
 
 #include "agent/base/scalar.h"
+#include "resources.h"
 #include "xml.h"
 
 /* Returns the ID of a set of results, after the one in `element` was added.  The ID does
@@ -25,6 +26,31 @@ static uint32_t add_result(uint32_t id, const xmlNode *element,
 /*
  * The status section.
  */
+
+static const xmlNode *find_bundle(const xmlNode *root, const char *resource)
+{
+    const xmlNode *configuration = ovnha_xml_child(root, "configuration");
+
+    return ovnha_resource_bundle(
+        ovnha_resource_find(ovnha_xml_child(configuration, "resources"), resource));
+}
+
+/* A bundle's containers are named BUNDLE-RUNTIME-NUMBER.  The history of the instance
+ * itself belongs to a guest node, which can move between hosts. */
+char *ovnha_node_status_xpath(const xmlNode *root, const char *resource)
+{
+    const xmlNode *bundle = find_bundle(root, resource);
+    char *test = bundle ? g_strdup_printf("starts-with(@id,concat('%s-',@type,'-'))",
+                                          ovnha_xml_get(bundle, "id"))
+                        : g_strdup_printf("@id='%s'", resource);
+    char *path = g_strdup_printf("/cib/status/node_state | /cib/status/node_state/lrm | "
+                                 "/cib/status/node_state/lrm/lrm_resources/"
+                                 "lrm_resource[%s]/lrm_rsc_op[contains(@id,'_last_0')]",
+                                 test);
+
+    g_free(test);
+    return path;
+}
 
 /* Since Pacemaker 2.1.7, in_ccm and crmd are the time at which the node joined, or 0.
  * Before, they are words. */
@@ -78,21 +104,24 @@ static bool shows_stopped(const xmlNode *operation)
            ovnha_xml_attribute_is(operation, "rc-code", "7");
 }
 
-static void read_operations(const xmlNode *state, struct ovnha_node_status *status)
+/* Any container of a bundle can run on a host, so each of them needs a result. */
+static void read_operations(const xmlNode *state, long n_needed, struct ovnha_node_status *status)
 {
     static const char *const identity[] = {"transition-key", "call-id", "last-rc-change",
                                            NULL};
     const xmlNode *history = next_match(state, "lrm");
+    uint32_t stop = 0;
 
     for (const xmlNode *operation = next_match(history, "lrm_rsc_op"); operation;
          operation = next_match(operation, "lrm_rsc_op")) {
         if (!shows_stopped(operation)) {
             status->is_started = true;
-            status->stop = 0;
             return;
         }
-        status->stop = add_result(status->stop, operation, identity);
+        stop = add_result(stop, operation, identity);
+        n_needed--;
     }
+    status->stop = n_needed <= 0 ? stop : 0;
 }
 
 static bool is_fencing_enabled(const struct ovnha_config *config)
@@ -107,20 +136,22 @@ static bool is_fencing_enabled(const struct ovnha_config *config)
 }
 
 struct ovnha_node_status ovnha_node_status_read(const struct ovnha_config *config,
-                                                const char *node)
+                                                const char *resource, const char *node)
 {
+    const xmlNode *bundle = find_bundle(config->root, resource);
+    const long n_instances = bundle ? ovnha_parse_score(ovnha_bundle_replicas(bundle)) : 1;
     const xmlNode *state = find_state(config->root, node);
     struct ovnha_node_status status = {
         .entry = OVNHA_NODE_UNSEEN,
-        .is_absent = true,
+        .is_offline = true,
         .lacks_fencing = !is_fencing_enabled(config),
         .lacks_boot_fencing =
             !ovnha_boolean_or(ovnha_config_property(config, "startup-fencing"), true)};
 
     if (state) {
         status.entry = read_entry(state);
-        status.is_absent = says_no(state, "in_ccm") && says_no(state, "crmd");
-        read_operations(state, &status);
+        status.is_offline = says_no(state, "in_ccm") && says_no(state, "crmd");
+        read_operations(state, n_instances, &status);
     }
     return status;
 }

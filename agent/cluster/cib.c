@@ -92,11 +92,9 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
                                      size_t size, struct ovnha_err *err)
 {
     if (strcmp(name, OVNHA_CIB_VERSION) == 0) {
-        const enum ovnha_result read = ovnha_cib_copy_update(
-            &cib->copy, &cib->connection, cib->resource, "the version", err);
+        const enum ovnha_result read = read_config(cib, "the version", err);
         const xmlNode *root = cib->copy.config.root;
 
-        cib->is_snapshot &= read == OVNHA_OK;
         value[0] = '\0';
         if (read == OVNHA_OK && !cib->copy.has_dates) {
             snprintf(value, size, "%s.%s %s", ovnha_xml_get(root, "admin_epoch"),
@@ -224,7 +222,7 @@ enum ovnha_result ovnha_cib_node_state(struct ovnha_cib *cib, const char *node,
 {
     const enum ovnha_result result = read_config(cib, "the node's state", err);
 
-    *status = ovnha_node_status_read(&cib->copy.config, node);
+    *status = ovnha_node_status_read(&cib->copy.config, cib->resource, node);
     return result;
 }
 

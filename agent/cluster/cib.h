@@ -26,7 +26,7 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Each call checks the CIB for changes, unless there is a snapshot.  That lasts until the
- * next one, or until the version is read. */
+ * next one. */
 enum ovnha_result ovnha_cib_take_snapshot(struct ovnha_cib *cib,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 

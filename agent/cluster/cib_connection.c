@@ -28,6 +28,7 @@ enum ovnha_result ovnha_cib_connect(struct ovnha_cib_connection *connection,
     const int rc = client ? client->cmds->signon(client, "ovnha", cib_command) : -ENOMEM;
 
     connection->client = client;
+    connection->number++;
     if (rc != pcmk_ok) {
         ovnha_cib_disconnect(connection);
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB: %s",

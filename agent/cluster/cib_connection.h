@@ -17,6 +17,7 @@
 struct ovnha_cib_connection {
     int limit_ms;     /* for each call; set it before the first one */
     cib_t *client;    /* NULL: not signed on */
+    unsigned number;  /* counts the connections so far */
     bool is_doubtful; /* a call has failed, or was not answered in time */
 };
 

@@ -2,8 +2,9 @@
 /* Keeps a copy of the CIB, and fetches a part again only when it has changed. */
 #include "cib_copy.h"
 
-#include <stdio.h>
 #include <string.h>
+
+#include <glib.h>
 
 #include "agent/cib/node_status.h"
 #include "agent/cib/xml.h"
@@ -68,11 +69,10 @@ static enum ovnha_result fetch(const struct update *update, const char *path, in
 
 static enum ovnha_result fetch_status(const struct update *update, const char *resource)
 {
-    char path[sizeof OVNHA_NODE_STATUS_XPATH + OVNHA_NODE_SIZE];
-
-    snprintf(path, sizeof path, OVNHA_NODE_STATUS_XPATH, resource);
+    char *path = ovnha_node_status_xpath(update->root, resource);
     const enum ovnha_result result = fetch(update, path, cib_no_children);
 
+    g_free(path);
     if (result != OVNHA_OK) {
         return result;
     }
@@ -126,12 +126,13 @@ enum ovnha_result ovnha_cib_copy_update(struct ovnha_cib_copy *copy,
     struct update update = {.connection = connection, .what = what, .err = err};
     xmlNode *root;
 
-    if (connection->is_doubtful) {
-        ovnha_cib_copy_clear(copy); /* a new CIB manager counts its updates from zero */
-    }
     enum ovnha_result result =
         ovnha_cib_query(connection, what, "/cib", cib_no_children, &root, err);
 
+    if (copy->connection != connection->number) {
+        ovnha_cib_copy_clear(copy); /* a new CIB manager counts its updates from zero */
+        copy->connection = connection->number;
+    }
     if (result == OVNHA_OK && !root) {
         result = ovnha_fail(err, OVNHA_ERR_LOST, "cannot read %s: the CIB is empty", what);
     }

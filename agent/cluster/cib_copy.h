@@ -6,13 +6,15 @@
 #include "cib_connection.h"
 
 /* A copy of the parts of the CIB that the daemon needs: the configuration, the node
- * attributes, and the matches of OVNHA_NODE_STATUS_XPATH.  An update fetches only the
+ * attributes, and the matches of ovnha_node_status_xpath().  An update fetches only the
  * root element unless that shows a change, so an idle node's cost does not grow with the
  * CIB.  All zero is an empty copy. */
 struct ovnha_cib_copy {
     struct ovnha_config config; /* evaluated at the time of the last update */
     bool has_dates;             /* a rule depends on the time */
-    xmlDoc *doc;                /* private */
+    /* Private. */
+    xmlDoc *doc;
+    unsigned connection; /* the number of the one that it came from */
 };
 
 /* After a failure, the copy is empty. */

@@ -16,14 +16,16 @@ static const char *const entry_names[] = {[OVNHA_NODE_UNSEEN] = "unseen",
 json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
 {
     const bool has_ended = status->stop || status->entry == OVNHA_NODE_RESET;
-    const bool has_left = status->is_absent && status->entry == OVNHA_NODE_SHUT_DOWN;
-    const bool went = has_ended || has_left;
-    const bool is_assumed_off = status->is_absent && status->lacks_fencing;
+    const bool is_down =
+        status->entry == OVNHA_NODE_SHUT_DOWN || status->entry == OVNHA_NODE_RESET;
+    const bool is_stopped = status->stop && status->entry == OVNHA_NODE_EXPECTED;
+    const bool went = status->is_offline ? is_down : is_stopped;
+    const bool is_assumed_off = status->is_offline && status->lacks_fencing;
     const bool may_run = !has_ended && status->entry != OVNHA_NODE_UNSEEN;
     json_t *details = json_pack(
         STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
-        (json_int_t)status->stop, "started", status->is_started, "absent",
-        status->is_absent, "no-fencing", status->lacks_fencing, "no-boot-fencing",
+        (json_int_t)status->stop, "started", status->is_started, "offline",
+        status->is_offline, "no-fencing", status->lacks_fencing, "no-boot-fencing",
         status->lacks_boot_fencing);
 
     return json_pack("{s:b,s:b,s:b,s:o}", "off", went || is_assumed_off, "went", went,
@@ -32,12 +34,12 @@ json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
 
 static bool read_details(json_t *details, struct ovnha_node_status *status)
 {
-    int is_started, is_absent, lacks_fencing, lacks_boot_fencing;
+    int is_started, is_offline, lacks_fencing, lacks_boot_fencing;
     const char *entry;
     json_int_t stop;
 
     if (json_unpack(details, STATUS_LAYOUT, "entry", &entry, "stop", &stop, "started",
-                    &is_started, "absent", &is_absent, "no-fencing", &lacks_fencing,
+                    &is_started, "offline", &is_offline, "no-fencing", &lacks_fencing,
                     "no-boot-fencing", &lacks_boot_fencing) != 0) {
         return false;
     }
@@ -46,7 +48,7 @@ static bool read_details(json_t *details, struct ovnha_node_status *status)
             *status = (struct ovnha_node_status){.entry = (enum ovnha_node_entry)i,
                                                  .stop = (uint32_t)stop,
                                                  .is_started = is_started,
-                                                 .is_absent = is_absent,
+                                                 .is_offline = is_offline,
                                                  .lacks_fencing = lacks_fencing,
                                                  .lacks_boot_fencing = lacks_boot_fencing};
             return true;

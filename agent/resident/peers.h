@@ -73,7 +73,7 @@ struct resident_peer {
     uint32_t nodeid;
     struct ovnha_partner state;
     struct ovnha_node_knowledge knowledge;
-    ovnha_msec status_due_at; /* only a view that was read from then on is news of it */
+    ovnha_msec status_since; /* only a view that was read from then on is news of it */
     char barrier[OVNHA_UUID_SIZE];      /* the one that it has written, or "" */
     char barrier_seen[OVNHA_UUID_SIZE]; /* the last one in its databases */
     struct ovnha_tails tails;           /* written after `barrier` */
@@ -188,10 +188,12 @@ void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *no
 void ovnha_peers_recall_evidence(struct resident *r);
 /* Call on every turn, after ovnha_view_keep(). */
 void ovnha_peers_gather_evidence(struct resident *r);
-/* By the evidence so far (protocol/liveness.h). */
-bool ovnha_peers_is_off(const struct resident *r, const char *node);
-/* Whether the fencer is about to say if an absent node was fenced. */
-bool ovnha_peers_awaits_fencer(const struct resident *r);
+/* By the evidence so far (protocol/liveness.h), even if its daemon has stayed to vote. */
+bool ovnha_peers_instance_is_off(const struct resident *r, const char *node);
+/* Whether the CIB or the fencer may be about to show that an unknown node is off. */
+bool ovnha_peers_awaits_evidence(const struct resident *r);
+/* A new object {NODE: REASON} of the voters that are neither running nor off. */
+json_t *ovnha_peers_unknown_to_json(const struct resident *r);
 
 /* Placement, for which a child runs Pacemaker's scheduler. */
 

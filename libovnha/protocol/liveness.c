@@ -78,11 +78,15 @@ bool ovnha_evidence_is_final(enum ovnha_evidence evidence)
 
 /* The node has run since the results that were read last, so they say nothing about its
  * present instance. */
-static void spend_results(struct ovnha_node_knowledge *node)
+static void spend_stop(struct ovnha_node_knowledge *node)
 {
-    if (node->status.stop) {
+    if (node->status.stop || node->status.is_started) {
         node->spent_stop = node->status.stop;
     }
+}
+
+static void spend_fencing(struct ovnha_node_knowledge *node)
+{
     if (node->fencing) {
         node->spent_fencing = node->fencing;
     }
@@ -94,7 +98,8 @@ static bool is_new(uint32_t result, uint32_t spent)
 }
 
 /* The fencer's history also lists earlier fencings, after which the node has returned.
- * Its entry in the CIB then has a history section again, which no refresh removes. */
+ * Its entry in the CIB then has a history section again, which a refresh of an absent
+ * node does not remove. */
 static bool fencer_reports_success(const struct ovnha_node_knowledge *node)
 {
     return node->status.entry == OVNHA_NODE_RESET &&
@@ -112,11 +117,12 @@ static bool controller_records_success(const struct ovnha_node_knowledge *node,
 }
 
 /* A replica cannot report that Corosync has stopped under it, but its daemon then exits.
- * Without Pacemaker, no daemon takes its place.  An active node can continue to serve. */
-static bool has_left_cluster(const struct ovnha_node_knowledge *node, bool is_member,
-                             bool is_active)
+ * Without Pacemaker, it passes no token on to a successor.  An active node can continue to
+ * serve. */
+static bool has_left_cluster(const struct ovnha_node_knowledge *node,
+                             enum ovnha_tristate is_member, bool is_active)
 {
-    if (is_member || is_active) {
+    if (is_member != OVNHA_NO || is_active) {
         return false;
     }
     return node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED &&
@@ -142,7 +148,8 @@ void ovnha_liveness_heard(struct ovnha_node_knowledge *node, bool has_stopped)
     if (has_stopped) {
         node->evidence = OVNHA_EVIDENCE_STOP_REPORTED;
     } else if (node->evidence != OVNHA_EVIDENCE_HEARD) {
-        spend_results(node);
+        spend_stop(node);
+        spend_fencing(node);
         node->evidence = OVNHA_EVIDENCE_HEARD;
         node->knows_fencing = false;
     }
@@ -157,15 +164,18 @@ void ovnha_liveness_lost(struct ovnha_node_knowledge *node, bool has_exited)
 }
 
 void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
-                                const struct ovnha_node_status *status, bool is_member,
-                                bool is_active)
+                                const struct ovnha_node_status *status,
+                                enum ovnha_tristate is_member, bool is_active)
 {
     const enum ovnha_node_entry before = node->status.entry;
 
     if (node->evidence == OVNHA_EVIDENCE_HEARD) {
-        /* A result can overtake the news that the daemon has gone, so it is spent only at
-         * the next read. */
-        spend_results(node);
+        /* A result can overtake the news that the daemon has gone.  A stop is therefore
+         * spent only at the next read, and a fencing not while the entry shows it. */
+        spend_stop(node);
+        if (status->entry != OVNHA_NODE_RESET) {
+            spend_fencing(node);
+        }
         node->status = *status;
         return;
     }
@@ -175,9 +185,10 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         return;
     }
     if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
-        if (!is_member) {
-            /* Its last result is from a time at which its daemon was running. */
-            node->spent_stop = status->stop;
+        if (is_member == OVNHA_NO) {
+            spend_stop(node); /* its daemon was still running after that result */
+        }
+        if (is_member != OVNHA_YES) {
             return;
         }
         node->evidence = OVNHA_EVIDENCE_SILENT;
@@ -187,7 +198,7 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
     } else if (has_left_cluster(node, is_member, is_active)) {
         node->evidence = OVNHA_EVIDENCE_LEFT_CLUSTER;
     } else if (was_started_again(node)) {
-        spend_results(node);
+        spend_fencing(node);
         node->evidence = OVNHA_EVIDENCE_SILENT;
     }
 }
@@ -198,19 +209,20 @@ void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node)
     if (node->status.entry == OVNHA_NODE_EXPECTED) {
         node->status.entry = OVNHA_NODE_UNSEEN;
     }
+    node->fencing = 0;
+    node->knows_fencing = false;
 }
 
+/* The result counts at the next read of the CIB.  The last one may precede a return of the
+ * node, after which the history still lists the earlier fencing. */
 void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing)
 {
     node->fencing = fencing;
     node->knows_fencing = true;
-    if (is_unknown(node->evidence) && fencer_reports_success(node)) {
-        node->evidence = OVNHA_EVIDENCE_FENCED;
-    }
 }
 
 /* The generation of the active node, the token of a replica, or "". */
-static const char *find_entry(const struct ovnha_repl_state *record, const char *name)
+static const char *find_id(const struct ovnha_repl_state *record, const char *name)
 {
     if (strcmp(record->active, name) == 0) {
         return record->generation.uuid;
@@ -221,16 +233,16 @@ static const char *find_entry(const struct ovnha_repl_state *record, const char 
 }
 
 /* A node can return and leave again while this one is cut off or has no daemon.  If it
- * could act afterwards, it has served or got in sync, which gave it a new entry. */
+ * could act afterwards, it has served or got in sync, under a new generation or token. */
 void ovnha_liveness_record_stored(struct ovnha_node_knowledge *node, const char *name,
                                   const struct ovnha_repl_state *record)
 {
-    const char *entry = find_entry(record, name);
+    const char *id = find_id(record, name);
 
-    if (!entry[0] || ovnha_lag_same_id(entry, node->entry)) {
+    if (!id[0] || ovnha_lag_same_id(id, node->recorded_as)) {
         return;
     }
-    ovnha_text_copy(node->entry, sizeof node->entry, entry);
+    ovnha_text_copy(node->recorded_as, sizeof node->recorded_as, id);
     if (is_off(node->evidence) || node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED) {
         node->evidence = OVNHA_EVIDENCE_SILENT;
     }
@@ -259,14 +271,15 @@ bool ovnha_liveness_wants_fencing(const struct ovnha_node_knowledge *node)
     return is_unknown(node->evidence) && node->status.entry == OVNHA_NODE_RESET;
 }
 
-/* With startup-fencing=false, the administrator vouches for nodes that were never seen. */
+/* With startup-fencing=false, the administrator vouches for the nodes that Pacemaker has
+ * not seen since it started.  That does not cover one that this daemon has heard. */
 static bool is_exempt_from_fencing(const struct ovnha_node_knowledge *node)
 {
-    const bool was_never_seen =
-        node->evidence == OVNHA_EVIDENCE_NONE && node->status.entry == OVNHA_NODE_UNSEEN;
+    const bool is_unheard =
+        node->evidence == OVNHA_EVIDENCE_NONE || node->evidence == OVNHA_EVIDENCE_SILENT;
+    const bool is_unseen = is_unheard && node->status.entry == OVNHA_NODE_UNSEEN;
 
-    return node->status.lacks_fencing ||
-           (was_never_seen && node->status.lacks_boot_fencing);
+    return node->status.lacks_fencing || (is_unseen && node->status.lacks_boot_fencing);
 }
 
 enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node,

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <ovnha/facts.h>
+
 #include "repl_state.h"
 
 /* What is known of another node: whether it is running, off or unknown, and why.
@@ -37,7 +39,8 @@ enum ovnha_evidence {
     OVNHA_EVIDENCE_STOP_REPORTED, /* by its daemon */
     OVNHA_EVIDENCE_STOP_RECORDED, /* by Pacemaker, from a stop or a probe on that node */
     OVNHA_EVIDENCE_LEFT_CLUSTER,  /* a replica's daemon ended with its cluster */
-    /* Off, for as long as the configuration says so. */
+    /* Off, for as long as the configuration says so.  These come last, and are never
+     * part of the knowledge. */
     OVNHA_EVIDENCE_REMOVED,
     OVNHA_EVIDENCE_ASSUMED, /* it is absent, and Pacemaker does not fence it */
     OVNHA_N_EVIDENCES
@@ -57,7 +60,7 @@ struct ovnha_node_status {
     enum ovnha_node_entry entry;
     uint32_t stop;           /* its last result, if that found or left the instance down */
     bool is_started;         /* it has a last result of another kind */
-    bool is_absent;          /* Pacemaker does not count it as a member */
+    bool is_offline;         /* it is no member; only for the images of earlier versions */
     bool lacks_fencing;      /* stonith-enabled is false */
     bool lacks_boot_fencing; /* startup-fencing is false */
 };
@@ -67,7 +70,7 @@ struct ovnha_node_knowledge {
     /* These members outlast the daemon, until the host reboots. */
     enum ovnha_evidence evidence;
     uint32_t spent_stop, spent_fencing; /* results that preceded a sign of life */
-    char entry[OVNHA_UUID_SIZE];        /* its last one in the replication state */
+    char recorded_as[OVNHA_UUID_SIZE];  /* its last generation or token in the record */
 
     /* These end with the daemon. */
     struct ovnha_node_status status; /* as last read */
@@ -83,11 +86,12 @@ void ovnha_liveness_heard(struct ovnha_node_knowledge *node, bool has_stopped);
 /* Its daemon has left the group.  `has_exited` if Corosync on that node reported it. */
 void ovnha_liveness_lost(struct ovnha_node_knowledge *node, bool has_exited);
 
-/* The CIB was read, after the last ovnha_liveness_lost() and change of the membership.
- * `is_active` if the replication state names the node as active. */
+/* The CIB was read, after the node was lost and its fencing results were read.
+ * `is_member` is unknown if the membership has changed since the read began.  `is_active`
+ * if the replication state names the node as active. */
 void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
-                                const struct ovnha_node_status *status, bool is_member,
-                                bool is_active);
+                                const struct ovnha_node_status *status,
+                                enum ovnha_tristate is_member, bool is_active);
 
 /* The CIB cannot be read.  It may be that of a new Pacemaker when it returns. */
 void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node);

@@ -434,7 +434,7 @@ static const struct {
      "\"time\":1798318912,\"preserved\":\"\",\"running\":true}"},
     {"ovnsb_db.pid.tls", read_tls_note, NULL},
     {"liveness.json", read_liveness,
-     "{\"format\":1,\"nodes\":{\"node2\":{\"evidence\":\"fenced\",\"entry\":\"\","
+     "{\"format\":1,\"nodes\":{\"node2\":{\"evidence\":\"fenced\",\"recorded-as\":\"\","
      "\"spent-stop\":3,\"spent-fencing\":5}}}"},
     {"parameters.json", read_parameters, NULL},
     {"periods", read_periods, NULL},

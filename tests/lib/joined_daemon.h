@@ -96,7 +96,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        callbacks->left(ovnha_peers_at(r, p)->nodeid, r);
+        callbacks->left(ovnha_peers_at(r, p)->nodeid, false, r);
     }
     json_decref(sent);
     sent = NULL;

@@ -93,7 +93,7 @@ static enum ovnha_result fake_get_node(const struct ovnha_provider *p, const cha
     *status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
     if (strcmp(node, "node2") == 0) {
         *status = (struct ovnha_node_status){
-            .entry = OVNHA_NODE_SHUT_DOWN, .is_started = true, .is_absent = true};
+            .entry = OVNHA_NODE_SHUT_DOWN, .is_started = true, .is_offline = true};
     } else if (strcmp(node, "stopped") == 0) {
         *status = (struct ovnha_node_status){.entry = OVNHA_NODE_EXPECTED,
                                              .stop = UINT32_MAX,

@@ -159,7 +159,7 @@ static bool is_off(const char *node, const char *properties)
     const struct ovnha_node_status status = read_status(node);
 
     assert_int_equal(status.stop, 0);
-    return status.is_absent && status.lacks_fencing;
+    return status.is_offline && status.lacks_fencing;
 }
 
 static void test_without_fencing_who_is_not_seen_is_off(void **state)
@@ -221,12 +221,12 @@ static void test_the_history_shows_whether_an_instance_runs(void **state)
         {ONLINE, LAST("id='ovndb'", "stop", "193"), OVNHA_NODE_EXPECTED, false, true},
         {ONLINE, LAST("id='ovndb'", "monitor", "7"), OVNHA_NODE_EXPECTED, true, false},
         {ONLINE, LAST("id='other'", "stop", "0"), OVNHA_NODE_EXPECTED, false, false},
-        {ONLINE, HISTORY(OPERATION("id='ovndb'", "monitor", "7") OPERATION(PROXY, "start", "0")), OVNHA_NODE_EXPECTED, false, true},
+        {ONLINE, HISTORY(OPERATION("id='ovndb'", "monitor", "7") OPERATION(PROXY, "start", "0")), OVNHA_NODE_EXPECTED, true, false},
         {LOST, LAST("id='ovndb'", "promote", "0"), OVNHA_NODE_EXPECTED, false, true},
         {LOST, "", OVNHA_NODE_EXPECTED, false, false},
         {LEFT, LAST("id='ovndb'", "promote", "0"), OVNHA_NODE_SHUT_DOWN, false, true},
         {LEFT, LAST("id='ovndb'", "stop", "0"), OVNHA_NODE_SHUT_DOWN, true, false},
-        {LEFT, LAST(PROXY, "start", "0"), OVNHA_NODE_SHUT_DOWN, false, true},
+        {LEFT, LAST(PROXY, "stop", "0"), OVNHA_NODE_SHUT_DOWN, false, false},
         {LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false}, /* after a refresh */
         {ONLY_PACEMAKER_LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false},
         {LEFT, "", OVNHA_NODE_RESET, false, false},
@@ -246,6 +246,30 @@ static void test_the_history_shows_whether_an_instance_runs(void **state)
     }
 }
 
+#define CONTAINER(NUMBER, NAME, CODE) OPERATION("id='dbs-podman-" NUMBER "' type='podman'", NAME, CODE)
+
+/* The containers outlive the proxy, and a refresh can erase the result of one of them. */
+static void test_a_bundle_is_stopped_when_each_container_is(void **state)
+{
+    static const struct {
+        const char *history;
+        bool is_stopped;
+    } cases[] = {
+        {CONTAINER("0", "stop", "0") CONTAINER("1", "monitor", "7") OPERATION(PROXY, "start", "0"), true},
+        {CONTAINER("0", "start", "0") CONTAINER("1", "monitor", "7") OPERATION(PROXY, "stop", "0"), false},
+        {CONTAINER("1", "monitor", "7") OPERATION("id='dbs-0' type='remote'", "stop", "0"), false},
+        {CONTAINER("1", "monitor", "7") OPERATION("id='dbs-x-podman-0' type='podman'", "stop", "0"), false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        SET_CIB("<configuration><resources><bundle id='dbs'><podman replicas='2'/><primitive id='ovndb'/>"
+                "</bundle></resources></configuration><status><node_state uname='a' " LEFT ">" HISTORY("%s")
+                "</node_state></status>", cases[i].history);
+        assert_int_equal(read_status("a").stop != 0, cases[i].is_stopped);
+    }
+}
+
 /* Reads a CIB with these attributes of the root, and returns the number of queries. */
 static int read_version(const char *root, const char *policy, const char *node)
 {
@@ -259,7 +283,7 @@ static int read_version(const char *root, const char *policy, const char *node)
     assert_int_equal(ovnha_cib_take_snapshot(cib, NULL), OVNHA_OK);
     assert_int_equal(ovnha_cib_property(cib, "no-quorum-policy", value, sizeof value, NULL), OVNHA_OK);
     assert_string_equal(value, policy);
-    assert_int_equal(read_status("a").is_absent, strcmp(node, LOST) == 0);
+    assert_int_equal(read_status("a").is_offline, strcmp(node, LOST) == 0);
     return n_queries;
 }
 
@@ -341,6 +365,8 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_only_what_has_changed_is_fetched, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(test_a_bundle_is_stopped_when_each_container_is,
+                                        set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_failure_says_what_was_asked, set_up,
                                         tear_down),
     };

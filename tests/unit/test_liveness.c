@@ -34,7 +34,8 @@ static bool is_active;
 
 static void read_status(const struct ovnha_node_status *status)
 {
-    ovnha_liveness_status_read(&node, status, !membership.is_absent, is_active);
+    ovnha_liveness_status_read(&node, status, membership.is_absent ? OVNHA_NO : OVNHA_YES,
+                               is_active);
 }
 
 #define assert_evidence(NAME)                                                            \
@@ -84,9 +85,12 @@ static void test_an_active_node_that_left_stays_unknown(void **state)
     read_status(&reset);
     assert_true(ovnha_liveness_wants_fencing(&node));
     ovnha_liveness_fencing_read(&node, OLD_RESULT);
+    read_status(&reset);
     assert_evidence("daemon-exited");
 
     ovnha_liveness_fencing_read(&node, NEW_RESULT);
+    assert_evidence("daemon-exited"); /* the last status may be outdated */
+    read_status(&reset);
     assert_evidence("fenced");
 }
 

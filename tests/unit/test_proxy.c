@@ -437,9 +437,9 @@ static void test_wire_format(void **state)
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
     expect_reply(&wire,
                  "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
-                 "{\"off\":false,\"result\":\"ok\",\"status\":{\"absent\":false,"
+                 "{\"off\":false,\"result\":\"ok\",\"status\":{"
                  "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
-                 "\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
+                 "\"offline\":false,\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",
@@ -779,12 +779,12 @@ static void test_evidence(void **state)
     json_decref(fencings);
     assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
     assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
-    assert_true(status.is_started && status.is_absent);
+    assert_true(status.is_started && status.is_offline);
     assert_false(status.stop || status.lacks_fencing || status.lacks_boot_fencing);
     assert_int_equal(ops->get_node(&client, "stopped", &status, &err), OVNHA_OK);
     assert_int_equal(status.stop, UINT32_MAX);
     assert_true(status.lacks_fencing && status.lacks_boot_fencing);
-    assert_false(status.is_started || status.is_absent);
+    assert_false(status.is_started || status.is_offline);
 }
 
 /* A node that "went" but is "unfenced" has left in maintenance, and may still serve. */

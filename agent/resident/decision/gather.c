@@ -45,7 +45,7 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
         .is_unmanaged = in_view.is_unmanaged,
         .in_maintenance = ovnha_view_is_in_maintenance(r, record->active),
         .is_gated = peer->beat.gated,
-        .is_off = ovnha_peers_is_off(r, record->active)};
+        .is_off = ovnha_peers_instance_is_off(r, record->active)};
     if (strcmp(r->decision->holder.node, record->active) == 0) {
         /* The silence of a node that has rejoined since may have been a network fault. */
         const bool is_outdated = facts->is_member && r->decision->holder.asked_at <

@@ -11,7 +11,6 @@
 #include "agent/host/operation/role_probe.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
@@ -34,26 +33,32 @@ static bool awaits_view(struct resident *r, const struct resident_call *call)
     }
     const enum ovnha_tristate has_view = ovnha_view_await_since(r, call->called_at);
 
-    if (has_view == OVNHA_UNKNOWN || !promotes) {
-        return has_view == OVNHA_UNKNOWN;
-    }
-    /* The fencing that Pacemaker has waited for shows only in a newer view. */
-    const bool is_patient = !ovnha_deadline_passed(call->patience, ovnha_now());
+    return has_view == OVNHA_UNKNOWN ||
+           (has_view == OVNHA_NO && promotes &&
+            !ovnha_deadline_passed(call->called_at + CIB_MS, ovnha_now()));
+}
 
-    if (ovnha_peers_awaits_fencer(r)) {
-        return is_patient;
+/* The fencing that Pacemaker has waited for shows only in a view that is newer than the
+ * promote.  A slow CIB gets half of the timeout, and the promote then stalls. */
+static bool awaits_slow_view(const struct resident *r, struct resident_call *call)
+{
+    if (call->operation.action != OVNHA_PROMOTE || !ovnha_view(r)->is_slow) {
+        return false;
     }
-    if (ovnha_view(r)->is_slow) {
-        return is_patient && ovnha_view(r)->read_at < call->called_at;
+    if (ovnha_view(r)->read_at >= call->called_at) {
+        return false;
     }
-    return has_view == OVNHA_NO &&
-           !ovnha_deadline_passed(call->called_at + CIB_MS, ovnha_now());
+    if (call->is_order && ovnha_deadline_passed(call->patience, ovnha_now())) {
+        call->has_stalled = true;
+    }
+    return !call->has_stalled;
 }
 
 enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_call *call)
 {
     const struct ovnha_role_decision *decision = ovnha_decision(r);
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const bool is_delayed = awaits_slow_view(r, call);
     const struct ovnha_order_facts order = {
         .action = call->operation.action,
         .is_ordered = call->is_order,
@@ -64,7 +69,7 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
         .has_claimed = call->claims != 0,
         .has_stalled = call->has_stalled,
         .has_yielded = r->pacemaker->calls.has_yielded,
-        .awaits_view = awaits_view(r, call)};
+        .awaits_view = awaits_view(r, call) || is_delayed};
 
     if (!order.awaits_view &&
         (order.action == OVNHA_PROMOTE || !ovnha_repl_exists(record))) {

@@ -489,9 +489,10 @@ void ovnha_resident_keep_job(struct resident *r)
     interrupt_for_hung_disk(r);
     const bool awaits_votes = job->recording && promotes_by_order(r);
     const bool is_attempt = ovnha_sync_record(r)->attempt_node[0];
+    const bool lacks_votes =
+        ovnha_decision(r)->lacks_votes && !ovnha_peers_awaits_evidence(r);
 
-    if (ovnha_resident_lasts(&job->short_since,
-                             awaits_votes && ovnha_decision(r)->lacks_votes, VOTES_MS) ||
+    if (ovnha_resident_lasts(&job->short_since, awaits_votes && lacks_votes, VOTES_MS) ||
         (awaits_votes && is_attempt &&
          ovnha_deadline_passed(job->recorded_by, ovnha_now()))) {
         r->pacemaker->calls.call[0]->has_stalled = true;

@@ -30,6 +30,10 @@ void ovnha_peers_save_attachment(const struct resident *r)
         !ovnha_deadline_passed(r->peers->beat.slow_until, ovnha_now())) {
         return;
     }
+    /* Without Pacemaker, the other nodes take this exit for the end of the cluster here. */
+    if (ovnha_view_has_failed(r)) {
+        return;
+    }
     json_t *streams = json_array();
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {

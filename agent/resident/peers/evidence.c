@@ -11,8 +11,9 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/view.h"
 
-/* The fencer is asked again after this time while it has no answer for a node. */
-#define FENCER_AGAIN_MS 2000
+/* While the fencer has no answer for a node, the pause between questions doubles. */
+#define FENCER_FIRST_MS 250
+#define FENCER_MAX_MS   8000
 
 /*
  * The nodes that matter.
@@ -137,11 +138,32 @@ static void judge_all(struct resident *r)
     ovnha_peers_save_knowledge(r);
 }
 
-bool ovnha_peers_is_off(const struct resident *r, const char *node)
+bool ovnha_peers_instance_is_off(const struct resident *r, const char *node)
 {
     const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
     return peer && ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_OFF;
+}
+
+static bool is_unknown_voter(const struct resident *r, const struct resident_peer *peer)
+{
+    return ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_UNKNOWN &&
+           matters(r, peer);
+}
+
+json_t *ovnha_peers_unknown_to_json(const struct resident *r)
+{
+    json_t *nodes = json_object();
+
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct ovnha_partner *state = &r->peers->peer[i].state;
+
+        if (is_unknown_voter(r, &r->peers->peer[i])) {
+            json_object_set_new(nodes, state->node,
+                                json_string(ovnha_evidence_text(state->evidence)));
+        }
+    }
+    return nodes;
 }
 
 /*
@@ -168,6 +190,23 @@ static enum ovnha_result ask_fencer(const struct ovnha_task_call *call)
     return OVNHA_OK;
 }
 
+static void pause_fencer(struct resident_fencer *fencer)
+{
+    const int doubled = fencer->pause_ms ? 2 * fencer->pause_ms : FENCER_FIRST_MS;
+
+    fencer->pause_ms = doubled < FENCER_MAX_MS ? doubled : FENCER_MAX_MS;
+    fencer->again_at = ovnha_deadline_after(ovnha_now(), fencer->pause_ms);
+}
+
+static void take_fencing(struct resident *r, struct resident_peer *peer, uint32_t id)
+{
+    if (id != peer->knowledge.fencing) {
+        peer->status_since = ovnha_now();
+        (void)ovnha_view_await_since(r, peer->status_since);
+    }
+    ovnha_liveness_fencing_read(&peer->knowledge, id);
+}
+
 static void take_fencings(void *aux)
 {
     struct resident *r = aux;
@@ -184,11 +223,10 @@ static void take_fencings(void *aux)
         qb_log(LOG_WARNING, "cannot read the fencing history: %s", outcome.err.text);
     }
     fencer->has_failed = has_failed;
-    fencer->again_at = ovnha_deadline_after(ovnha_now(), FENCER_AGAIN_MS);
+    pause_fencer(fencer);
     for (size_t i = 0; i < answer.n && !has_failed; i++) {
-        ovnha_liveness_fencing_read(&r->peers->peer[i].knowledge, answer.id[i]);
+        take_fencing(r, &r->peers->peer[i], answer.id[i]);
     }
-    judge_all(r);
     ovnha_resident_wake(r);
 }
 
@@ -213,7 +251,7 @@ static void keep_asking_fencer(struct resident *r)
     struct resident_fencer *fencer = &r->peers->fencer;
 
     if (!wants_fencings(r)) {
-        fencer->again_at = 0;
+        fencer->again_at = fencer->pause_ms = 0;
         return;
     }
     if (ovnha_view_has_failed(r) || ovnha_task_is_pending(&fencer->task)) {
@@ -222,24 +260,21 @@ static void keep_asking_fencer(struct resident *r)
     if (!ovnha_deadline_passed(fencer->again_at, ovnha_now())) {
         return;
     }
-    fencer->is_first_try = !fencer->again_at;
     if (ovnha_task_start_watched(&fencer->task, &task, r, r->loop, QB_LOOP_HIGH,
                                  take_fencings, NULL) != OVNHA_OK) {
-        fencer->again_at = ovnha_deadline_after(ovnha_now(), FENCER_AGAIN_MS);
+        pause_fencer(fencer);
     }
 }
 
-bool ovnha_peers_awaits_fencer(const struct resident *r)
+bool ovnha_peers_awaits_evidence(const struct resident *r)
 {
-    const struct resident_fencer *fencer = &r->peers->fencer;
-
-    if (!ovnha_task_is_pending(&fencer->task) || !fencer->is_first_try) {
-        return false;
+    if (ovnha_view(r)->is_slow) {
+        return true;
     }
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         const struct resident_peer *peer = &r->peers->peer[i];
 
-        if (!peer->state.present && ovnha_liveness_wants_fencing(&peer->knowledge)) {
+        if (is_unknown_voter(r, peer) && ovnha_liveness_wants_fencing(&peer->knowledge)) {
             return true;
         }
     }
@@ -260,7 +295,7 @@ void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
                            bool has_exited)
 {
     ovnha_liveness_lost(&peer->knowledge, has_exited);
-    peer->status_due_at = ovnha_now();
+    peer->status_since = ovnha_now();
     judge_all(r);
 }
 
@@ -275,21 +310,23 @@ static void take_status(const struct resident *r, struct resident_peer *peer)
         ovnha_liveness_status_failed(&peer->knowledge);
         return;
     }
-    if (!node.name[0] || !is_view_current(r) || read_at < peer->status_due_at) {
+    if (!node.name[0] || read_at < peer->status_since) {
         return;
     }
-    peer->status_due_at = read_at + 1;
-    ovnha_liveness_status_read(&peer->knowledge, &node.status, may_be_member(r, peer),
+    enum ovnha_tristate is_member = OVNHA_UNKNOWN;
+
+    if (is_view_current(r)) {
+        is_member = may_be_member(r, peer) ? OVNHA_YES : OVNHA_NO;
+    }
+    peer->status_since = read_at + 1;
+    ovnha_liveness_status_read(&peer->knowledge, &node.status, is_member,
                                strcmp(ovnha_sync_record(r)->active, name) == 0);
 }
 
 static bool has_unknown_voter(const struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {
-        const struct resident_peer *peer = &r->peers->peer[i];
-
-        if (ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_UNKNOWN &&
-            matters(r, peer)) {
+        if (is_unknown_voter(r, &r->peers->peer[i])) {
             return true;
         }
     }

@@ -28,17 +28,17 @@ static bool parse_evidence(const char *name, enum ovnha_evidence *evidence)
 /* An invalid entry leaves the node unknown. */
 static void load_node(json_t *json, struct ovnha_node_knowledge *node)
 {
-    const char *evidence, *entry;
+    const char *evidence, *id;
     json_int_t stop, fencing;
 
-    if (json_unpack(json, NODE_LAYOUT, "evidence", &evidence, "entry", &entry,
+    if (json_unpack(json, NODE_LAYOUT, "evidence", &evidence, "recorded-as", &id,
                     "spent-stop", &stop, "spent-fencing", &fencing) != 0) {
         return;
     }
     if (!parse_evidence(evidence, &node->evidence)) {
         return;
     }
-    ovnha_text_copy(node->entry, sizeof node->entry, entry);
+    ovnha_text_copy(node->recorded_as, sizeof node->recorded_as, id);
     node->spent_stop = (uint32_t)stop;
     node->spent_fencing = (uint32_t)fencing;
     ovnha_liveness_daemon_restarted(node);
@@ -70,8 +70,8 @@ static json_t *nodes_to_json(const struct resident *r)
 
         json_object_set_new(nodes, peer->state.node,
                             json_pack(NODE_LAYOUT, "evidence",
-                                      ovnha_evidence_name(node->evidence), "entry",
-                                      node->entry, "spent-stop",
+                                      ovnha_evidence_name(node->evidence), "recorded-as",
+                                      node->recorded_as, "spent-stop",
                                       (json_int_t)node->spent_stop, "spent-fencing",
                                       (json_int_t)node->spent_fencing));
     }

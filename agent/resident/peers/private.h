@@ -56,7 +56,7 @@ struct resident_fencings {
 struct resident_fencer {
     struct ovnha_task task;
     ovnha_msec again_at; /* if an answer is still wanted then; or 0 */
-    bool is_first_try;
+    int pause_ms;
     bool has_failed;
 };
 

@@ -16,7 +16,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/view.h"
 #include "agent/state/record_file.h"
 #include "agent/resident/roles.h"
@@ -47,7 +46,7 @@ static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err
 {
     const struct resident_view *view = ovnha_view(r);
 
-    if (ovnha_view_has_failed(r)) {
+    if (ovnha_view_has_failed(r) || !view->read_at) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
     }
     return view->record_error.text[0]
@@ -57,14 +56,6 @@ static enum ovnha_result check_shared(const struct resident *r, struct ovnha_err
 
 enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_err *err)
 {
-    const struct resident_view *view = ovnha_view(r);
-    /* A view that is older than the membership may lack the maintenance of a lost node. */
-    const bool is_outdated =
-        !view->read_at || view->read_at < ovnha_membership_changed_at(r);
-
-    if (view->is_slow && is_outdated) {
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", view->error.text);
-    }
     const enum ovnha_result result = check_shared(r, err);
 
     if (result == OVNHA_OK) {

@@ -80,11 +80,12 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     char score[16] = "", max[16] = "";
 
     view->maintenance.file_version = p->ops->saved_version(p);
-    enum ovnha_result result = p->ops->get_property(p, OVNHA_CIB_VERSION, view->version,
-                                                    sizeof view->version, err);
+    enum ovnha_result result = p->ops->take_snapshot(p, err);
 
-    if (result == OVNHA_OK || result == OVNHA_ERR_INVALID) {
-        result = p->ops->take_snapshot(p, err);
+    if (result == OVNHA_OK) {
+        result = p->ops->get_property(p, OVNHA_CIB_VERSION, view->version,
+                                      sizeof view->version, err);
+        result = result == OVNHA_ERR_INVALID ? OVNHA_OK : result;
     }
     if (result == OVNHA_OK) {
         result = p->ops->get_property(p, "no-quorum-policy", view->no_quorum_policy,

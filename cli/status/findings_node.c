@@ -8,6 +8,7 @@
 #include "cli/view/judge_readiness.h"
 #include "cli/base/text_codes.h"
 #include "damage.h"
+#include "outage.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -481,6 +482,10 @@ static void judge_sync(const struct ovnha_overview *o,
                                 node->reason_code, node->reason) ||
         (node->reason_code == OVNHA_REASON_AWAITS_NODES &&
          ovnha_by_confirming_loss(f, &o->cluster))) {
+        return;
+    }
+    /* One of two voters cannot admit a third by itself. */
+    if (o->cluster.record.voters.n == 2 && ovnha_by_unknown_node(o, f)) {
         return;
     }
     if (has_failed_active_disk(o)) {

@@ -110,6 +110,44 @@ static bool by_cluster(const struct ovnha_overview *o, const struct ovnha_findin
     return true;
 }
 
+/* A node that may have newer data is awaited even if it is off. */
+static bool confirmation_helps(const struct ovnha_overview *o,
+                               const struct ovnha_overview_node *node)
+{
+    if (!node->in_cluster || node->seen->online || !node->may_run[0]) {
+        return false;
+    }
+    return !ovnha_overview_awaits(o, node->name) ||
+           o->reason_code == OVNHA_REASON_AWAITS_VOTERS;
+}
+
+bool ovnha_by_unknown_node(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const char *name = o->node[i].name;
+
+        if (confirmation_helps(o, &o->node[i])) {
+            ovnha_advise(f,
+                         "if %.128s is running: pcs cluster start %.128s; if not, verify "
+                         "that it is powered off, then: pcs stonith confirm %.128s (it "
+                         "%.100s)",
+                         name, name, name, o->node[i].may_run);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only these outages can last because a node is not known to be off. */
+static bool by_evidence(const struct ovnha_overview *o, const struct ovnha_finding *outage,
+                        struct ovnha_findings *f)
+{
+    const bool may_lack_evidence = outage->kind == OVNHA_FINDING_NOBODY_PROMOTED ||
+                                   outage->kind == OVNHA_FINDING_SYNCHRONOUS_BLOCKED;
+
+    return may_lack_evidence && ovnha_by_unknown_node(o, f);
+}
+
 void ovnha_advise_on_outages(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     for (size_t i = 0; i < f->n && o->cluster_known && o->cluster.quorate; i++) {
@@ -120,7 +158,7 @@ void ovnha_advise_on_outages(const struct ovnha_overview *o, struct ovnha_findin
             ovnha_finding_has(outage, OVNHA_AWAITS_PACEMAKER) &&
             (outage->node[0] || !ovnha_reason_has_remedy(o->reason_code)) &&
             (by_absent_node(o, &found) || by_cluster(o, outage, &found) ||
-             by_barred_node(o, outage, &found))) {
+             by_barred_node(o, outage, &found) || by_evidence(o, outage, &found))) {
             const struct ovnha_finding *step = &found.finding[found.n - 1];
 
             memcpy(outage->advice, step->advice, sizeof step->advice);

@@ -164,6 +164,7 @@ struct ovnha_overview_node {
     char version[OVNHA_OVERVIEW_WORD];
     char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
     char trouble[OVNHA_ERR_SIZE];
+    char may_run[OVNHA_ERR_SIZE]; /* why a daemon cannot count it as off, or "" */
     char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
     char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
     bool has_checked;               /* its version reports that */

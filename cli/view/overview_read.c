@@ -548,6 +548,14 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
         {
             take_lag(overview, replica);
         }
+        for (i = 0; i < overview->n_nodes; i++) {
+            const json_t *unknown = json_object_get(answer, "unknown-nodes");
+            const char *why = json_string_value(json_object_get(unknown, overview->node[i].name));
+
+            if (why) {
+                COPY(overview->node[i].may_run, why);
+            }
+        }
     }
 }
 

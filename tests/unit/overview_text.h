@@ -173,6 +173,8 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
 
     if (strcmp(word, "offline") == 0) {
         go(node);
+    } else if (strcmp(word, "may-run") == 0) {
+        snprintf(node->may_run, sizeof node->may_run, "may be running");
     } else if (strcmp(word, "unclean") == 0) {
         go(node);
         seen(node)->unclean = true;

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "cli/status/fold.h"
+#include "cli/view/judge.h"
 #include "tests/unit/overview_text.h"
 
 #define NO_ACTIVE    "node1 unpromoted; node1 follows; "
@@ -233,6 +234,11 @@ static const struct {
     {"node1 maintenance; node1 offline; holder-untracked",
      IF_RUNNING "pcs node unmaintenance node1"},
     {"node1 offline; holder-untracked", "start the cluster on node1"},
+    {"node1 offline; node1 may-run; holder-untracked", "pcs stonith confirm node1 (it may"},
+    {"synchronous; node1 holds-writes; node2 offline; node2 may-run",
+     "pcs stonith confirm node2"},
+    {"awaits node1; node1 offline; node1 may-run; node2 no-score; node3 no-score",
+     "pcs cluster start node1; " OVNHA_IF_UNREACHABLE},
     {MAINTENANCE "node1 lost", "let Pacemaker fence it: " END_MAINTENANCE},
     {MAINTENANCE NO_ACTIVE, "restore the service: " END_MAINTENANCE},
     {MAINTENANCE NO_ACTIVE SPLIT, "ovnha accept-loss"},

@@ -249,7 +249,13 @@ model_tests = \
 	tests/model/test_holder \
 	tests/model/test_lag \
 	tests/model/test_model
+tests_model_test_holder_SOURCES = \
+	tests/model/absence.c \
+	tests/model/absence.h \
+	tests/model/test_holder.c
 tests_model_test_model_SOURCES = \
+	tests/model/absence.c \
+	tests/model/absence.h \
 	tests/model/events.h \
 	tests/model/explore.c \
 	tests/model/explore.h \

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "absence.h"
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/role_decision.h"
@@ -454,8 +455,7 @@ static void expand_partner(const struct duty_query *query, unsigned h,
     name_id(partner->id, h, query->id[h]);
     partner->present = has(query->present, h);
     partner->blank = partner->present && !query->file[h];
-    partner->off = has(query->off, h);
-    partner->went = has(query->went, h);
+    partner->evidence = absence_evidence(query->absence[h], query->has_fencing);
     partner->leaves = has(query->leaves, h);
     partner->removed = has(query->removed, h);
     partner->has_failed_disk = has(query->failed_disk, h);

@@ -75,7 +75,8 @@ struct duty_query {
     uint16_t failed_disk; /* wider than a set, so that the structure has no padding */
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self;
-    uint8_t present, off, went, leaves, removed, within_lag;
+    uint8_t present, leaves, removed, within_lag;
+    uint8_t has_fencing, absence[HOSTS_MAX]; /* enum absence */
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];
     uint8_t synchronous, strict, unbroken, covered, stalled;
     uint8_t released; /* the input of protocol_released() */

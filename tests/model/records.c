@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "absence.h"
+
 static bool is_newer(record_id a, record_id b)
 {
     return a && a != b && (!b || protocol_compare(a, b) > 0);
@@ -146,22 +148,28 @@ bool on_receive(const struct config *config, struct world *world, struct step st
  * Duties.
  */
 
-/* Without fencing, an unreachable host counts as off, but not as cleanly gone. */
+static enum absence find_absence(const struct config *config, const struct world *world,
+                                 unsigned a, unsigned h)
+{
+    if (has(world->host[a].leavers, h)) {
+        return ABSENCE_STOP_REPORTED;
+    }
+    if (connected(world, a, h)) {
+        return ABSENCE_DAEMON_EXITED;
+    }
+    const bool is_fenced = config->options & FENCING && !has(world->host[a].unclean, h);
+
+    return is_fenced ? ABSENCE_FENCED : ABSENCE_UNREACHABLE;
+}
+
 static void describe_absent(const struct config *config, const struct world *world,
                             unsigned h, struct duty_query *query)
 {
     const struct host *self = &world->host[query->self];
     const struct small_record *record = protocol_record(self->file);
-    const bool unreachable = !connected(world, query->self, h);
-    const bool fencing = config->options & FENCING;
 
     query->id[h] = has(record->voters, h) ? record->voter_id[h] : record->before_id[h];
-    if (has(self->leavers, h) || (unreachable && fencing && !has(self->unclean, h))) {
-        query->went |= bit(h);
-        query->off |= bit(h);
-    } else if (unreachable && (!fencing || config->mutation == ABSENT_IS_OFF)) {
-        query->off |= bit(h);
-    }
+    query->absence[h] = (uint8_t)find_absence(config, world, query->self, h);
 }
 
 /* The file of an absent host counts too: its last message may have arrived. */
@@ -174,6 +182,7 @@ static struct duty_query describe_peers(const struct config *config,
         .removed = world->removed,
         .present = present(config, world, a),
         .leaves = world->host[a].leavers,
+        .has_fencing = config->options & FENCING && config->mutation != ABSENT_IS_OFF,
     };
 
     for (unsigned h = 0; h < config->n; h++) {

@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "absence.h"
 #include "libovnha/protocol/role_decision.h"
 
 /* A state is a set of these. */
@@ -105,8 +106,22 @@ struct result {
     uint8_t response;
 };
 
+static enum absence find_absence(state s)
+{
+    if (s & A_DOWN) {
+        return s & A_LOST ? ABSENCE_FENCED : ABSENCE_STOP_REPORTED;
+    }
+    if (s & A_OUTSIDE) {
+        return ABSENCE_CLUSTER_STOPPED;
+    }
+    return s & A_LOST ? ABSENCE_UNREACHABLE : ABSENCE_NONE;
+}
+
 static struct ovnha_holder_facts holder(state s)
 {
+    const enum ovnha_evidence evidence =
+        absence_evidence(find_absence(s), variant == WHOLE_WITH_FENCING);
+
     return (struct ovnha_holder_facts){
         .is_configured = true,
         .is_member = !(s & (A_LOST | A_OUTSIDE)),
@@ -116,7 +131,7 @@ static struct ovnha_holder_facts holder(state s)
         .answers = s & SILENT || variant == NO_PROBE ? OVNHA_NO
                    : s & ANSWERED                    ? OVNHA_YES
                                                      : OVNHA_UNKNOWN,
-        .is_unfenced = is_unfenced(s) && variant != NO_UNFENCED,
+        .is_off = ovnha_evidence_liveness(evidence) == OVNHA_LIVENESS_OFF,
         .is_unmanaged = !a_is_managed(s),
         .in_maintenance =
             s & MAINTENANCE && !(s & UNMANAGED) && variant != NO_MAINTENANCE};

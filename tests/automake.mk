@@ -300,6 +300,8 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/answer_stories.c \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
+	tests/simulation/bookkeeping.c \
+	tests/simulation/bookkeeping.h \
 	tests/simulation/client_stories.c \
 	tests/simulation/client_stories.h \
 	tests/simulation/clients.c \

@@ -5,6 +5,7 @@
 
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers/private.h"
+#include "bookkeeping.h"
 
 static struct host *active, *others[2];
 static bool may_fail, may_lose; /* an operation, and a write, because of a fault */
@@ -93,6 +94,7 @@ static void refresh(struct host *host)
 static void leave_cluster(struct host *host)
 {
     await_operation(host);
+    record_shutdown(host);
     host->is_outside = true;
     host->has_left_running =
         host->managed.role != ROLE_STOPPED || host->managed.is_unknown;
@@ -487,8 +489,8 @@ static void replace_other_daemons(struct host *host)
     kill_helper(others[0]);
     kill_helper(others[1]);
     here = host;
-    ovnha_resident_lose(host->helper, others[0]->id);
-    ovnha_resident_lose(host->helper, others[1]->id);
+    ovnha_resident_lose(host->helper, others[0]->id, true);
+    ovnha_resident_lose(host->helper, others[1]->id, true);
 }
 
 /* A reload replaces the daemons of the voters, before or during the promote. */

@@ -19,7 +19,8 @@
  * daemon's environment at link time (tests/README.md): hosts.c has the clock, the event
  * loop, power and network; servers.c OVN's databases and replication; gates.c the gates
  * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations;
- * clients.h the path of the clients.  Files are real, in one directory for each host. */
+ * bookkeeping.h Pacemaker's records of the nodes; clients.h the path of the clients.
+ * Files are real, in one directory for each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -44,6 +45,11 @@ struct polled {
 
 enum resource_role { ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED };
 
+struct operation_result {
+    uint32_t id; /* 0: none */
+    bool shows_stopped;
+};
+
 /* As Pacemaker sees a host. */
 struct managed {
     enum resource_role role;
@@ -58,6 +64,7 @@ struct managed {
     unsigned role_changes; /* promotions and demotions that were called for */
     char notify_of[OVNHA_NODE_SIZE]; /* who was promoted, and is to be told */
     ovnha_msec monitor_at, start_at;
+    struct operation_result last_result; /* recurring monitors do not count */
 };
 
 /* What it says is in the host's world. */
@@ -89,8 +96,11 @@ struct modelled_gate {
 };
 
 struct modelled_view {
-    int delay_ms; /* of each result */
-    bool fails;   /* each read does */
+    int delay_ms;    /* of each read's result */
+    int swap_ms;     /* until a swap takes effect */
+    bool fails;      /* each read does */
+    bool is_stopped; /* the present child is, as by SIGSTOP */
+    bool owes_swap;  /* a slow swap has been sent, and has not taken effect yet */
     unsigned n_reads;
     uintptr_t n_requests; /* a delivery for an earlier number is void */
     ovnha_msec due;
@@ -258,7 +268,7 @@ void load_file(struct host *host, size_t i);
 /* attribute_stories.c */
 void store_attribute(const struct host *host, const char *name, const char *value);
 
-/* view.c: delays or fails the reads of the CIB, or ends that. */
+/* view.c: delays or fails the requests to the CIB, or ends that. */
 void disturb_view(struct host *host);
 void restore_view(struct host *host);
 
@@ -271,6 +281,8 @@ void set_back_cib(struct host *host);
 /* The same with the configuration of another cluster. */
 void push_foreign_cib(struct host *host, const struct ovnha_repl_state *record);
 bool is_quorate(const struct host *host);
+/* Checks what must hold when `here` sends a swap. */
+void assert_may_swap(const struct ovnha_repl_state *fresh);
 
 /* pacemaker.c.  A move is voluntary if the active node's servers run, and only its score
  * has it demoted. */

@@ -15,6 +15,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/operation/operation.h"
+#include "bookkeeping.h"
 
 #define LOOK_MS    50
 #define PROGRAM_MS 10 /* for the OCF program to begin */
@@ -76,12 +77,32 @@ static void learn_role(struct managed *managed, enum ovnha_ocf code)
                                                       : ROLE_STOPPED;
 }
 
+/* The history keeps the last operation that is no notification or recurring monitor. */
+static bool is_kept_in_history(const struct managed *managed)
+{
+    if (strcmp(managed->calling, "monitor") == 0) {
+        return managed->is_unknown;
+    }
+    return strcmp(managed->calling, "notify") != 0;
+}
+
+static bool shows_stopped(const char *action, enum ovnha_ocf code)
+{
+    if (strcmp(action, "stop") == 0) {
+        return code == OVNHA_OCF_SUCCESS;
+    }
+    return strcmp(action, "monitor") == 0 && code == OVNHA_OCF_NOT_RUNNING;
+}
+
 static void take_result(struct host *host, enum ovnha_ocf code)
 {
     struct managed *managed = &host->managed;
     const char *action = managed->calling;
     const bool worked = code == OVNHA_OCF_SUCCESS;
 
+    if (is_kept_in_history(managed)) {
+        record_result(host, shows_stopped(action, code));
+    }
     managed->calling = NULL;
     managed->monitor_at = ovnha_now() + MONITOR_MS;
     if (managed->is_unknown) {
@@ -265,6 +286,9 @@ static void call(struct host *host, const char *action)
     host->managed.called_at = ovnha_now();
     host->managed.role_changes +=
         strcmp(action, "promote") == 0 || strcmp(action, "demote") == 0;
+    if (is_kept_in_history(&host->managed)) {
+        record_result(host, false); /* as pending */
+    }
     later(NULL, PROGRAM_MS, run_program, host);
 }
 
@@ -279,6 +303,7 @@ void retry_call(struct host *host)
 void forget_host(struct host *host)
 {
     memset(&host->managed, 0, sizeof host->managed);
+    drop_bookkeeping(host);
 }
 
 void put_off_monitors(void)
@@ -324,6 +349,9 @@ static void manage_host(struct host *host)
     if (managed->is_unknown) {
         call(host, "monitor");
         return;
+    }
+    if (managed->role == ROLE_STOPPED && !managed->last_result.id) {
+        record_result(host, true); /* the probe after a boot, which is not run here */
     }
     if (host->is_in_maintenance || managed->is_left_alone) {
         return;
@@ -384,8 +412,10 @@ static void fence(void *aux)
         }
     }
     if (is_unclean(host)) {
+        host->awaits_fencing = true;
         power_off(host);
         host->awaits_fencing = host->has_left_running = host->is_outside = false;
+        record_fencing(host);
     }
 }
 
@@ -460,8 +490,9 @@ const struct host *forecast_promotion(const struct host *active,
 
 static void look(void *aux)
 {
+    update_bookkeeping();
     for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].is_on && !hosts[i].is_outside && !hosts[i].managed.calling) {
+        if (runs_pacemaker(&hosts[i]) && !hosts[i].managed.calling) {
             manage_host(&hosts[i]);
         }
     }

@@ -18,6 +18,7 @@
 #include "agent/loop/child.h"
 #include "agent/state/record_file.h"
 #include "tests/lib/resident_state.h"
+#include "bookkeeping.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */
 static void assert_is_on_disk(const struct ovnha_repl_state *full)
@@ -58,6 +59,13 @@ struct message {
  * The group.
  */
 
+/* Corosync reports the end of a daemon, and its own clean stop, to the hosts that it
+ * reaches. */
+static bool has_exited(const struct host *host)
+{
+    return is_reached(here, host) || (host->is_on && host->is_outside);
+}
+
 static void tell_group(void *aux)
 {
     struct simulated_group *group = here->group;
@@ -71,7 +79,7 @@ static void tell_group(void *aux)
         group->member[i] = is_member;
         has_joined = has_joined || (is_member && !was_member);
         if (was_member && !is_member) {
-            group->callbacks->left(hosts[i].id, group->aux);
+            group->callbacks->left(hosts[i].id, has_exited(&hosts[i]), group->aux);
         }
     }
     if (has_joined) {
@@ -310,6 +318,11 @@ static void assert_may_replace(const struct ovnha_repl_state *fresh)
         ovnha_repl_compare(fresh, &here->shared) <= 0) {
         fail_msg("%s replaces a newer record in the CIB", here->name);
     }
+}
+
+void assert_may_swap(const struct ovnha_repl_state *fresh)
+{
+    assert_is_on_disk(fresh);
     if (!is_quorate(here) && ovnha_now() > regrouped_at + MESSAGE_MS) {
         fail_msg("%s makes a record without quorum", here->name);
     }
@@ -362,7 +375,9 @@ static enum ovnha_result swap_record(const struct ovnha_provider *p,
     if (here->is_mute || !is_as_known) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT, "the CIB has another record");
     }
-    assert_is_on_disk(fresh);
+    if (!here->view.owes_swap) {
+        assert_may_swap(fresh); /* a slow one was checked when it was sent */
+    }
     assert_may_replace(fresh);
     const bool is_lost = is_unanswered();
 
@@ -424,24 +439,20 @@ static const struct host *find_host(const char *node)
     return NULL;
 }
 
-/* The CIB says nothing about a name that no node has any longer. */
 static enum ovnha_result get_node(const struct ovnha_provider *p, const char *node,
-                                  struct ovnha_node_state *state, struct ovnha_err *err)
+                                  struct ovnha_node_status *status, struct ovnha_err *err)
 {
-    const struct host *host = find_host(node);
-    const bool is_seen = host && is_reached(here, host);
-
     (void)p;
     (void)err;
-    state->went = is_seen ? host->managed.role == ROLE_STOPPED &&
-                                !host->managed.is_unknown && !host->managed.calling
-                          : host && (host->is_outside || (!host->is_on && has_fencing &&
-                                                          !host->awaits_fencing));
-    state->is_off = state->went || (!has_fencing && !is_seen);
-    state->is_unfenced = host && has_fencing &&
-                         (host->awaits_fencing || host->managed.role != ROLE_STOPPED ||
-                          host->has_left_running);
+    *status = read_node_status(find_host(node));
     return OVNHA_OK;
+}
+
+static json_t *get_fencings(const struct ovnha_provider *p, struct ovnha_err *err)
+{
+    (void)p;
+    (void)err;
+    return read_fencing_history();
 }
 
 /* Only a child does, and none is started here. */
@@ -527,6 +538,7 @@ void regroup(void)
         share(&hosts[i]);
         hosts[i].has_met_all |= list_members(&hosts[i], members) == n_hosts;
     }
+    update_bookkeeping();
     regroup_helpers();
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].helper) {
@@ -600,10 +612,10 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
     const bool is_score = strcmp(name, "ovnha-publish") == 0;
-    const bool is_watched = is_score || strcmp(name, "ovnha-readiness") == 0 ||
-                            strcmp(name, "ovnha-schemas") == 0 ||
-                            strcmp(name, "ovnha-holder") == 0 ||
-                            strcmp(name, "ovnha-forecast") == 0;
+    const bool is_watched =
+        is_score || strcmp(name, "ovnha-readiness") == 0 ||
+        strcmp(name, "ovnha-schemas") == 0 || strcmp(name, "ovnha-holder") == 0 ||
+        strcmp(name, "ovnha-fencings") == 0 || strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here)) {
@@ -722,6 +734,7 @@ const struct ovnha_provider_class simulated_provider = {
     .is_managed = is_managed,
     .get_bans = get_bans,
     .get_node = get_node,
+    .get_fencings = get_fencings,
     .saved_version = saved_version,
     .saved_is_unmanaged = saved_is_unmanaged,
     .get_placement = get_placement,

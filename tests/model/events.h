@@ -9,8 +9,14 @@
 /* Applies a step, or returns false if it is impossible; `world` is then undefined. */
 typedef bool event_fn(const struct config *config, struct world *world, struct step step);
 
-/* The `c` of a step that writes a record: what happens between the file and the CIB. */
-enum interruption { UNINTERRUPTED, LOSES_POWER, PROCESS_DIES };
+/* The `c` of a step that writes a record: what happens between the file and the CIB.
+ * After a timeout, the host continues as if the CIB had accepted the record. */
+enum interruption { UNINTERRUPTED, LOSES_POWER, PROCESS_DIES, CIB_TIMES_OUT };
+
+static inline bool is_interrupted(struct step step)
+{
+    return step.c == LOSES_POWER || step.c == PROCESS_DIES;
+}
 
 static inline uint8_t bit(unsigned host)
 {
@@ -68,7 +74,7 @@ uint8_t unused_generation(const struct config *config, const struct world *world
 void update_protection(const struct config *config, struct world *world);
 
 /* records.c: how records are made and spread. */
-event_fn on_duty, on_receive, on_rewrite;
+event_fn on_duty, on_receive, on_rewrite, on_late_swap;
 struct duty next_duty(const struct config *config, const struct world *world,
                       struct step step);
 bool is_committed(const struct config *config, const struct world *world, unsigned a);

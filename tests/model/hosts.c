@@ -75,6 +75,7 @@ void power_off(const struct config *config, struct world *world, unsigned h)
     end_daemon(host);
     host->daemon = RUNNING;
     host->on = host->met_all = host->unbroken = host->unclean = 0;
+    host->late = host->late_seen = 0;
     host->memory = host->disk;
     host->excused = config->options & SYNCHRONOUS && world->written;
     if (config->mutation == NO_FILE) {

@@ -221,7 +221,7 @@ static bool is_undisturbed(const struct config *config, const struct world *befo
             return false;
         }
     }
-    return step.c == UNINTERRUPTED && !before->host[step.a].old &&
+    return !is_interrupted(step) && !before->host[step.a].old &&
            protocol_record(before->host[step.a].file)->voters ==
                protocol_record(after->host[step.a].file)->voters;
 }

@@ -200,8 +200,7 @@ static bool is_blocked(const struct config *config, const struct world *world, u
     return world->host[a].unclean;
 }
 
-/* c: the present hosts whose reports are delayed. */
-bool on_begin(const struct config *config, struct world *world, struct step step)
+static bool begin(const struct config *config, struct world *world, struct step step)
 {
     struct host *host = &world->host[step.a];
 
@@ -226,6 +225,23 @@ bool on_begin(const struct config *config, struct world *world, struct step step
     return true;
 }
 
+/* b: 1 if the CIB is too slow to be read, so that the host knows only its own record
+ * there. c: the present hosts whose reports are delayed. */
+bool on_begin(const struct config *config, struct world *world, struct step step)
+{
+    record_id *cib = &world->cib[side(world, step.a)];
+    const record_id shared = *cib;
+
+    if (!step.b) {
+        return begin(config, world, step);
+    }
+    *cib = world->host[step.a].file;
+    const bool is_possible = *cib != shared && begin(config, world, step);
+
+    *cib = shared;
+    return is_possible;
+}
+
 static bool advance(struct world *world, struct step step, enum role role)
 {
     struct host *host = &world->host[step.a];
@@ -234,7 +250,7 @@ static bool advance(struct world *world, struct step step, enum role role)
     host->base = host->file;
     host->seen = 0;
     host->counter = 0;
-    if (step.c != UNINTERRUPTED) {
+    if (is_interrupted(step)) {
         make_backup(host);
     }
     return true;

@@ -71,8 +71,18 @@ bool publish(const struct config *config, struct world *world, struct step step,
     } else if (config->mutation == NO_OLD_VOTERS) {
         record = without_old_voters(record);
     }
-    if (!quorate(config, world, step.a) || !accepts(config, host, record, true) ||
-        !can_read(host, *cib) ||
+    if (!quorate(config, world, step.a) || !accepts(config, host, record, true)) {
+        return false;
+    }
+    if (step.c == CIB_TIMES_OUT) {
+        host->file = record;
+        if (share) {
+            host->late = record;
+            host->late_seen = *cib;
+        }
+        return !host->old;
+    }
+    if (!can_read(host, *cib) ||
         (*cib != expected && !was_set_back(config, world, step.a, expected) &&
          !(config->options & UNORDERED_CIB))) {
         return false;
@@ -86,6 +96,24 @@ bool publish(const struct config *config, struct world *world, struct step step,
     if (step.c == LOSES_POWER) {
         power_off(config, world, step.a);
     }
+    return true;
+}
+
+/* The swap succeeds if the CIB has not changed since the timeout, even if the host did
+ * not know that record.  The daemon that sent it may have ended. */
+bool on_late_swap(const struct config *config, struct world *world, struct step step)
+{
+    struct host *host = &world->host[step.a];
+    record_id *cib = &world->cib[side(world, step.a)];
+
+    (void)config;
+    if (!host->late) {
+        return false;
+    }
+    if (*cib == host->late_seen) {
+        *cib = host->late;
+    }
+    host->late = host->late_seen = 0;
     return true;
 }
 
@@ -113,7 +141,8 @@ static void receive(const struct config *config, struct host *host, record_id re
     }
 }
 
-/* Every daemon sends its record to all others, even that of an interrupted promotion. */
+/* Every daemon sends its record to all others, even that of an interrupted promotion.
+ * b: 1 if the CIB is too slow to be read. */
 bool on_receive(const struct config *config, struct world *world, struct step step)
 {
     const unsigned a = step.a, peers = present(config, world, a);
@@ -125,9 +154,10 @@ bool on_receive(const struct config *config, struct world *world, struct step st
             receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
         }
     }
-    if (config->mutation == OBEY_FOREIGN ||
-        !protocol_are_unrelated(world->cib[side(world, a)], host->file)) {
-        receive(config, host, world->cib[side(world, a)], false);
+    const record_id shared = step.b ? 0 : world->cib[side(world, a)];
+
+    if (config->mutation == OBEY_FOREIGN || !protocol_are_unrelated(shared, host->file)) {
+        receive(config, host, shared, false);
     }
     const struct small_record *record = protocol_record(host->file);
 

@@ -55,6 +55,8 @@ static struct used find_used(const struct config *config, const struct world *wo
         use_record(&used, host->file);
         use_record(&used, host->base);
         use_record(&used, host->seen);
+        use_record(&used, host->late);
+        use_record(&used, host->late_seen);
         use_database(&used, &host->memory);
         use_database(&used, &host->disk);
         use_tokens(&used, host->session, HOSTS_MAX);

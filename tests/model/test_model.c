@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the replication protocol that the daemon runs; see doc/development/protocol.md.
  *
- * Every row of `explorations` and `synchronous` must satisfy invariants.c.  Every row of
- * `mutations` removes one rule and must violate them, which shows that the model can
- * detect the fault.
+ * Every row of `explorations`, `synchronous` and `slow_cib` must satisfy invariants.c.
+ * Every row of `mutations` removes one rule and must violate them, which shows that the
+ * model can detect the fault.
  *
  *   test_model                        the bounds of ./bootstrap check
  *   test_model sample N EVENTS SEED   print N walks for tests/field/test-model-traces
@@ -25,6 +25,7 @@
 #define WALK_LENGTH     150
 #define WALKS_PER_RESET 100 /* fewer than would exhaust the record numbers */
 #define MUTATION_STATES 1000000
+#define SLOW_SHARE      5
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -211,6 +212,36 @@ static const struct row synchronous[] = {
      B_IS_BACK ", write A, replicate C"},
 };
 
+#define SLOW (SLOW_CIB | STOPS)
+#define RIVAL_ATTEMPTS                                                                   \
+    "write A, sync A, crash A, begin A, begin B, attempt A 3, attempt B 3"
+
+/* The CIB does not order the revisions and attempts, so only the voters do. */
+static const struct row slow_cib[] = {
+    {"slow CIB, 2 hosts", {2, SLOW | TWO_NODE, 0, 0}, SERVING, RIVAL_ATTEMPTS},
+    {"slow CIB, 2 hosts, format 1",
+     {2, SLOW | TWO_NODE, 0, 0},
+     SERVING_OLD_HOST,
+     "write A, sync A, crash B, notice A B, leave A B 3"},
+    {"slow CIB, 2 hosts, synchronous",
+     {2, SLOW | GATED | TWO_NODE, 0, 0},
+     SERVING,
+     "write A, stall A B, leave A B 3"},
+    {"slow CIB, 3 hosts", {3, SLOW | NETWORK, 0, 0}, SERVING, RIVAL_ATTEMPTS},
+    {"slow CIB, 3 hosts, format 1",
+     {3, SLOW | NETWORK, 0, 0},
+     SERVING_OLD_HOST,
+     RIVAL_ATTEMPTS},
+    {"slow CIB, 3 hosts and a witness, a voter is admitted",
+     {3, SLOW | NETWORK | WITNESS | FENCING | DISKS, 0, 0},
+     SERVING_NEW_HOST,
+     C_IS_ADMITTED " 3"},
+    {"slow CIB, 3 hosts, synchronous",
+     {3, SLOW | GATED | NETWORK | LAG, 0, 0},
+     SERVING,
+     "write A, replicate C, stall A B, leave A B 3"},
+};
+
 static const struct row mutations[] = {
     {"the token is not checked",
      {3, 0, 2, NO_TOKEN_CHECK},
@@ -321,6 +352,10 @@ static const struct row mutations[] = {
      {3, PARTITIONS | UNORDERED_CIB, 1, BREAK_PROMISE},
      SERVING,
      B_IS_PROMOTED ", cut B, boot A, begin C, attempt C, receive A, mark C, heal"},
+    {"a promise is broken while the CIB is slow",
+     {3, PARTITIONS | SLOW_CIB, 1, BREAK_PROMISE},
+     SERVING,
+     B_IS_PROMOTED ", cut B, boot A, begin C, attempt C 3, receive A, mark C, heal"},
     {"the new voters alone commit a change of voters",
      {3, WITNESS | FENCING | LOST_CIB | STOPS, 3, NO_OLD_VOTERS},
      SERVING_NEW_HOST,
@@ -414,6 +449,13 @@ static size_t bound(const char *variable, size_t otherwise)
     return number ? number : otherwise;
 }
 
+/* A slow CIB doubles the steps of a state, so its rows get smaller bounds to save time.
+ */
+static size_t share_of(const struct row *row, size_t whole)
+{
+    return row->config.options & SLOW_CIB ? (whole + SLOW_SHARE - 1) / SLOW_SHARE : whole;
+}
+
 static struct world set_scene(const struct row *row)
 {
     struct world world;
@@ -444,15 +486,15 @@ static void report(bool ok, const char *method, const struct row *row,
 static void test_search(const struct row *row)
 {
     const struct world world = set_scene(row);
-    const struct outcome outcome = explore_all(
-        &row->config, &world, UINT32_MAX, bound("OVNHA_MODEL_STATES", STATES_DEFAULT));
+    const size_t states = share_of(row, bound("OVNHA_MODEL_STATES", STATES_DEFAULT));
+    const struct outcome outcome = explore_all(&row->config, &world, UINT32_MAX, states);
 
     report(!outcome.violation, "every ordering", row, &outcome);
 }
 
 static void test_walks(const struct row *row)
 {
-    const size_t walks = bound("OVNHA_MODEL_WALKS", WALKS_DEFAULT);
+    const size_t walks = share_of(row, bound("OVNHA_MODEL_WALKS", WALKS_DEFAULT));
     struct outcome total = {.depth = WALK_LENGTH};
 
     for (size_t done = 0; done < walks && !total.violation; done += WALKS_PER_RESET) {
@@ -532,6 +574,8 @@ int main(int argc, char *argv[])
     run(test_search, explorations, N(explorations));
     run(test_walks, synchronous, N(synchronous));
     run(test_search, synchronous, N(synchronous));
+    run(test_walks, slow_cib, N(slow_cib));
+    run(test_search, slow_cib, N(slow_cib));
     printf("1..%u\n", n_tests);
     return n_failed || !n_tests ? EXIT_FAILURE : EXIT_SUCCESS;
 }

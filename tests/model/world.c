@@ -22,7 +22,17 @@ enum condition {
 };
 
 /* The values of `b` and `c` in a step. */
-enum arguments { PLAIN, PEER, RECORD, LAG_RECORD, BOOT_CIB, HEAL_CIB, DELAYED, JOINERS };
+enum arguments {
+    PLAIN,
+    PEER,
+    RECORD,
+    LAG_RECORD,
+    BOOT_CIB,
+    HEAL_CIB,
+    READ_CIB,
+    DELAYED,
+    JOINERS
+};
 
 static const struct {
     const char *name;
@@ -43,7 +53,7 @@ static const struct {
     [NOTICE] = {"notice", on_notice, IS_ACTIVE, PEER, 0, false,
                 "notices that the session has ended"},
     [DUTY] = {"duty", on_duty, IS_ACTIVE, LAG_RECORD, 0, false, "does its next duty"},
-    [RECEIVE] = {"receive", on_receive, IS_RUNNING | IS_STOPPING, PLAIN, 0, false,
+    [RECEIVE] = {"receive", on_receive, IS_RUNNING | IS_STOPPING, READ_CIB, 0, false,
                  "receives the records of the others"},
     [REWRITE] = {"rewrite", on_rewrite, IS_ACTIVE, PLAIN, 0, false,
                  "replaces the CIB's older record"},
@@ -91,6 +101,8 @@ static const struct {
                       "restarts its gate"},
     [DAEMON_RESTART] = {"new-daemon", on_daemon_restart, IS_ACTIVE, PLAIN, SYNCHRONOUS,
                         true, "restarts its daemon, which adopts the gate"},
+    [LATE_SWAP] = {"late-swap", on_late_swap, IS_ON, PLAIN, SLOW_CIB, false,
+                   "has its swap processed after the timeout"},
 };
 
 /* Scenes and traces name a duty by its kind. */
@@ -116,6 +128,9 @@ static const struct {
 
 static unsigned count_b(const struct config *config, enum arguments arguments)
 {
+    if (arguments == READ_CIB || arguments == DELAYED) {
+        return config->options & SLOW_CIB ? 2 : 1;
+    }
     return arguments == PEER                                  ? config->n
            : arguments == LAG_RECORD && config->options & LAG ? 2
                                                               : 1;
@@ -123,6 +138,12 @@ static unsigned count_b(const struct config *config, enum arguments arguments)
 
 static unsigned count_c(const struct config *config, enum arguments arguments)
 {
+    if (arguments == READ_CIB) {
+        return 1;
+    }
+    if (arguments == RECORD || arguments == LAG_RECORD) {
+        return config->options & SLOW_CIB ? 4 : 3;
+    }
     return arguments == PLAIN || arguments == PEER         ? 1
            : arguments == HEAL_CIB || arguments == JOINERS ? 2
            : arguments == DELAYED                          ? 1U << config->n
@@ -161,8 +182,18 @@ size_t world_steps(const struct config *config, const struct step **steps)
     return n;
 }
 
+static bool times_out(struct step step)
+{
+    const enum arguments arguments = events[step.event].arguments;
+
+    return (arguments == RECORD || arguments == LAG_RECORD) && step.c == CIB_TIMES_OUT;
+}
+
 bool world_step_is_fault(struct step step)
 {
+    if (times_out(step)) {
+        return false;
+    }
     return events[step.event].fault ||
            (step.c && step.event != BEGIN && step.event != HEAL && step.event != AWAIT);
 }
@@ -246,8 +277,8 @@ void world_start(const struct config *config, enum start start, struct world *wo
 }
 
 /*
- * Scenes.  A step is written as its name, its hosts, "~" if replicas stay as lagging, and
- * its `c` unless that is 0.
+ * Scenes.  A step is written as its name, its hosts, "~" if replicas stay as lagging or
+ * the CIB is not read, and its `c` unless that is 0.
  */
 
 #define STEP_TEXT_SIZE 32
@@ -320,6 +351,9 @@ static const char *describe_disturbance(struct step step)
 {
     if (!step.c) {
         return "";
+    }
+    if (times_out(step)) {
+        return " and continues after the CIB has timed out";
     }
     if (step.event == BOOT) {
         return step.c == 1 ? " and brings its old CIB" : " and finds no CIB";

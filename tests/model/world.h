@@ -47,7 +47,8 @@ struct gate {
 struct host {
     record_id file;
     record_id base, seen; /* in a promotion: its record, and the CIB's at the judgement */
-    uint8_t counter;      /* the highest counter at the judgement */
+    record_id late, late_seen; /* a swap that a slow CIB has yet to process */
+    uint8_t counter;           /* the highest counter at the judgement */
     uint8_t on, role, daemon;
     uint8_t id;                 /* voter ID */
     uint8_t old;                /* runs 0.1.0: reports no ID and reads only format 1 */
@@ -150,6 +151,7 @@ enum option {
     FAILED_DISK =
         1U << 13U, /* the last host reports one, even if it still stores records */
     OLD_STATE = 1U << 14U, /* a foreign record in the CIB, and reverted disks */
+    SLOW_CIB = 1U << 15U,  /* a host can continue without an answer from the CIB */
 };
 
 struct config {
@@ -197,6 +199,7 @@ enum event {
     STALL,
     GATE_RESTART,
     DAEMON_RESTART,
+    LATE_SWAP,
     N_EVENTS
 };
 

@@ -248,11 +248,16 @@ tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c 
 model_tests = \
 	tests/model/test_holder \
 	tests/model/test_lag \
+	tests/model/test_liveness \
 	tests/model/test_model
 tests_model_test_holder_SOURCES = \
 	tests/model/absence.c \
 	tests/model/absence.h \
 	tests/model/test_holder.c
+tests_model_test_liveness_SOURCES = \
+	tests/model/observer.c \
+	tests/model/observer.h \
+	tests/model/test_liveness.c
 tests_model_test_model_SOURCES = \
 	tests/model/absence.c \
 	tests/model/absence.h \

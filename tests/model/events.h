@@ -78,6 +78,8 @@ event_fn on_duty, on_receive, on_rewrite, on_late_swap;
 struct duty next_duty(const struct config *config, const struct world *world,
                       struct step step);
 bool is_committed(const struct config *config, const struct world *world, unsigned a);
+bool is_attempt_committed(const struct config *config, const struct world *world,
+                          unsigned a);
 uint8_t find_released(const struct config *config, const struct world *world, unsigned a);
 record_id without_old_voters(record_id id);
 /* Writes the file of `step.a`, and the CIB if `share`.  The CIB must have `expected` or

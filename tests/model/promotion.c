@@ -272,8 +272,8 @@ bool on_mark(const struct config *config, struct world *world, struct step step)
 {
     struct host *host = &world->host[step.a];
 
-    if (host->file != host->base ||
-        (config->mutation != OPEN_UNPROMISED && !is_committed(config, world, step.a))) {
+    if (host->file != host->base || (config->mutation != OPEN_UNPROMISED &&
+                                     !is_attempt_committed(config, world, step.a))) {
         return false;
     }
     host->memory.parent = protocol_record(host->base)->generation;

@@ -233,6 +233,23 @@ bool is_committed(const struct config *config, const struct world *world, unsign
     return protocol_is_committed(&query);
 }
 
+/* The report of a later attempt ends a promotion (ovnha_resident_check_promotion()), so
+ * it is no vote.  Otherwise, one report could commit two attempts with the same counter.
+ * Only a slow CIB makes those likely; the other rows hold even if the report counts. */
+bool is_attempt_committed(const struct config *config, const struct world *world,
+                          unsigned a)
+{
+    static const struct small_record other = {.generation = ID_MAX, .counter = 1};
+    struct duty_query query = describe_peers(config, world, a);
+
+    for (unsigned h = 0; h < config->n && config->options & SLOW_CIB; h++) {
+        if (accepts(config, &world->host[a], query.file[h], false)) {
+            query.file[h] = protocol_intern(&other);
+        }
+    }
+    return protocol_is_committed(&query);
+}
+
 uint8_t find_released(const struct config *config, const struct world *world, unsigned a)
 {
     struct duty_query query = describe_peers(config, world, a);

@@ -5,11 +5,12 @@
 enum ovnha_evidence absence_evidence(enum absence absence, bool has_fencing)
 {
     struct ovnha_node_knowledge node = {0};
+    struct ovnha_node_membership membership = {0};
     struct ovnha_node_status status = {
         .entry = OVNHA_NODE_EXPECTED, .is_started = true, .lacks_fencing = !has_fencing};
 
     ovnha_liveness_heard(&node, false);
-    ovnha_liveness_status_read(&node, &status, true, true);
+    ovnha_liveness_status_read(&node, &status, OVNHA_YES, true);
     switch (absence) {
     case ABSENCE_NONE:
         break;
@@ -23,21 +24,20 @@ enum ovnha_evidence absence_evidence(enum absence absence, bool has_fencing)
     case ABSENCE_CLUSTER_STOPPED:
         ovnha_liveness_lost(&node, true);
         status.entry = OVNHA_NODE_SHUT_DOWN;
-        status.is_absent = true;
+        membership.is_absent = true;
         break;
     case ABSENCE_UNREACHABLE:
         ovnha_liveness_lost(&node, false);
-        status.is_absent = true;
+        membership.is_absent = true;
         break;
     case ABSENCE_FENCED:
         ovnha_liveness_lost(&node, false);
         status.entry = OVNHA_NODE_RESET;
         status.is_started = false;
-        status.is_absent = true;
+        membership.is_absent = true;
         break;
     }
-    const struct ovnha_node_membership membership = {.is_absent = status.is_absent};
-
-    ovnha_liveness_status_read(&node, &status, !status.is_absent, true);
+    ovnha_liveness_status_read(&node, &status,
+                               membership.is_absent ? OVNHA_NO : OVNHA_YES, true);
     return ovnha_liveness_judge(&node, &membership);
 }

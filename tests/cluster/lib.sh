@@ -52,6 +52,8 @@ RESOURCE=ovndb
 NORTHD=yes
 # MIN-MAX, in ms: how long everything takes from the active to a replica, if set before cluster_up.
 REPLICATION_DELAY=
+# How many hosts `sandbox node add` may add later.  REPLICATION_DELAY needs their addresses in advance.
+SPARE_HOSTS=0
 # "no" skips the last check of the process table, for hosts that run an earlier release.
 CHECK_PROCESSES=yes
 
@@ -161,7 +163,7 @@ cluster_up() { # N [OPTIONS OF sandbox up...]
 		on_exit show_on_failure
 	fi
 	if [[ $REPLICATION_DELAY ]]; then
-		delay_replication "$size"
+		delay_replication $((size + SPARE_HOSTS))
 		set -- "$@" --at-boot /opt/delay-at-boot --bind "$scratch/at-boot:/opt/delay-at-boot" \
 			--bind "$BUILDDIR/tests/lib/delay_proxy:/opt/delay_proxy"
 	fi

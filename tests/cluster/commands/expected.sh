@@ -28,7 +28,8 @@ update_pending() { # STEP
 	find_inverse "$1"
 	for undo in "${pending[@]}"; do
 		case $1,$undo in
-		"$undo",* | *,"$inverse" | stop:*,start:* | restart_cluster,start:*) ;;
+		"$undo",* | *,"$inverse" | stop:*,start:* | stop_pacemaker:*,start:* | restart_cluster,start:*) ;;
+		remove_node:*,"boot:${1#*:}" | replace*:*,"boot:${1#*:}") ;;
 		*) [[ $1 == push && $undo != start:* ]] || remaining+=("$undo") ;;
 		esac
 	done
@@ -39,9 +40,10 @@ note_step() { # STEP
 	case ${1%%:*} in
 	standby | ovnha_standby | ban | ban_role) interrupted=yes affected+=${1#*:} ;;
 	node_maintenance) affected+=${1#*:} ;;
-	restart | ovnha_restart | disable | demote_all) interrupted=yes affected=ABC ;;
+	remove_node | replace | replace_renamed) interrupted=yes affected+=${1#*:} ;;
+	restart | ovnha_restart | restart_active_pacemaker | disable | demote_all) interrupted=yes affected=ABC ;;
 	move | switchover | clear | unstandby | enable | *able_address) interrupted=yes ;;
-	stop | start | restart_cluster)
+	stop | stop_pacemaker | start | restart_cluster)
 		is_pending end_maintenance || interrupted=yes
 		((nodes > needed)) || interrupted=yes # strict mode holds writes while its only replica has left the cluster
 		if [[ $1 != *:* ]] || in_maintenance; then affected=ABC; else affected+=${1#*:}; fi
@@ -63,7 +65,7 @@ expected_client() {
 		return
 	elif in_maintenance; then
 		[[ $interrupted ]] || echo outside
-	elif ! is_pending 'unstandby|clear|start' || ((${#unaffected} >= needed)); then
+	elif ! is_pending 'unstandby|clear|start|add_node' || ((${#unaffected} >= needed)); then
 		echo outside
 	fi
 }

@@ -8,6 +8,10 @@
 #   2. Clients are served if Pacemaker may promote a node that has every write and can know that.
 #   3. Otherwise the status is critical, and its first next step restores the service.
 #   4. No operation fails, except on a node whose own process was killed.
+#
+# When clients are served again, a second event may hit the active node: a server crash, or a restart of its daemon or of
+# its Pacemaker.  The same rules apply, and only the crash may lose writes.  A lost row need not be reported if the
+# administrator has discarded a disk that had it.
 
 # shellcheck disable=SC2034,SC2154 # shares variables with round.sh, steps.sh, expected.sh and the test
 
@@ -20,16 +24,31 @@ note_fault() { # STEP: before it runs
 	case ${1%%:*} in
 	power_off | reboot | cut | crash | stop_servers | kill_daemon)
 		fault=${1%%:*} victim=${node[${1#*:}]} victim_letter=${1#*:} fault_began=$(uptime_ms)
-		boots=$(cat "$SANDBOX_STATE"/hosts/node*/init)
+		boots=$(cat "$SANDBOX_STATE"/hosts/node*/init) second_event='' second_crash=''
+		[[ $fault != @(crash|stop_servers|kill_daemon) ]] || note_killed "$victim"
 		;;
+	crash_active) second_event=yes second_crash=$(uptime_ms) ;;
+	kill_active_daemon | restart_active_pacemaker) second_event=yes ;;
 	esac
 }
 
-has_killed_process() { [[ $fault == @(crash|stop_servers|kill_daemon) ]]; }
+has_killed_process() { [[ $killed ]]; }
+
+has_only_allowed_failures() { # [XPATH-PREDICATE]: for the failures that count
+	xml_says "not(//failures/failure[not(contains('$killed ', concat(' ', @node, ' ')))]${1-})" || no_failed_actions
+}
+
+# Such a step would hide a failed operation from end_fault.  An offline node's history ends when it returns anyway.
+check_failures_before() { # STEP
+	local seen
+	[[ $victim && $1 == @(refresh*|cleanup*|restart_active_pacemaker|remove_node:*|replace*|shrink) ]] || return 0
+	seen=$(crm_xml) || return 0
+	has_only_allowed_failures "[@node = //nodes/node[@online='true' and @unclean='false']/@name]"
+}
 
 # --- the service ------------------------------------------------------------------------------
 
-letter_is_free() { # A|B|C: of commands and of the fault
+letter_is_free() { # A|B|C|D: of commands and of the fault
 	[[ $affected$victim_letter != *$1* ]] && ! was_fenced "${node[$1]}" &&
 		admin crm_attribute --name "ovnha-$RESOURCE-record" --query --quiet | grep -E "\"in-sync\":\{[^}]*\"${node[$1]}\":\"[^~^]"
 }
@@ -53,7 +72,7 @@ must_serve_after_fault() {
 			! grep -E " (${node[B]}|${node[C]}) " "$round/acks"
 		return
 	fi
-	for letter in A B $( ((nodes == 2)) || echo C); do
+	for letter in A B $( ((nodes == 2)) || echo C) ${node[D]+D}; do
 		if letter_is_free "$letter"; then n_free=$((n_free + 1)); fi
 	done
 	((n_free >= needed))
@@ -142,6 +161,27 @@ step_recover() {
 	fi
 }
 
+# Clients were served after the fault.  Erasing history does not change that, and neither does a second event, unless
+# a command restricts what Pacemaker may do.
+must_serve_again() {
+	(($(hosts | wc -l) >= needed)) || return
+	if [[ $second_event ]]; then
+		! in_maintenance && ! is_pending 'unstandby|clear|start|enable|enable_address|repair_fencing'
+	else
+		! in_maintenance || [[ ! $interrupted ]]
+	fi
+}
+
+step_recover_again() {
+	eventually has_calmed_down || return
+	if must_serve_again; then
+		echo "expected to be served"
+		is_served outside 8
+	else
+		follow_status
+	fi
+}
+
 # --- the end of the round ---------------------------------------------------------------------
 
 # Adds the rows of each preserved database to $round/reported, and marks it as reviewed.
@@ -169,7 +209,7 @@ end_fault() {
 	admin cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id, 'ovnha-move')]" || true
 	step_settle || return
 	if has_killed_process; then
-		xml_says "not(//failures/failure[@node != '$victim'])" || no_failed_actions || return
+		has_only_allowed_failures || return
 		step_cleanup
 	fi
 	: >>"$round/reported"
@@ -178,20 +218,26 @@ end_fault() {
 
 # A cut lasts until the cluster has dealt with it.
 only_allowed_rows_are_lost() {
-	local from=0 to=0
+	local from=0 to=0 second_from=0 second_to=0
 	active_has_all_rows && return
 	[[ -s $round/lost ]] || return
 	if [[ $fault != reboot && ${#parameters[@]} == 0 ]]; then
 		from=$((fault_began - LOSS_MS)) to=$((fault_began + 1000))
 		[[ $fault != cut ]] || to=$fault_ended
 	fi
-	awk -v from="$from" -v to="$to" 'FILENAME == ARGV[1] { lost[$1]; next }
-		$1 in lost && ($5 / 1e6 < from || $4 / 1e6 > to) { print $1, "at", $6, "is outside the bounds"; exit 1 }' \
+	if [[ $second_crash && ${#parameters[@]} == 0 ]]; then
+		second_from=$((second_crash - LOSS_MS)) second_to=$((second_crash + 1000))
+	fi
+	awk -v from="$from" -v to="$to" -v second_from="$second_from" -v second_to="$second_to" '
+		function outside(begin, end) { return $5 / 1e6 < begin || $4 / 1e6 > end }
+		FILENAME == ARGV[1] { lost[$1]; next }
+		$1 in lost && outside(from, to) && outside(second_from, second_to) {
+			print $1, "at", $6, "is outside the bounds"; exit 1 }' \
 		"$round/lost" "$round/acks"
 }
 
 lost_rows_are_reported() {
-	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxFf "$round/reported"
+	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxF -f "$round/reported" -f "$round/discarded"
 }
 
 check_history_with_fault() {

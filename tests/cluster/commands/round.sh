@@ -10,6 +10,8 @@
 . "$HERE/synchronous.sh"
 # shellcheck source=tests/cluster/commands/steps.sh
 . "$HERE/commands/steps.sh"
+# shellcheck source=tests/cluster/commands/nodes.sh
+. "$HERE/commands/nodes.sh"
 
 NORTHD=no
 # Longer than the interval between two rows, so that a promotion without a handover loses some.
@@ -42,11 +44,11 @@ check() { # [TAG] DESCRIPTION COMMAND...
 # --- clients ----------------------------------------------------------------------------------
 
 # The client "outside" uses the virtual IP.  Each node has a client of its own name, which uses the socket that
-# ovn-nbctl uses there, so its acknowledgements come from that node.
+# ovn-nbctl uses there, so its acknowledgements come from that node.  One more client waits for the next new node.
 start_clients() {
 	local host holder
 	local -a endpoints=("outside=$VIP")
-	for host in $(hosts); do endpoints+=("$host=$SANDBOX_STATE/hosts/$host/init"); done
+	for host in $(hosts) $spare; do endpoints+=("$host=$SANDBOX_STATE/hosts/$host/init"); done
 	find_holder "$SANDBOX_STATE/client/init" || return
 	OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
 		"$CLIENTS" write "$title" "${endpoints[@]}" </dev/null >>"$round/acks" &
@@ -133,14 +135,15 @@ prepare_round() { # INTERVALS
 	node=([A]=$(the_promoted))
 	mapfile -t replicas < <(other_hosts "${node[A]}")
 	node+=([B]=${replicas[0]} [C]=${replicas[-1]})
+	spare=$(unused_name)
 	for host in $(hosts); do role_nodes[$host]=$(role_node "$host") || return; done
 	admin cibadmin --query --scope configuration >"$round/configuration.xml" || return
 	delete_rows && start_clients && is_served outside && is_served "${node[A]}" 1
 }
 
 begin_round() { # INTERVALS: of the promoted and the unpromoted monitor, such as 10,30
-	round=$scratch/round failed_before=$tap_failed victim=
-	rm -rf "$round" && mkdir "$round" && : >"$round/acks"
+	round=$scratch/round failed_before=$tap_failed victim='' killed=''
+	rm -rf "$round" && mkdir "$round" && : >"$round/acks" && : >"$round/discarded"
 	check "the cluster is healthy, and clients write" prepare_round "$1"
 }
 

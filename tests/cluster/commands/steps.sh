@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # steps.sh - the commands of an administrator.  The step NAME:ARGUMENT calls step_NAME.  In an argument, A is the
-# node that is active when the round begins, and B and C are the replicas.
+# node that is active when the round begins, and B and C are the replicas.  nodes.sh has the steps that change the
+# node list.
 #
 # The steps run what pcs would run, because pcs needs a second of CPU time for each command.
 
@@ -13,13 +14,15 @@ declare -rA INVERSES=([standby]=unstandby [ovnha_standby]=unstandby [ban]=clear 
 	[stop]=start [unmanage]=manage [unmanage_address]=manage_address [node_maintenance]=end_node_maintenance
 	[resource_maintenance]=end_resource_maintenance [maintenance]=end_maintenance [disable]=enable
 	[demote_all]=enable [disable_address]=enable_address [disable_monitor]=enable_monitor [set]=unset
-	[power_off]=boot [fence_off]=fence_reboot [break_fencing]=repair_fencing)
+	[power_off]=boot [fence_off]=fence_reboot [break_fencing]=repair_fencing [stop_pacemaker]=start
+	[remove_node]=add_node [grow]=shrink)
 # Seconds for a command that waits for the cluster.  Another command may keep it from ever finishing.
 readonly COMMAND_TIMEOUT=30
 
-stopped= # the node on which the cluster is stopped
+stopped= # the node on which Pacemaker is stopped, with or without Corosync
 waiting= # the process ID of the command that waits for the cluster
 victim=  # the node that has had a fault
+killed=  # the nodes on which a process was killed
 
 find_inverse() { # STEP: sets inverse, which is empty if there is nothing to undo
 	local name=${1%%:*} step=${1%%=*}
@@ -102,12 +105,18 @@ step_ovnha_standby() { run_ovnha standby "$1"; }
 step_unstandby() { await_command && remove crm_attribute --node "$1" --name standby --delete; }
 
 # Only one node is stopped at a time, so that the others keep the quorum.
-step_stop() {
+prepare_stop() { # HOST
 	await_command || return
 	[[ ! $stopped ]] || step_start "$stopped" || return
 	wait_for "$LIMIT" all_are_online || return
 	stopped=$1
-	in_background sandbox stop-cluster "$1"
+}
+
+step_stop() { prepare_stop "$1" && in_background sandbox stop-cluster "$1"; }
+
+# Corosync keeps running.
+step_stop_pacemaker() {
+	prepare_stop "$1" && on "$1" kill "$(on "$1" pgrep -ox pacemakerd)" && eventually has_no_process "$1" pacemakerd
 }
 
 step_start() {
@@ -174,11 +183,25 @@ step_restart() { # [NODE]
 	in_background attempt crm_resource --restart --resource "$CLONE" ${1:+--node "$1"} --timeout "${COMMAND_TIMEOUT}s"
 }
 
+# --- Pacemaker's history ----------------------------------------------------------------------
+
 # The command waits a minute for the reply of a node that is stopping.
-erase_history() { attempt timeout 10 crm_resource "$@"; }
-step_refresh() { erase_history --refresh --resource "$CLONE" ${1:+--node "$1"}; }
-step_refresh_all() { erase_history --refresh; }
-step_cleanup() { erase_history --cleanup; }
+erase_history() { # NODE|'' OPTION...
+	attempt timeout 10 crm_resource "${@:2}" ${1:+--node "$1"}
+}
+
+# The node is optional.  With --force, a command applies to the primitive instead of its clone or bundle.
+step_refresh() { erase_history "${1-}" --refresh --resource "$CLONE"; }
+step_refresh_all() { erase_history "${1-}" --refresh; }
+step_refresh_forced() { erase_history "${1-}" --refresh --force --resource "$RESOURCE"; }
+step_refresh_all_forced() { erase_history "${1-}" --refresh --force; }
+step_cleanup() { erase_history "${1-}" --cleanup; }
+step_cleanup_resource() { erase_history "${1-}" --cleanup --resource "$CLONE"; }
+step_cleanup_forced() { erase_history "${1-}" --cleanup --force; }
+step_cleanup_resource_forced() { erase_history "${1-}" --cleanup --force --resource "$RESOURCE"; }
+
+# As `pcs stonith history cleanup`.
+step_cleanup_fencing() { attempt timeout 10 stonith_admin --cleanup --history "${1:-*}"; }
 
 # --- the configuration ------------------------------------------------------------------------
 
@@ -200,6 +223,27 @@ step_power_off() { sandbox poweroff "$1"; }
 step_crash() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnnb_db' || true; }
 step_kill_daemon() { on "$1" pkill -KILL -x ovnha-helper || true; }
 step_stop_servers() { on "$1" pkill -x ovsdb-server || true; }
+
+# After a fault, only the servers can tell which node is active: Pacemaker may have forgotten it.
+active_host() {
+	local host
+	for host in $(hosts); do
+		if is_active "$host" >/dev/null 2>&1; then echo "$host" && return; fi
+	done
+	return 1
+}
+
+on_active_host() { # FUNCTION...: calls each with the name of the active host
+	local host function
+	host=$(answer active_host) || { echo "no node is active"; return 1; }
+	echo "the active node is $host"
+	for function; do "$function" "$host" || return; done
+}
+
+note_killed() { killed+=" $1"; }
+step_crash_active() { on_active_host note_killed step_crash; }
+step_kill_active_daemon() { on_active_host note_killed step_kill_daemon; }
+step_restart_active_pacemaker() { on_active_host step_stop_pacemaker step_start; }
 
 # As systemd would: the cluster stops first, then every other process, and then the network.
 step_reboot() {
@@ -263,7 +307,7 @@ step_settle() {
 run_step_of_round() { # STEP
 	local name=${1%%:*} argument=
 	[[ $1 != *:* ]] || argument=${1#*:}
-	[[ $argument != [ABC] ]] || argument=${node[$argument]}
+	[[ $argument != [ABCD] ]] || argument=${node[$argument]}
 	declare -F "step_$name" >/dev/null || { echo "unknown step '$1': see cluster/commands/steps.sh"; return 1; }
 	# Pacemaker would fence a node that has left the cluster with running resources.
 	if [[ $stopped && $name == @(manage*|end_*maintenance|push) && $has_fencing ]]; then

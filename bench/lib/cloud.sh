@@ -219,10 +219,10 @@ keeps_hashes() { # HOST
 }
 
 # A task that ends between two calls is then counted with its parent.  Fails if one ends during the call.
-node_cpu_us() { # HOST
+node_cpu_us() { # HOST PATTERN
 	local use
 	local -a pids
-	mapfile -t pids < <(on "$1" pgrep -f '^[^ ]*ovnha-(helper|feeder|gate)')
+	mapfile -t pids < <(on "$1" pgrep -f "$2")
 	use=$(on "$1" /opt/measure/measure use "${pids[@]}") && echo "${use#* }"
 }
 
@@ -233,17 +233,21 @@ event_cloud_hashes() {
 }
 
 event_cloud_idle() {
-	local host now ppm promoted busiest=0
-	local -A before=() since=()
 	[[ $family == ours ]] || return 0
 	await are_announced
 	event_cloud_hashes
+	sample_idle_nodes '^[^ ]*ovnha-(helper|feeder|gate)'
+}
+
+sample_idle_nodes() { # PATTERN: of the command lines
+	local host now ppm promoted busiest=0
+	local -A before=() since=()
 	promoted=$(answer active)
 	sleep "$CALM_SECONDS"
-	for host in $(hosts); do before[$host]=$(answer node_cpu_us "$host") since[$host]=$("$MEASURE" now); done
+	for host in $(hosts); do before[$host]=$(answer node_cpu_us "$host" "$1") since[$host]=$("$MEASURE" now); done
 	sleep "$IDLE_SECONDS"
 	for host in $(hosts); do
-		now=$(answer node_cpu_us "$host")
+		now=$(answer node_cpu_us "$host" "$1")
 		ppm=$(((now - before[$host]) * 1000 / $(ms_since "${since[$host]}")))
 		say "$host: $ppm millionths of a CPU"
 		if [[ $host == "$promoted" ]]; then sample active_core_ppm "$ppm"; else busiest=$((ppm > busiest ? ppm : busiest)); fi

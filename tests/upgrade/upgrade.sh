@@ -3,9 +3,6 @@
 #
 # upgrade.sh - upgrades a cluster from release $FROM to the present version, host by host, and
 # downgrades it again, while a client writes.  Sourced by the tests beside it.
-#
-# Each host has its own files at $PREFIX, and packages are replaced as dpkg does it: by renaming,
-# under whatever runs from them, without a word to anybody.
 
 # shellcheck disable=SC2317 # questions are called by ok, ok_within and refused
 
@@ -15,49 +12,8 @@
 . "$HERE/synchronous.sh"
 # shellcheck source=tests/cluster/resuming_chassis.sh
 . "$HERE/resuming_chassis.sh"
-
-: "${FROM:?}"
-readonly RELEASED=$SOURCE/_build/released/$FROM
-# Where a host finds the two versions, and keeps what it has installed.
-readonly VERSIONS=/opt/ovnha-versions INSTALLED=/opt/ovnha-installed
-
-# --- packages ---------------------------------------------------------------------------------
-
-# At each boot a host gets its own files; at its first they are those of the released version.
-write_at_boot() { # FILE
-	{
-		printf '#!/bin/bash\nset -e\nprefix=%q versions=%q installed=%q\n' "$PREFIX" "$VERSIONS" "$INSTALLED"
-		cat <<-'SCRIPT'
-			[[ -d $installed ]] || cp -a "$versions/released" "$installed"
-			mount --bind "$installed" "$prefix"
-			mount --bind "$prefix/lib/ocf/resource.d/ovnha" /usr/lib/ocf/resource.d/ovnha
-			mount --bind "$prefix/libexec/ovnha" /usr/libexec/ovnha
-		SCRIPT
-	} >"$1"
-	chmod +x "$1"
-}
-
-# In a host.  All that is new is there, beside the old, before the first file takes its place.
-# shellcheck disable=SC2016 # expanded by the shell in the host
-readonly INSTALL='
-set -e
-new=$1 installed=$2 part=$3
-rm -rf "$installed.new"
-cp -a "$new" "$installed.new"
-cd "$installed.new"
-find . -type d | while read -r directory; do
-	mkdir -p "$installed/$directory"
-	find "$directory" -maxdepth 1 ! -type d -path "./$part*" -exec mv -f -t "$installed/$directory" {} +
-done
-cd "$installed"
-find . ! -type d -path "./$part*" | while read -r file; do
-	[[ -e $new/$file || -L $new/$file ]] || rm "$file"
-done
-rm -rf "$installed.new"'
-
-install_version() { # HOST released|present [DIRECTORY]
-	on "$1" bash -c "$INSTALL" install "$VERSIONS/$2" "$INSTALLED" "${3-}"
-}
+# shellcheck source=tests/upgrade/packages.sh
+. "$HERE/../upgrade/packages.sh"
 
 # --- questions --------------------------------------------------------------------------------
 
@@ -391,14 +347,7 @@ upgrade_with_relays() {
 	stop_writer
 }
 
-need_cluster_software
-"$SOURCE/tests/upgrade/build-released" "$FROM" "$PREFIX" "$RELEASED" >&2 ||
-	bail_out "there is no released version to come from: see above"
-own=$(mktemp -d)
-on_exit rm -rf "$own"
-write_at_boot "$own/at-boot"
-cluster_up 3 --at-boot /opt/at-boot --bind "$own/at-boot:/opt/at-boot" \
-	--bind "$RELEASED/root$PREFIX:$VERSIONS/released" --bind "$PREFIX:$VERSIONS/present"
+with_released_packages cluster_up 3
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
 declare -a parameters=()
 if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS

@@ -59,16 +59,20 @@ replace_node2() { # NEW-NAME
 	prepare_machine "$1"
 	DOCUMENT_EDITS="s/^nodes\$/$1/" follow tutorial password
 	DOCUMENT_EDITS="$TUTORIAL_SANDBOX_FENCING; s/node3/$1/g" follow administration replace-add
+	ok_within "$LIMIT" "$1 replicates" follows "$1" node1
+	[[ $1 == node2 ]] || follow_text node1 administration "crm_node --force --remove node2"
 }
 
 is_fenced() { # HOST
 	xml_says "//nodes/node[@name='$1' and @online='false']/@unclean = 'false'"
 }
 
-voters() { # prints them in alphabetical order
+voters() { # prints them in alphabetical order, including those whose removal is pending
 	local record
 	record=$(on "$(observer)" crm_attribute -t crm_config -n "ovnha-$RESOURCE-record" -G -q) || return
-	python3 -c 'import json, sys; print(*sorted(json.loads(sys.argv[1])["members"]))' "$record"
+	python3 -c 'import json, sys
+record = json.loads(sys.argv[1])
+print(*sorted({*record["members"], *record["members-before"]}))' "$record"
 }
 
 survives_server_crash() {

@@ -90,7 +90,8 @@ static void act_on_reports(void)
 }
 
 /* Each line has the sender's node ID and a message.  The receiver is a replica, unless
- * the first line is ACTIVE.  Returns whether both peers became known. */
+ * the first line is ACTIVE.  Returns whether both peers became known, or sent only
+ * heartbeats. */
 static bool check_messages(const char *bytes, size_t length)
 {
     const bool is_active = strncmp(bytes, ACTIVE, strlen(ACTIVE)) == 0;
@@ -116,10 +117,11 @@ static bool check_messages(const char *bytes, size_t length)
         json_decref(message);
     }
     const size_t n_peers = ovnha_peers_count(r);
+    const bool has_states = memmem(bytes, length, "\"protocol\"", strlen("\"protocol\""));
 
     assert_true(n_peers <= OVNHA_NODES_MAX);
     tear_down(&state);
-    return n_peers == 2;
+    return n_peers == 2 || (!has_states && memmem(bytes, length, "beat", strlen("beat")));
 }
 
 /* The replicas of become_active() report their state and their positions. */

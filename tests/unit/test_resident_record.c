@@ -124,6 +124,7 @@ static int set_up(void **state)
     r->core->context.invocation = &invocation;
     r->core->cluster = (struct ovnha_provider){.ops = &provider, .context = r->context};
     r->viewer->view.is_known = true;
+    r->viewer->view.read_at = 1;
     r->instance->facts.settings.db[0].database = &ovnha_databases[0];
     snprintf(r->core->context.paths.record, OVNHA_PATH_SIZE, "%s/ovndb/record.json",
              base);

@@ -311,6 +311,8 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/client_stories.h \
 	tests/simulation/clients.c \
 	tests/simulation/clients.h \
+	tests/simulation/commands.c \
+	tests/simulation/commands.h \
 	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
 	tests/simulation/faults.c \

@@ -29,7 +29,7 @@ static unsigned counter;
 
 bool runs_pacemaker(const struct host *host)
 {
-    return host->is_on && !host->is_outside;
+    return host->is_on && !host->is_outside && !host->lacks_pacemaker;
 }
 
 static struct node_state *state_of(const struct host *at, const struct host *node)
@@ -135,7 +135,7 @@ static bool is_fenced_at_once(const struct host *at, const struct host *target)
     if (!has_fencing || is_in_maintenance) {
         return false;
     }
-    if (target->is_on || target->awaits_fencing) {
+    if (target->is_on || target->awaits_fencing || target->is_removed) {
         return false;
     }
     return entry == OVNHA_NODE_EXPECTED || entry == OVNHA_NODE_UNSEEN;

@@ -5,7 +5,7 @@
 
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers/private.h"
-#include "bookkeeping.h"
+#include "commands.h"
 
 static struct host *active, *others[2];
 static bool may_fail, may_lose; /* an operation, and a write, because of a fault */
@@ -77,87 +77,6 @@ static void change_parameter(struct host *host)
     }
 }
 
-static void await_operation(const struct host *host)
-{
-    while (host->managed.calling) {
-        pass(1);
-    }
-}
-
-static void refresh(struct host *host)
-{
-    await_operation(host);
-    host->managed.role = ROLE_STOPPED;
-    host->managed.is_unknown = true;
-}
-
-static void leave_cluster(struct host *host)
-{
-    await_operation(host);
-    record_shutdown(host);
-    host->is_outside = true;
-    host->has_left_running =
-        host->managed.role != ROLE_STOPPED || host->managed.is_unknown;
-    forget_host(host);
-    host->world.score = 0;
-    end_corosync(host);
-    pass(100);
-}
-
-/* Pacemaker stops a managed instance first.  The others keep their quorum. */
-static void stop_cluster(struct host *host)
-{
-    for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].is_outside) {
-            return;
-        }
-    }
-    if (!is_in_maintenance && !host->is_in_maintenance) {
-        host->managed.is_standby = true;
-        while (host->managed.role != ROLE_STOPPED || host->managed.is_unknown) {
-            pass(10);
-        }
-    }
-    leave_cluster(host);
-}
-
-static void boot(struct host *host)
-{
-    host->is_outside = host->has_left_running = host->awaits_fencing = false;
-    host->managed.is_unknown = true;
-    power_on(host);
-}
-
-/* The host keeps its place in the configuration. */
-static void lose_host(struct host *host)
-{
-    const struct managed before = host->managed;
-
-    host->awaits_fencing = !host->is_outside;
-    power_off(host);
-    host->managed.is_banned = before.is_banned;
-    host->managed.is_standby = before.is_standby;
-}
-
-static void reboot(struct host *host)
-{
-    stop_cluster(host);
-    clients_rest = true;
-    pass(100);
-    lose_host(host);
-    clients_rest = false;
-    pass(10000);
-    boot(host);
-}
-
-/* Corosync does not notice it, because the host is outside the cluster. */
-static void unplug(struct host *host)
-{
-    host->is_unplugged = true;
-    pass(10000);
-    host->is_unplugged = false;
-}
-
 /* A member is fenced, unless the cut is shorter than that takes. */
 static void cut(struct host *host)
 {
@@ -182,6 +101,7 @@ static void undo_all(void)
         hosts[i].is_outside = hosts[i].is_in_maintenance = false;
         hosts[i].managed.is_standby = hosts[i].managed.is_banned = false;
     }
+    complete_cluster();
     heal();
 }
 
@@ -243,7 +163,7 @@ static void run_any_fault(struct host *host)
         const char *name;
         void (*run)(struct host *host);
     } faults[] = {{"power loss", lose_host},
-                  {"reboot", reboot},
+                  {"reboot", reboot_host},
                   {"cut", cut},
                   {"crash", crash},
                   {"stopped servers", stop_servers}};
@@ -251,10 +171,10 @@ static void run_any_fault(struct host *host)
 
     print_message("#   %s of %s\n", faults[fault].name, host->name);
     may_fail = faults[fault].run == crash || faults[fault].run == stop_servers;
-    may_lose =
-        faults[fault].run != reboot && !(faults[fault].run == cut && host->is_outside);
-    for (size_t i = 0; i < n_hosts && faults[fault].run == reboot; i++) {
-        if (hosts[i].is_outside && &hosts[i] != host) {
+    may_lose = faults[fault].run != reboot_host &&
+               !(faults[fault].run == cut && host->is_outside);
+    for (size_t i = 0; i < n_hosts && faults[fault].run == reboot_host; i++) {
+        if (hosts[i].is_removed || (hosts[i].is_outside && &hosts[i] != host)) {
             return;
         }
     }
@@ -275,7 +195,7 @@ void run_any_commands(unsigned seed, bool has_fault)
         {"move", move_to},
         {"disable", disable},
         {"parameter", change_parameter},
-        {"refresh", refresh},
+        {"refresh", refresh_node},
         {"cluster stop", stop_cluster},
     };
 
@@ -293,6 +213,10 @@ void run_any_commands(unsigned seed, bool has_fault)
 
         print_message("#   %s %s\n", commands[command].name, host->name);
         commands[command].run(host);
+        if (any_of(2)) {
+            pass(any_of(2000));
+            rewrite_any_bookkeeping(&hosts[any_of((int)n_hosts)]);
+        }
         pass(any_of(4) ? any_of(2000) : 15000);
     }
     if (has_fault) {
@@ -301,6 +225,10 @@ void run_any_commands(unsigned seed, bool has_fault)
         }
         run_any_fault(any_of(2) ? active : &hosts[any_of((int)n_hosts)]);
         pass(any_of(2) ? any_of(2000) : 20000);
+        for (int n = any_of(3); n > 0; n--) {
+            rewrite_any_bookkeeping(&hosts[any_of((int)n_hosts)]);
+            pass(any_of(2) ? any_of(2000) : 10000);
+        }
     }
     assert_recovers();
     may_fail = may_lose = false;
@@ -745,7 +673,7 @@ static void earlier_silence_does_not_count_after_the_holder_rejoins(void **state
     heal();
     pass(10000);
     assert_ptr_equal(the_active(), active);
-    refresh(active);
+    refresh_node(active);
     assert_recovers();
 }
 
@@ -754,7 +682,7 @@ static void replica_serves_after_a_reboot_in_maintenance(void **state)
     (void)state;
     active = start_two(others);
     toggle_node_maintenance(active);
-    reboot(active);
+    reboot_host(active);
     pass(3000);
     assert_ptr_equal(the_active(), others[0]);
     assert_recovers();

@@ -30,17 +30,6 @@ MOCK(void, ovnha_machine, char text[OVNHA_MACHINE_SIZE])
     }
 }
 
-static void rename_host(struct host *host, const char *name)
-{
-    char *argv[] = {NULL, NULL, NULL};
-
-    ovnha_text_copy(host->name, sizeof host->name, name);
-    json_object_set_new(host->environment, "OCF_RESKEY_CRM_meta_on_node",
-                        json_string(name));
-    ovnha_invocation_clear(&host->invocation);
-    ovnha_invocation_read(1, argv, agent_variable, host->environment, &host->invocation);
-}
-
 static void copy_disk(const struct host *from, struct host *to)
 {
     char files[96];

@@ -360,7 +360,11 @@ static void clear_memory(struct host *host)
 
 void power_on(struct host *host)
 {
+    if (host->is_removed) {
+        return;
+    }
     host->is_on = true;
+    host->lacks_pacemaker = host->has_left_running = false;
     host->has_met_all = false;
     host->side = 0;
     clear_memory(host);
@@ -394,6 +398,17 @@ void replace_disk(struct host *host)
     clear_copies(host);
     memset(&host->shared, 0, sizeof host->shared);
     host->epoch = 0;
+}
+
+void rename_host(struct host *host, const char *name)
+{
+    char *argv[] = {NULL, NULL, NULL};
+
+    ovnha_text_copy(host->name, sizeof host->name, name);
+    json_object_set_new(host->environment, "OCF_RESKEY_CRM_meta_on_node",
+                        json_string(name));
+    ovnha_invocation_clear(&host->invocation);
+    ovnha_invocation_read(1, argv, agent_variable, host->environment, &host->invocation);
 }
 
 void forget_record(struct host *host)
@@ -535,6 +550,15 @@ static void begin_host(struct host *host, uint32_t id)
         ovnha_log_begin(&host->invocation, write_line);
     }
     clear_copies(host);
+}
+
+struct host *add_host(void)
+{
+    struct host *host = &hosts[n_hosts];
+
+    assert_true(n_hosts < HOSTS_MAX);
+    begin_host(host, (uint32_t)++n_hosts);
+    return host;
 }
 
 void begin_hosts(size_t n, unsigned seed, void (*watch)(void))

@@ -113,9 +113,12 @@ struct host {
     uint32_t id;
     int side; /* of the network, when it is cut */
     bool is_on, has_full_disk, is_in_maintenance, has_maintenance_rule;
-    bool is_outside;              /* its cluster is stopped, but its network works */
-    bool has_left_running;        /* ... and Pacemaker last saw its instance run */
-    bool is_unplugged;            /* ... or its network does not work after all */
+    bool is_outside;       /* its cluster is stopped, but its network works */
+    bool has_left_running; /* ... and Pacemaker last saw its instance run */
+    bool is_unplugged;     /* ... or its network does not work after all */
+    bool lacks_pacemaker;  /* only that is stopped; has_left_running applies */
+    bool is_removed;       /* from the cluster; it cannot be switched on */
+    unsigned n_renames;
     bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     ovnha_msec mounted_at;        /* when a volume replaced its state directory */
@@ -178,6 +181,8 @@ struct host {
     struct ovnha_repl_state before; /* ... there before the last change, and ... */
     uint64_t epoch;                 /* ... how often it was changed */
     bool is_set_back;               /* somebody has put back an older one */
+    uint64_t frozen_version;        /* of the CIB's file, while it lacks Pacemaker */
+    bool is_frozen_unmanaged;       /* according to that file */
 };
 
 extern struct host hosts[HOSTS_MAX];
@@ -193,6 +198,7 @@ extern bool has_lost_link; /* the first of two that each host has; corosync goes
 /* Two or three; all are off, and have never run.  `watch` is called after each event. */
 void begin_hosts(size_t n, unsigned seed, void (*watch)(void));
 void end_hosts(void);
+struct host *add_host(void); /* a third one, which is off */
 
 /* Let this much time pass. */
 void pass(ovnha_msec ms);
@@ -202,7 +208,8 @@ int any_of(int n); /* 0 to n - 1 */
 
 void power_on(struct host *host);
 void power_off(struct host *host);
-void replace_disk(struct host *host); /* of one that is off */
+void replace_disk(struct host *host);                  /* of one that is off */
+void rename_host(struct host *host, const char *name); /* likewise */
 /* Its helper begins anew, without a record, or with one that nobody can read. */
 void forget_record(struct host *host);
 void damage_record(struct host *host);
@@ -281,6 +288,8 @@ void set_back_cib(struct host *host);
 /* The same with the configuration of another cluster. */
 void push_foreign_cib(struct host *host, const struct ovnha_repl_state *record);
 bool is_quorate(const struct host *host);
+/* Pacemaker is about to stop, and will no longer write the CIB's file. */
+void freeze_saved_cib(struct host *host);
 /* Checks what must hold when `here` sends a swap. */
 void assert_may_swap(const struct ovnha_repl_state *fresh);
 

@@ -388,13 +388,13 @@ static void manage_host(struct host *host)
  * with a running instance is fenced when that is managed again. */
 static bool is_unclean(const struct host *host)
 {
-    if (host->is_outside || host->awaits_fencing) {
+    if (host->is_outside || host->lacks_pacemaker || host->awaits_fencing) {
         return host->awaits_fencing ||
                (host->has_left_running && !host->is_in_maintenance && !is_in_maintenance);
     }
     for (size_t i = 0; i < n_hosts; i++) {
-        if (host->is_on && hosts[i].is_on && !hosts[i].is_outside &&
-            is_quorate(&hosts[i]) && !is_reached(&hosts[i], host)) {
+        if (host->is_on && runs_pacemaker(&hosts[i]) && is_quorate(&hosts[i]) &&
+            !is_reached(&hosts[i], host)) {
             return true;
         }
     }
@@ -415,6 +415,7 @@ static void fence(void *aux)
         host->awaits_fencing = true;
         power_off(host);
         host->awaits_fencing = host->has_left_running = host->is_outside = false;
+        host->lacks_pacemaker = false;
         record_fencing(host);
     }
 }
@@ -442,7 +443,7 @@ static void promote_best(void)
         struct host *host = &hosts[i];
 
         /* A promotion does not wait for the probe of an instance that will not start. */
-        if (!host->is_on || !is_quorate(host) || host->is_outside ||
+        if (!runs_pacemaker(host) || !is_quorate(host) ||
             (host->managed.is_unknown &&
              (host->is_in_maintenance || host->managed.is_standby))) {
             continue;

@@ -188,7 +188,8 @@ static void group_try_send(struct ovnha_group *group, json_t *json)
 
 /*
  * Quorum: more than half of three hosts; of two, any that has seen the other since it
- * booted (two_node, and with that wait_for_all).
+ * booted (two_node, and with that wait_for_all).  Two that remain of three need each
+ * other.
  */
 
 static ovnha_msec regrouped_at;
@@ -205,12 +206,22 @@ static uint32_t list_members(const struct host *host, uint32_t members[HOSTS_MAX
     return n;
 }
 
+static size_t count_configured(void)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        n += !hosts[i].is_removed;
+    }
+    return n;
+}
+
 bool is_quorate(const struct host *host)
 {
     uint32_t members[HOSTS_MAX];
 
     return n_hosts == 2 ? host->has_met_all
-                        : 2 * (size_t)list_members(host, members) > n_hosts;
+                        : 2 * (size_t)list_members(host, members) > count_configured();
 }
 
 static void tell_quorum(void *aux)
@@ -277,7 +288,10 @@ static bool ring_lacks_quorum(const struct ovnha_provider *p)
 
 static void share(const struct host *from)
 {
-    for (size_t i = 0; i < n_hosts; i++) {
+    for (size_t i = 0; i < n_hosts && !from->lacks_pacemaker; i++) {
+        if (hosts[i].lacks_pacemaker) {
+            continue;
+        }
         if (is_reached(from, &hosts[i]) && hosts[i].epoch < from->epoch) {
             hosts[i].shared = from->shared;
             hosts[i].before = from->before;
@@ -372,6 +386,9 @@ static enum ovnha_result swap_record(const struct ovnha_provider *p,
                                                     : !ovnha_repl_exists(&here->shared);
 
     (void)p;
+    if (here->lacks_pacemaker) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB");
+    }
     if (here->is_mute || !is_as_known) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT, "the CIB has another record");
     }
@@ -411,7 +428,7 @@ static enum ovnha_result take_snapshot(const struct ovnha_provider *p,
 {
     (void)p;
     here->view.n_reads++;
-    return here->view.fails
+    return here->view.fails || here->lacks_pacemaker
                ? ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the CIB")
                : OVNHA_OK;
 }
@@ -451,7 +468,10 @@ static enum ovnha_result get_node(const struct ovnha_provider *p, const char *no
 static json_t *get_fencings(const struct ovnha_provider *p, struct ovnha_err *err)
 {
     (void)p;
-    (void)err;
+    if (here->lacks_pacemaker) {
+        (void)ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot reach the fencer");
+        return NULL;
+    }
     return read_fencing_history();
 }
 
@@ -489,6 +509,9 @@ static uint64_t saved_version(const struct ovnha_provider *p)
     uint64_t version = here->epoch + 1;
 
     (void)p;
+    if (here->lacks_pacemaker) {
+        return here->frozen_version;
+    }
     for (size_t i = 0; i < n_hosts; i++) {
         version = 2 * version + hosts[i].managed.is_banned;
         version =
@@ -526,7 +549,20 @@ static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
 {
     bool managed;
 
+    if (here->lacks_pacemaker) {
+        return here->is_frozen_unmanaged;
+    }
     return is_managed(p, node, &managed, NULL) == OVNHA_OK && !managed;
+}
+
+void freeze_saved_cib(struct host *host)
+{
+    struct host *const before = here;
+
+    here = host;
+    host->frozen_version = saved_version(NULL);
+    host->is_frozen_unmanaged = saved_is_unmanaged(NULL, host->name);
+    here = before;
 }
 
 void regroup(void)
@@ -536,7 +572,7 @@ void regroup(void)
         uint32_t members[HOSTS_MAX];
 
         share(&hosts[i]);
-        hosts[i].has_met_all |= list_members(&hosts[i], members) == n_hosts;
+        hosts[i].has_met_all |= list_members(&hosts[i], members) == count_configured();
     }
     update_bookkeeping();
     regroup_helpers();
@@ -558,13 +594,16 @@ MOCK(enum ovnha_result, ovnha_nodes_read, const struct ovnha_context *context,
     (void)context;
     (void)err;
     memset(nodes, 0, sizeof *nodes);
-    for (nodes->n = 0; nodes->n < n_hosts; nodes->n++) {
-        struct ovnha_cluster_node *node = &nodes->node[nodes->n];
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (hosts[i].is_removed) {
+            continue;
+        }
+        struct ovnha_cluster_node *node = &nodes->node[nodes->n++];
 
-        node->id = hosts[nodes->n].id;
+        node->id = hosts[i].id;
         node->n_links = 1;
-        ovnha_text_copy(node->name, sizeof node->name, hosts[nodes->n].name);
-        ovnha_text_copy(node->link[0].addr, OVNHA_ADDR_SIZE, hosts[nodes->n].addr);
+        ovnha_text_copy(node->name, sizeof node->name, hosts[i].name);
+        ovnha_text_copy(node->link[0].addr, OVNHA_ADDR_SIZE, hosts[i].addr);
     }
     return OVNHA_OK;
 }
@@ -615,7 +654,8 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     const bool is_watched =
         is_score || strcmp(name, "ovnha-readiness") == 0 ||
         strcmp(name, "ovnha-schemas") == 0 || strcmp(name, "ovnha-holder") == 0 ||
-        strcmp(name, "ovnha-fencings") == 0 || strcmp(name, "ovnha-forecast") == 0;
+        strcmp(name, "ovnha-fencings") == 0 || strcmp(name, "ovnha-nodes") == 0 ||
+        strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here)) {
@@ -662,6 +702,9 @@ static enum ovnha_result set_score(const struct ovnha_context *context, int scor
 {
     (void)context;
     (void)deadline;
+    if (here->lacks_pacemaker) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "Pacemaker is stopped");
+    }
     if (score != here->dropped_score) {
         here->dropped_score = 0;
         later(here, PUBLISH_MS, publish, (void *)(intptr_t)score);

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "commands.h"
+
 static void move(void)
 {
     struct host *active = promoted_host();
@@ -113,9 +115,14 @@ static void run_any_order(unsigned seed, enum synchronous_mode mode)
     for (int i = 0; i < 12; i++) {
         do_anything();
         pass(pauses[any_of(5)]);
+        if (any_of(3) == 0) {
+            rewrite_any_bookkeeping(&hosts[any_of((int)n_hosts)]);
+            pass(pauses[any_of(4)]);
+        }
     }
     heal();
     power_on_all();
+    complete_cluster();
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].managed.is_banned = hosts[i].managed.is_standby = false;
         hosts[i].managed.is_left_alone = false;

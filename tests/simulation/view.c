@@ -11,6 +11,8 @@ void disturb_view(struct host *host)
 
     host->view.delay_ms = delays_ms[any_of(sizeof delays_ms / sizeof delays_ms[0])];
     host->view.fails = host->view.delay_ms == 0 && any_of(2);
+    host->view.swap_ms = any_of(2) ? host->view.delay_ms : 0;
+    host->view.is_stopped = any_of(4) == 0;
 }
 
 void restore_view(struct host *host)

@@ -315,6 +315,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/commands.h \
 	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
+	tests/simulation/evidence_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
 	tests/simulation/reload_stories.c \

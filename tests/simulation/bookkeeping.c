@@ -194,7 +194,7 @@ void drop_bookkeeping(const struct host *host)
 struct ovnha_node_status read_node_status(const struct host *node)
 {
     struct ovnha_node_status status = {
-        .entry = OVNHA_NODE_UNSEEN, .is_absent = true, .lacks_fencing = !has_fencing};
+        .entry = OVNHA_NODE_UNSEEN, .is_offline = true, .lacks_fencing = !has_fencing};
 
     if (!node) {
         return status;
@@ -202,7 +202,7 @@ struct ovnha_node_status read_node_status(const struct host *node)
     const struct node_state *state = state_of(here, node);
 
     status.entry = state->entry;
-    status.is_absent = !is_reached(here, node);
+    status.is_offline = !is_reached(here, node);
     if (state->result.shows_stopped) {
         status.stop = state->result.id;
     } else {

@@ -297,6 +297,7 @@ void assert_may_swap(const struct ovnha_repl_state *fresh);
  * has it demoted. */
 extern unsigned n_voluntary_moves, n_failed_operations;
 extern int promoted_max;
+extern bool fencing_fails;  /* for a host that does not just lose power */
 extern bool keeps_monitors; /* is_in_maintenance stands for an unmanaged resource */
 bool needs_demote(struct host *host); /* before a stop */
 extern bool ignores_negative_scores;  /* there are no such moves */

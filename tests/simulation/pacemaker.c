@@ -28,6 +28,7 @@
 bool has_fencing, is_in_maintenance, keeps_monitors, ignores_negative_scores;
 unsigned n_voluntary_moves, n_failed_operations;
 int promoted_max;
+bool fencing_fails;
 
 struct host *promoted_host(void)
 {
@@ -405,6 +406,9 @@ static void fence(void *aux)
 {
     struct host *host = aux;
 
+    if (fencing_fails) {
+        return;
+    }
     /* The transition that fences begins after the pending operations. */
     for (size_t i = 0; i < n_hosts && host->awaits_fencing; i++) {
         if (hosts[i].managed.calling) {
@@ -505,7 +509,7 @@ static void look(void *aux)
 
 void begin_pacemaker(void)
 {
-    ignores_negative_scores = keeps_monitors = false;
+    ignores_negative_scores = keeps_monitors = fencing_fails = false;
     n_failed_operations = 0;
     promoted_max = 1;
     later(NULL, LOOK_MS, look, NULL);

@@ -237,6 +237,7 @@ static const struct {
     {"administrator", &(const struct stories){commands, 2}},
     {"slow_disk", &slow_disk_stories},
     {"reload", &reload_stories},
+    {"evidence", &evidence_stories},
 };
 
 #define STORIES_MAX 500

@@ -116,6 +116,18 @@ static bool controller_records_success(const struct ovnha_node_knowledge *node,
            before == OVNHA_NODE_EXPECTED && node->status.entry == OVNHA_NODE_RESET;
 }
 
+/* For a node that is no member.  If its daemon ran until it was lost, its last result is
+ * older than that.  If its Pacemaker had shut down, it has recorded no result since, so one
+ * that appears now comes from an old CIB that was pushed with its status section. */
+static bool is_stop_outdated(const struct ovnha_node_knowledge *node,
+                             const struct ovnha_node_status *before)
+{
+    if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
+        return true;
+    }
+    return before->entry == OVNHA_NODE_SHUT_DOWN && before->stop != node->status.stop;
+}
+
 /* A replica cannot report that Corosync has stopped under it, but its daemon then exits.
  * Without Pacemaker, it passes no token on to a successor.  An active node can continue to
  * serve. */
@@ -167,7 +179,7 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
                                 const struct ovnha_node_status *status,
                                 enum ovnha_tristate is_member, bool is_active)
 {
-    const enum ovnha_node_entry before = node->status.entry;
+    const struct ovnha_node_status before = node->status;
 
     if (node->evidence == OVNHA_EVIDENCE_HEARD) {
         /* A result can overtake the news that the daemon has gone.  A stop is therefore
@@ -180,14 +192,14 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         return;
     }
     node->status = *status;
-    if (controller_records_success(node, before) || fencer_reports_success(node)) {
+    if (controller_records_success(node, before.entry) || fencer_reports_success(node)) {
         node->evidence = OVNHA_EVIDENCE_FENCED;
         return;
     }
+    if (is_member == OVNHA_NO && is_stop_outdated(node, &before)) {
+        spend_stop(node);
+    }
     if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
-        if (is_member == OVNHA_NO) {
-            spend_stop(node); /* its daemon was still running after that result */
-        }
         if (is_member != OVNHA_YES) {
             return;
         }

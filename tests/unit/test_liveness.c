@@ -94,6 +94,20 @@ static void test_an_active_node_that_left_stays_unknown(void **state)
     assert_evidence("fenced");
 }
 
+static void test_a_pushed_status_section_stops_nothing(void **state)
+{
+    const struct ovnha_node_status pushed = {.entry = OVNHA_NODE_SHUT_DOWN,
+                                             .stop = OLD_RESULT};
+
+    (void)state;
+    is_active = true;
+    lose_node(true);
+    read_status(&left_running);
+    read_status(&pushed);
+    read_status(&pushed);
+    assert_evidence("daemon-exited");
+}
+
 static void test_a_stop_of_pacemaker_alone_proves_nothing(void **state)
 {
     (void)state;
@@ -311,6 +325,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(test_an_active_node_that_left_stays_unknown),
+        TEST(test_a_pushed_status_section_stops_nothing),
         TEST(test_a_stop_of_pacemaker_alone_proves_nothing),
         TEST(test_a_replica_is_off_when_it_has_left_with_its_daemon),
         TEST(test_a_new_cib_shows_no_fencing_by_itself),

@@ -117,6 +117,9 @@ static bool confirmation_helps(const struct ovnha_overview *o,
     if (!node->in_cluster || node->seen->online || !node->may_run[0]) {
         return false;
     }
+    if (o->holder_untracked && strcmp(node->name, o->cluster.record.active) == 0) {
+        return true;
+    }
     return !ovnha_overview_awaits(o, node->name) ||
            o->reason_code == OVNHA_REASON_AWAITS_VOTERS;
 }

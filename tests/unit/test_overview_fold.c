@@ -235,6 +235,8 @@ static const struct {
      IF_RUNNING "pcs node unmaintenance node1"},
     {"node1 offline; holder-untracked", "start the cluster on node1"},
     {"node1 offline; node1 may-run; holder-untracked", "pcs stonith confirm node1 (it may"},
+    {"awaits node1; node1 offline; node1 may-run; holder-untracked",
+     "pcs stonith confirm node1"},
     {"synchronous; node1 holds-writes; node2 offline; node2 may-run",
      "pcs stonith confirm node2"},
     {"awaits node1; node1 offline; node1 may-run; node2 no-score; node3 no-score",

@@ -105,7 +105,8 @@ static bool shows_stopped(const xmlNode *operation)
 }
 
 /* Any container of a bundle can run on a host, so each of them needs a result. */
-static void read_operations(const xmlNode *state, long n_needed, struct ovnha_node_status *status)
+static void read_operations(const xmlNode *state, long n_needed,
+                            struct ovnha_node_status *status)
 {
     static const char *const identity[] = {"transition-key", "call-id", "last-rc-change",
                                            NULL};
@@ -139,7 +140,8 @@ struct ovnha_node_status ovnha_node_status_read(const struct ovnha_config *confi
                                                 const char *resource, const char *node)
 {
     const xmlNode *bundle = find_bundle(config->root, resource);
-    const long n_instances = bundle ? ovnha_parse_score(ovnha_bundle_replicas(bundle)) : 1;
+    const long n_instances =
+        bundle ? ovnha_parse_score(ovnha_bundle_replicas(bundle)) : 1;
     const xmlNode *state = find_state(config->root, node);
     struct ovnha_node_status status = {
         .entry = OVNHA_NODE_UNSEEN,

@@ -11,8 +11,8 @@
 
 /* An XPath for each <node_state>, its <lrm>, and the last operations of `resource`, or of
  * the containers of its bundle.  Without their children, the matches are a few lines
- * however many other resources there are.  `root` has the configuration.  The caller frees
- * the result with g_free(). */
+ * however many other resources there are.  `root` has the configuration.  The caller
+ * frees the result with g_free(). */
 char *ovnha_node_status_xpath(const xmlNode *root, const char *resource);
 
 /* The root of `config` must have those matches as its children, in document order. */

@@ -2,6 +2,7 @@
 /* Connects to the CIB manager, and makes queries. */
 #include "cib_connection.h"
 
+#include <assert.h>
 #include <errno.h>
 
 #include <crm/common/results.h>
@@ -81,6 +82,7 @@ enum ovnha_result ovnha_cib_query(struct ovnha_cib_connection *connection,
     if (result != OVNHA_OK) {
         return result;
     }
+    assert(connection->client);
     const int rc = connection->client->cmds->query(connection->client, path, found,
                                                    cib_sync_call | cib_xpath | options);
 

@@ -134,7 +134,8 @@ enum ovnha_result ovnha_cib_copy_update(struct ovnha_cib_copy *copy,
         copy->connection = connection->number;
     }
     if (result == OVNHA_OK && !root) {
-        result = ovnha_fail(err, OVNHA_ERR_LOST, "cannot read %s: the CIB is empty", what);
+        result =
+            ovnha_fail(err, OVNHA_ERR_LOST, "cannot read %s: the CIB is empty", what);
     }
     const bool has_changed = result == OVNHA_OK && !is_current(copy, root);
 

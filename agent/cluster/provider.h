@@ -64,8 +64,8 @@ typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t
 /* Likewise: the promoted-max of the resource, or "". */
 #define OVNHA_CIB_PROMOTED_MAX "#promoted-max"
 
-/* The limit for one call to the CIB manager.  A busy one can take many seconds, and a call
- * that is given up and repeated only adds to its work. */
+/* The limit for one call to the CIB manager.  A busy one can take many seconds, and a
+ * call that is given up and repeated only adds to its work. */
 #define OVNHA_CIB_CALL_MS 60000
 
 /* What follows from a lost connection. */

@@ -22,11 +22,11 @@ json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
     const bool went = status->is_offline ? is_down : is_stopped;
     const bool is_assumed_off = status->is_offline && status->lacks_fencing;
     const bool may_run = !has_ended && status->entry != OVNHA_NODE_UNSEEN;
-    json_t *details = json_pack(
-        STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
-        (json_int_t)status->stop, "started", status->is_started, "offline",
-        status->is_offline, "no-fencing", status->lacks_fencing, "no-boot-fencing",
-        status->lacks_boot_fencing);
+    json_t *details =
+        json_pack(STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
+                  (json_int_t)status->stop, "started", status->is_started, "offline",
+                  status->is_offline, "no-fencing", status->lacks_fencing,
+                  "no-boot-fencing", status->lacks_boot_fencing);
 
     return json_pack("{s:b,s:b,s:b,s:o}", "off", went || is_assumed_off, "went", went,
                      "unfenced", may_run && !status->lacks_fencing, "status", details);
@@ -45,12 +45,13 @@ static bool read_details(json_t *details, struct ovnha_node_status *status)
     }
     for (size_t i = 0; i < sizeof entry_names / sizeof entry_names[0]; i++) {
         if (strcmp(entry, entry_names[i]) == 0) {
-            *status = (struct ovnha_node_status){.entry = (enum ovnha_node_entry)i,
-                                                 .stop = (uint32_t)stop,
-                                                 .is_started = is_started,
-                                                 .is_offline = is_offline,
-                                                 .lacks_fencing = lacks_fencing,
-                                                 .lacks_boot_fencing = lacks_boot_fencing};
+            *status =
+                (struct ovnha_node_status){.entry = (enum ovnha_node_entry)i,
+                                           .stop = (uint32_t)stop,
+                                           .is_started = is_started,
+                                           .is_offline = is_offline,
+                                           .lacks_fencing = lacks_fencing,
+                                           .lacks_boot_fencing = lacks_boot_fencing};
             return true;
         }
     }

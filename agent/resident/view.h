@@ -4,15 +4,15 @@
 
 #include "agent/resident/base.h"
 
-/* The cluster view: all that the daemon knows of the CIB.  A child process checks it every
- * two seconds and on request, so the loop never waits for a read. */
+/* The cluster view: all that the daemon knows of the CIB.  A child process checks it
+ * every two seconds and on request, so the loop never waits for a read. */
 
 struct resident_view_node {
     char name[OVNHA_NODE_SIZE];
     bool is_unmanaged;
     struct ovnha_node_status status; /* not read for this node */
-    char ban[OVNHA_NODE_SIZE];     /* the constraint that bans it from the role, or "" */
-    char ended[OVNHA_UUID_SIZE];   /* OVNHA_ATTRIBUTE_ENDED; read only in a bundle */
+    char ban[OVNHA_NODE_SIZE];   /* the constraint that bans it from the role, or "" */
+    char ended[OVNHA_UUID_SIZE]; /* OVNHA_ATTRIBUTE_ENDED; read only in a bundle */
 };
 
 /* Whether this node is unmanaged.  Without the CIB, Pacemaker's saved file updates it. */

@@ -142,8 +142,8 @@ bool ovnha_by_unknown_node(const struct ovnha_overview *o, struct ovnha_findings
 }
 
 /* Only these outages can last because a node is not known to be off. */
-static bool by_evidence(const struct ovnha_overview *o, const struct ovnha_finding *outage,
-                        struct ovnha_findings *f)
+static bool by_evidence(const struct ovnha_overview *o,
+                        const struct ovnha_finding *outage, struct ovnha_findings *f)
 {
     const bool may_lack_evidence = outage->kind == OVNHA_FINDING_NOBODY_PROMOTED ||
                                    outage->kind == OVNHA_FINDING_SYNCHRONOUS_BLOCKED;

@@ -11,13 +11,13 @@
 /* Another node, from its daemon's last report and from the cluster. */
 struct ovnha_partner {
     char node[OVNHA_NODE_SIZE];
-    char id[OVNHA_UUID_SIZE]; /* "": unknown, or its version supports only format 1 */
-    bool present;             /* its daemon is in the group */
-    bool blank;               /* ... and has no record */
-    bool leaves;              /* it is stopping cleanly, or has done so */
-    bool has_failed_disk;     /* it can store no record until that is repaired */
-    bool removed;             /* absent, and no longer in the cluster */
-    enum ovnha_evidence evidence;     /* whether it is off, and why */
+    char id[OVNHA_UUID_SIZE];     /* "": unknown, or its version supports only format 1 */
+    bool present;                 /* its daemon is in the group */
+    bool blank;                   /* ... and has no record */
+    bool leaves;                  /* it is stopping cleanly, or has done so */
+    bool has_failed_disk;         /* it can store no record until that is repaired */
+    bool removed;                 /* absent, and no longer in the cluster */
+    enum ovnha_evidence evidence; /* whether it is off, and why */
     char attachment[OVNHA_UUID_SIZE]; /* its replication session, or "" */
     char token[OVNHA_UUID_SIZE];      /* the last token written for it */
     char confirmed[OVNHA_UUID_SIZE];  /* the token that it has read back */

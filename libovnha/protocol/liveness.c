@@ -117,8 +117,8 @@ static bool controller_records_success(const struct ovnha_node_knowledge *node,
 }
 
 /* For a node that is no member.  If its daemon ran until it was lost, its last result is
- * older than that.  If its Pacemaker had shut down, it has recorded no result since, so one
- * that appears now comes from an old CIB that was pushed with its status section. */
+ * older than that.  If its Pacemaker had shut down, it has recorded no result since, so
+ * one that appears now comes from an old CIB that was pushed with its status section. */
 static bool is_stop_outdated(const struct ovnha_node_knowledge *node,
                              const struct ovnha_node_status *before)
 {
@@ -129,8 +129,8 @@ static bool is_stop_outdated(const struct ovnha_node_knowledge *node,
 }
 
 /* A replica cannot report that Corosync has stopped under it, but its daemon then exits.
- * Without Pacemaker, it passes no token on to a successor.  An active node can continue to
- * serve. */
+ * Without Pacemaker, it passes no token on to a successor.  An active node can continue
+ * to serve. */
 static bool has_left_cluster(const struct ovnha_node_knowledge *node,
                              enum ovnha_tristate is_member, bool is_active)
 {
@@ -225,8 +225,8 @@ void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node)
     node->knows_fencing = false;
 }
 
-/* The result counts at the next read of the CIB.  The last one may precede a return of the
- * node, after which the history still lists the earlier fencing. */
+/* The result counts at the next read of the CIB.  The last one may precede a return of
+ * the node, after which the history still lists the earlier fencing. */
 void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing)
 {
     node->fencing = fencing;

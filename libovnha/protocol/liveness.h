@@ -58,10 +58,10 @@ enum ovnha_node_entry {
  * from those of other results. */
 struct ovnha_node_status {
     enum ovnha_node_entry entry;
-    uint32_t stop;           /* its last result, if that found or left the instance down */
-    bool is_started;         /* it has a last result of another kind */
-    bool is_offline;         /* it is no member; only for the images of earlier versions */
-    bool lacks_fencing;      /* stonith-enabled is false */
+    uint32_t stop;      /* its last result, if that found or left the instance down */
+    bool is_started;    /* it has a last result of another kind */
+    bool is_offline;    /* it is no member; only for the images of earlier versions */
+    bool lacks_fencing; /* stonith-enabled is false */
     bool lacks_boot_fencing; /* startup-fencing is false */
 };
 

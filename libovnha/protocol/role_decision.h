@@ -87,11 +87,11 @@ struct ovnha_holder_facts {
     bool was_heard, is_heard;      /* it has sent a heartbeat; recently */
     bool knows_generation;         /* the last one is from the current generation */
     bool serves, holds_role, says_unmanaged, says_rival; /* in that heartbeat */
-    bool is_gated;    /* it acknowledges nothing without the in-sync replicas */
-    bool is_off;                       /* by the evidence (liveness.h) */
+    bool is_gated; /* it acknowledges nothing without the in-sync replicas */
+    bool is_off;   /* by the evidence (liveness.h) */
     bool is_unmanaged, in_maintenance; /* in the cluster view */
-    enum ovnha_tristate answers; /* all or none of its servers, in the last probe */
-    ovnha_msec alive_at;         /* when a probe last found a server, or 0 */
+    enum ovnha_tristate answers;       /* all or none of its servers, in the last probe */
+    ovnha_msec alive_at;               /* when a probe last found a server, or 0 */
 };
 
 /* The operation that is next to begin. */

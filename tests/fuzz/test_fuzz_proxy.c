@@ -67,8 +67,8 @@ static json_t *retype(json_t *object, const char *key)
 static bool request_is_answered(void)
 {
     static const char *const methods[] = {
-        "ping",          "look-up-nodes",      "read-record",  "swap-record",
-        "get-property",  "is-managed",         "get-bans",     "node-is-off",
+        "ping",          "look-up-nodes",      "read-record",   "swap-record",
+        "get-property",  "is-managed",         "get-bans",      "node-is-off",
         "get-placement", "saved-is-unmanaged", "forecast-move", "get-fencings"};
     static const char *const keys[] = {"version", "method", "ms",   "old", "new",
                                        "name",    "node",   "live", "more"};

@@ -703,7 +703,8 @@ static void test_attachment(void **state)
                      OVNHA_OK);
     assert_true(ovnha_peers_load_attachment(r));
 
-    /* It is written only with quorum and Pacemaker, and while the active node is present. */
+    /* It is written only with quorum and Pacemaker, and while the active node is present.
+     */
     r->viewer->view.is_known = true;
     r->membership->quorate = OVNHA_YES;
     ovnha_text_copy(r->sync->record.active, OVNHA_NODE_SIZE, "node1");

@@ -156,7 +156,7 @@ static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int 
     .get_bans = fake_get_bans, .get_node = fake_get_node,                                \
     .saved_version = fake_saved_version, .saved_is_unmanaged = fake_saved_is_unmanaged,  \
     .get_placement = fake_get_placement, .forecast_move = fake_forecast_move,            \
-    .get_fencings = fake_get_fencings,                                                   \
-    .look_up_nodes = fake_look_up_nodes, .take_snapshot = fake_take_snapshot
+    .get_fencings = fake_get_fencings, .look_up_nodes = fake_look_up_nodes,              \
+    .take_snapshot = fake_take_snapshot
 
 #endif

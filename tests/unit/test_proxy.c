@@ -435,11 +435,11 @@ static void test_wire_format(void **state)
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_mode & 0777, 0600);
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
-    expect_reply(&wire,
-                 "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
-                 "{\"off\":false,\"result\":\"ok\",\"status\":{"
-                 "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
-                 "\"offline\":false,\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
+    expect_reply(
+        &wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
+        "{\"off\":false,\"result\":\"ok\",\"status\":{"
+        "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
+        "\"offline\":false,\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",
@@ -795,8 +795,8 @@ static void send_requests_of_1_2_0(void **state)
 
     (void)state;
     assert_int_equal(ops->take_snapshot(&client, &err), OVNHA_OK);
-    assert_int_equal(ops->get_property(&client, OVNHA_CIB_SCORE, value, sizeof value, &err),
-                     OVNHA_OK);
+    assert_int_equal(
+        ops->get_property(&client, OVNHA_CIB_SCORE, value, sizeof value, &err), OVNHA_OK);
     assert_int_equal(
         ops->get_property(&client, OVNHA_CIB_PROMOTED_MAX, value, sizeof value, &err),
         OVNHA_OK);

@@ -30,7 +30,8 @@ void ovnha_peers_save_attachment(const struct resident *r)
         !ovnha_deadline_passed(r->peers->beat.slow_until, ovnha_now())) {
         return;
     }
-    /* Without Pacemaker, the other nodes take this exit for the end of the cluster here. */
+    /* Without Pacemaker, the other nodes take this exit for the end of the cluster here.
+     */
     if (ovnha_view_has_failed(r)) {
         return;
     }

@@ -244,10 +244,10 @@ static bool wants_fencings(const struct resident *r)
 
 static void keep_asking_fencer(struct resident *r)
 {
-    static const struct ovnha_task_class task = {
-        .name = "ovnha-fencings",
-        .run = ask_fencer,
-        .data_size = sizeof(struct resident_fencings)};
+    static const struct ovnha_task_class task = {.name = "ovnha-fencings",
+                                                 .run = ask_fencer,
+                                                 .data_size =
+                                                     sizeof(struct resident_fencings)};
     struct resident_fencer *fencer = &r->peers->fencer;
 
     if (!wants_fencings(r)) {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps what is known of the other nodes in the runtime directory, for the next daemon. */
+/* Keeps what is known of the other nodes in the runtime directory, for the next daemon.
+ */
 #include "private.h"
 
 #include <string.h>
@@ -78,8 +79,8 @@ static json_t *nodes_to_json(const struct resident *r)
     return nodes;
 }
 
-/* If the file cannot be replaced, it is removed, which needs no space.  It could otherwise
- * tell the next daemon that a node is off which has been heard since. */
+/* If the file cannot be replaced, it is removed, which needs no space.  It could
+ * otherwise tell the next daemon that a node is off which has been heard since. */
 void ovnha_peers_save_knowledge(struct resident *r)
 {
     json_t *nodes = nodes_to_json(r);

@@ -96,8 +96,8 @@ void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer);
 void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
                            bool has_exited);
 
-/* knowledge_file.c.  Only the peers that have an entry are loaded, and the file is written
- * only after a change. */
+/* knowledge_file.c.  Only the peers that have an entry are loaded, and the file is
+ * written only after a change. */
 void ovnha_peers_load_knowledge(struct resident *r);
 void ovnha_peers_save_knowledge(struct resident *r);
 

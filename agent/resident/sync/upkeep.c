@@ -83,7 +83,8 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
     const bool is_unshared =
         r->sync->unshared && r->sync->record.leaving.n > 0 && !ovnha_view(r)->is_slow;
 
-    if (ovnha_resident_lasts(&r->sync->unrecorded, failed || is_unshared, UNRECORDED_MS) &&
+    if (ovnha_resident_lasts(&r->sync->unrecorded, failed || is_unshared,
+                             UNRECORDED_MS) &&
         !ovnha_view_is_unmanaged(r)) {
         ovnha_resident_turn_read_only(
             r, "cannot remove a disconnected replica from the in-sync set");

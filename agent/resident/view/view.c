@@ -66,12 +66,14 @@ static void abandon(struct resident *r, const char *why)
 
 static bool differs(const struct resident_view *a, const struct resident_view *b)
 {
+    // NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): padding costs at most a turn
+    const bool has_same_nodes = memcmp(a->node, b->node, sizeof a->node) == 0;
+
     return a->is_known != b->is_known || a->score != b->score ||
            a->maintenance.is_on != b->maintenance.is_on ||
            a->is_unmanaged != b->is_unmanaged ||
            a->promotes_several != b->promotes_several ||
-           strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 ||
-           memcmp(a->node, b->node, sizeof a->node) != 0;
+           strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 || !has_same_nodes;
 }
 
 static void take_view(struct resident *r, ovnha_msec began_at)

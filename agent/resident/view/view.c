@@ -64,16 +64,32 @@ static void abandon(struct resident *r, const char *why)
     back_off(r, why);
 }
 
+static bool nodes_differ(const struct resident_view *a, const struct resident_view *b)
+{
+    for (size_t i = 0; i < OVNHA_NODES_MAX; i++) {
+        const struct resident_view_node *old = &a->node[i], *fresh = &b->node[i];
+
+        if (memcmp(&old->status, &fresh->status, sizeof old->status) != 0) {
+            return true;
+        }
+        if (old->is_unmanaged != fresh->is_unmanaged) {
+            return true;
+        }
+        if (strcmp(old->name, fresh->name) != 0 || strcmp(old->ban, fresh->ban) != 0 ||
+            strcmp(old->ended, fresh->ended) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool differs(const struct resident_view *a, const struct resident_view *b)
 {
-    // NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): padding costs at most a turn
-    const bool has_same_nodes = memcmp(a->node, b->node, sizeof a->node) == 0;
-
     return a->is_known != b->is_known || a->score != b->score ||
            a->maintenance.is_on != b->maintenance.is_on ||
            a->is_unmanaged != b->is_unmanaged ||
            a->promotes_several != b->promotes_several ||
-           strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 || !has_same_nodes;
+           strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 || nodes_differ(a, b);
 }
 
 static void take_view(struct resident *r, ovnha_msec began_at)

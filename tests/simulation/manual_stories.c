@@ -2,6 +2,8 @@
 /* Scenarios in which an administrator runs promote and demote without Pacemaker. */
 #include "person_stories.h"
 
+#include "bookkeeping.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -223,6 +225,9 @@ void a_lost_active_can_be_replaced_manually(void **state)
     (void)state;
     is_in_maintenance = true;
     power_off(active);
+    pass(ACTION_MS);
+    /* Pacemaker fences no node in maintenance, so the administrator confirms it. */
+    record_fencing(active);
     pass(ACTION_MS);
     assert_succeeds(others[0], "promote");
     assert_true(is_in_sync(others[0], others[1]));

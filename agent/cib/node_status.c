@@ -115,6 +115,10 @@ static void read_operations(const xmlNode *state, long n_needed,
 
     for (const xmlNode *operation = next_match(history, "lrm_rsc_op"); operation;
          operation = next_match(operation, "lrm_rsc_op")) {
+        const int64_t time =
+            g_ascii_strtoll(ovnha_xml_get(operation, "last-rc-change"), NULL, 10);
+
+        status->result_time = MAX(status->result_time, time);
         if (!shows_stopped(operation)) {
             status->is_started = true;
             return;

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#define STATUS_LAYOUT "{s:s,s:I,s:b,s:b,s:b,s:b}"
+#define STATUS_LAYOUT "{s:s,s:I,s:I,s:b,s:b,s:b,s:b}"
 
 static const char *const entry_names[] = {[OVNHA_NODE_UNSEEN] = "unseen",
                                           [OVNHA_NODE_EXPECTED] = "expected",
@@ -22,11 +22,11 @@ json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
     const bool went = status->is_offline ? is_down : is_stopped;
     const bool is_assumed_off = status->is_offline && status->lacks_fencing;
     const bool may_run = !has_ended && status->entry != OVNHA_NODE_UNSEEN;
-    json_t *details =
-        json_pack(STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
-                  (json_int_t)status->stop, "started", status->is_started, "offline",
-                  status->is_offline, "no-fencing", status->lacks_fencing,
-                  "no-boot-fencing", status->lacks_boot_fencing);
+    json_t *details = json_pack(
+        STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
+        (json_int_t)status->stop, "time", (json_int_t)status->result_time, "started",
+        status->is_started, "offline", status->is_offline, "no-fencing",
+        status->lacks_fencing, "no-boot-fencing", status->lacks_boot_fencing);
 
     return json_pack("{s:b,s:b,s:b,s:o}", "off", went || is_assumed_off, "went", went,
                      "unfenced", may_run && !status->lacks_fencing, "status", details);
@@ -36,11 +36,11 @@ static bool read_details(json_t *details, struct ovnha_node_status *status)
 {
     int is_started, is_offline, lacks_fencing, lacks_boot_fencing;
     const char *entry;
-    json_int_t stop;
+    json_int_t stop, time;
 
-    if (json_unpack(details, STATUS_LAYOUT, "entry", &entry, "stop", &stop, "started",
-                    &is_started, "offline", &is_offline, "no-fencing", &lacks_fencing,
-                    "no-boot-fencing", &lacks_boot_fencing) != 0) {
+    if (json_unpack(details, STATUS_LAYOUT, "entry", &entry, "stop", &stop, "time", &time,
+                    "started", &is_started, "offline", &is_offline, "no-fencing",
+                    &lacks_fencing, "no-boot-fencing", &lacks_boot_fencing) != 0) {
         return false;
     }
     for (size_t i = 0; i < sizeof entry_names / sizeof entry_names[0]; i++) {
@@ -49,6 +49,7 @@ static bool read_details(json_t *details, struct ovnha_node_status *status)
                 (struct ovnha_node_status){.entry = (enum ovnha_node_entry)i,
                                            .stop = (uint32_t)stop,
                                            .is_started = is_started,
+                                           .result_time = time,
                                            .is_offline = is_offline,
                                            .lacks_fencing = lacks_fencing,
                                            .lacks_boot_fencing = lacks_boot_fencing};

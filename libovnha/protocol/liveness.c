@@ -82,6 +82,7 @@ static void spend_stop(struct ovnha_node_knowledge *node)
 {
     if (node->status.stop || node->status.is_started) {
         node->spent_stop = node->status.stop;
+        node->spent_time = node->status.result_time;
     }
 }
 
@@ -116,16 +117,12 @@ static bool controller_records_success(const struct ovnha_node_knowledge *node,
            before == OVNHA_NODE_EXPECTED && node->status.entry == OVNHA_NODE_RESET;
 }
 
-/* For a node that is no member.  If its daemon ran until it was lost, its last result is
- * older than that.  If its Pacemaker had shut down, it has recorded no result since, so
- * one that appears now comes from an old CIB that was pushed with its status section. */
-static bool is_stop_outdated(const struct ovnha_node_knowledge *node,
-                             const struct ovnha_node_status *before)
+/* An old CIB that is pushed with its status section brings back a stop that precedes the
+ * node's last run.  Both times are from that node's clock. */
+static bool has_new_stop(const struct ovnha_node_knowledge *node)
 {
-    if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
-        return true;
-    }
-    return before->entry == OVNHA_NODE_SHUT_DOWN && before->stop != node->status.stop;
+    return is_new(node->status.stop, node->spent_stop) &&
+           node->status.result_time >= node->spent_time;
 }
 
 /* A replica cannot report that Corosync has stopped under it, but its daemon then exits.
@@ -179,7 +176,7 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
                                 const struct ovnha_node_status *status,
                                 enum ovnha_tristate is_member, bool is_active)
 {
-    const struct ovnha_node_status before = node->status;
+    const enum ovnha_node_entry before = node->status.entry;
 
     if (node->evidence == OVNHA_EVIDENCE_HEARD) {
         /* A result can overtake the news that the daemon has gone.  A stop is therefore
@@ -192,20 +189,21 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         return;
     }
     node->status = *status;
-    if (controller_records_success(node, before.entry) || fencer_reports_success(node)) {
+    if (controller_records_success(node, before) || fencer_reports_success(node)) {
         node->evidence = OVNHA_EVIDENCE_FENCED;
         return;
     }
-    if (is_member == OVNHA_NO && is_stop_outdated(node, &before)) {
-        spend_stop(node);
-    }
     if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
+        /* Its daemon ran until it was lost, so its last result is older than that. */
+        if (is_member == OVNHA_NO) {
+            spend_stop(node);
+        }
         if (is_member != OVNHA_YES) {
             return;
         }
         node->evidence = OVNHA_EVIDENCE_SILENT;
     }
-    if (is_new(status->stop, node->spent_stop)) {
+    if (has_new_stop(node)) {
         node->evidence = OVNHA_EVIDENCE_STOP_RECORDED;
     } else if (has_left_cluster(node, is_member, is_active)) {
         node->evidence = OVNHA_EVIDENCE_LEFT_CLUSTER;

@@ -58,10 +58,11 @@ enum ovnha_node_entry {
  * from those of other results. */
 struct ovnha_node_status {
     enum ovnha_node_entry entry;
-    uint32_t stop;      /* its last result, if that found or left the instance down */
-    bool is_started;    /* it has a last result of another kind */
-    bool is_offline;    /* it is no member; only for the images of earlier versions */
-    bool lacks_fencing; /* stonith-enabled is false */
+    uint32_t stop;       /* its last result, if that found or left the instance down */
+    bool is_started;     /* it has a last result of another kind */
+    int64_t result_time; /* of that result, by the node's own clock; 0 if unknown */
+    bool is_offline;     /* it is no member; only for the images of earlier versions */
+    bool lacks_fencing;  /* stonith-enabled is false */
     bool lacks_boot_fencing; /* startup-fencing is false */
 };
 
@@ -70,6 +71,7 @@ struct ovnha_node_knowledge {
     /* These members outlast the daemon, until the host reboots. */
     enum ovnha_evidence evidence;
     uint32_t spent_stop, spent_fencing; /* results that preceded a sign of life */
+    int64_t spent_time;                 /* that of its last result before that sign */
     char recorded_as[OVNHA_UUID_SIZE];  /* its last generation or token in the record */
 
     /* These end with the daemon. */

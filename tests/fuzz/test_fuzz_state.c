@@ -435,7 +435,7 @@ static const struct {
     {"ovnsb_db.pid.tls", read_tls_note, NULL},
     {"liveness.json", read_liveness,
      "{\"format\":1,\"nodes\":{\"node2\":{\"evidence\":\"fenced\",\"recorded-as\":\"\","
-     "\"spent-stop\":3,\"spent-fencing\":5}}}"},
+     "\"spent-stop\":3,\"spent-time\":7,\"spent-fencing\":5}}}"},
     {"parameters.json", read_parameters, NULL},
     {"periods", read_periods, NULL},
     {"places.json", read_places, NULL},

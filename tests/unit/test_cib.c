@@ -246,6 +246,14 @@ static void test_the_history_shows_whether_an_instance_runs(void **state)
     }
 }
 
+static void test_a_result_has_its_time(void **state)
+{
+    (void)state;
+    SET_CIB("<configuration/><status><node_state uname='a' %s>%s</node_state></status>", LEFT,
+            LAST("id='ovndb'", "stop", "0' last-rc-change='4102444800"));
+    assert_int_equal(read_status("a").result_time, 4102444800);
+}
+
 #define CONTAINER(NUMBER, NAME, CODE) OPERATION("id='dbs-podman-" NUMBER "' type='podman'", NAME, CODE)
 
 /* The containers outlive the proxy, and a refresh can erase the result of one of them. */
@@ -362,6 +370,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_with_fencing_it_is_not_known, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_the_history_shows_whether_an_instance_runs, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_a_result_has_its_time, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_only_what_has_changed_is_fetched, set_up,
                                         tear_down),

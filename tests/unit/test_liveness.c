@@ -17,13 +17,14 @@
 
 #define OLD_RESULT 3
 #define NEW_RESULT 5
+#define STARTED_AT 1000
 
-static const struct ovnha_node_status running = {.entry = OVNHA_NODE_EXPECTED,
-                                                 .is_started = true};
-static const struct ovnha_node_status left_running = {.entry = OVNHA_NODE_SHUT_DOWN,
-                                                      .is_started = true};
-static const struct ovnha_node_status stopped = {.entry = OVNHA_NODE_EXPECTED,
-                                                 .stop = NEW_RESULT};
+static const struct ovnha_node_status running = {
+    .entry = OVNHA_NODE_EXPECTED, .is_started = true, .result_time = STARTED_AT};
+static const struct ovnha_node_status left_running = {
+    .entry = OVNHA_NODE_SHUT_DOWN, .is_started = true, .result_time = STARTED_AT};
+static const struct ovnha_node_status stopped = {
+    .entry = OVNHA_NODE_EXPECTED, .stop = NEW_RESULT, .result_time = STARTED_AT};
 static const struct ovnha_node_status refreshed = {.entry = OVNHA_NODE_SHUT_DOWN};
 static const struct ovnha_node_status reset = {.entry = OVNHA_NODE_RESET};
 static const struct ovnha_node_status deleted = {.entry = OVNHA_NODE_UNSEEN};
@@ -96,16 +97,23 @@ static void test_an_active_node_that_left_stays_unknown(void **state)
 
 static void test_a_pushed_status_section_stops_nothing(void **state)
 {
-    const struct ovnha_node_status pushed = {.entry = OVNHA_NODE_SHUT_DOWN,
-                                             .stop = OLD_RESULT};
+    const struct ovnha_node_status pushed = {
+        .entry = OVNHA_NODE_SHUT_DOWN, .stop = OLD_RESULT, .result_time = STARTED_AT - 1};
+    const struct ovnha_node_status pushed_while_online = {
+        .entry = OVNHA_NODE_EXPECTED, .stop = OLD_RESULT, .result_time = STARTED_AT - 1};
 
     (void)state;
     is_active = true;
     lose_node(true);
+    ovnha_liveness_status_read(&node, &pushed, OVNHA_UNKNOWN, is_active);
+    assert_evidence("daemon-exited");
     read_status(&left_running);
     read_status(&pushed);
-    read_status(&pushed);
+    read_status(&pushed_while_online);
     assert_evidence("daemon-exited");
+    ovnha_liveness_daemon_restarted(&node);
+    read_status(&pushed);
+    assert_evidence("silent");
 }
 
 static void test_a_stop_of_pacemaker_alone_proves_nothing(void **state)
@@ -203,7 +211,8 @@ static void test_a_stop_that_the_daemon_outlived_does_not_count(void **state)
 static void test_an_unreachable_node_needs_a_probe_after_its_return(void **state)
 {
     const struct ovnha_node_status probed = {.entry = OVNHA_NODE_EXPECTED,
-                                             .stop = NEW_RESULT + 2};
+                                             .stop = NEW_RESULT + 2,
+                                             .result_time = STARTED_AT + 60};
 
     (void)state;
     lose_node(false);

@@ -12,7 +12,7 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_LIVENESS)
 
-#define NODE_LAYOUT "{s:s,s:s,s:I,s:I}"
+#define NODE_LAYOUT "{s:s,s:s,s:I,s:I,s:I}"
 
 static bool parse_evidence(const char *name, enum ovnha_evidence *evidence)
 {
@@ -30,10 +30,11 @@ static bool parse_evidence(const char *name, enum ovnha_evidence *evidence)
 static void load_node(json_t *json, struct ovnha_node_knowledge *node)
 {
     const char *evidence, *id;
-    json_int_t stop, fencing;
+    json_int_t stop, time, fencing;
 
     if (json_unpack(json, NODE_LAYOUT, "evidence", &evidence, "recorded-as", &id,
-                    "spent-stop", &stop, "spent-fencing", &fencing) != 0) {
+                    "spent-stop", &stop, "spent-time", &time, "spent-fencing",
+                    &fencing) != 0) {
         return;
     }
     if (!parse_evidence(evidence, &node->evidence)) {
@@ -41,6 +42,7 @@ static void load_node(json_t *json, struct ovnha_node_knowledge *node)
     }
     ovnha_text_copy(node->recorded_as, sizeof node->recorded_as, id);
     node->spent_stop = (uint32_t)stop;
+    node->spent_time = time;
     node->spent_fencing = (uint32_t)fencing;
     ovnha_liveness_daemon_restarted(node);
 }
@@ -73,7 +75,8 @@ static json_t *nodes_to_json(const struct resident *r)
                             json_pack(NODE_LAYOUT, "evidence",
                                       ovnha_evidence_name(node->evidence), "recorded-as",
                                       node->recorded_as, "spent-stop",
-                                      (json_int_t)node->spent_stop, "spent-fencing",
+                                      (json_int_t)node->spent_stop, "spent-time",
+                                      (json_int_t)node->spent_time, "spent-fencing",
                                       (json_int_t)node->spent_fencing));
     }
     return nodes;

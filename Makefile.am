@@ -75,6 +75,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/log-messages.md \
 	doc/development/messages.md \
 	doc/development/protocol.md \
+	doc/decision.md \
 	doc/disaster-recovery.md \
 	doc/doctor.md \
 	doc/guarantees.md \

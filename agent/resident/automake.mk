@@ -99,6 +99,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/admit.c \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/clients.c \
+	agent/resident/reporting/deciding_rows.c \
 	agent/resident/reporting/inquiry.c \
 	agent/resident/reporting/northd_stall.c \
 	agent/resident/reporting/private.h \

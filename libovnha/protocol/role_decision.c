@@ -54,9 +54,15 @@ static void explain(const struct row *row, char *text, size_t size)
     if (mark && row->subject) {
         snprintf(text, size, "%.*s%.*s%s", (int)(mark - row->text), row->text,
                  (int)(size - strlen(row->text)), row->subject, mark + 2);
-    } else if (text != row->text) {
+    } else {
         ovnha_text_copy(text, size, row->text);
     }
+}
+
+static void report(const struct row *row, struct ovnha_deciding_row *deciding)
+{
+    deciding->name = row->name;
+    explain(row, deciding->reason, sizeof deciding->reason);
 }
 
 static bool is_replica_score(int score)
@@ -68,6 +74,27 @@ static bool is_replica_score(int score)
 static bool is_in_transit(const struct ovnha_role_facts *f)
 {
     return f->is_recovering || f->is_stopping;
+}
+
+static const struct ovnha_peer_facts *find_peer(const struct ovnha_role_facts *f,
+                                                const char *name)
+{
+    static const struct ovnha_peer_facts unheard;
+
+    for (size_t p = 0; p < f->n_peers; p++) {
+        if (strcmp(f->peer[p].name, name) == 0) {
+            return &f->peer[p];
+        }
+    }
+    return &unheard;
+}
+
+static bool lags_behind_live_active(const struct ovnha_role_facts *f)
+{
+    const struct ovnha_peer_facts *active = find_peer(f, f->record->active);
+
+    return ovnha_repl_is_lagging(f->record, f->replication->self) && active->is_present &&
+           active->measures;
 }
 
 /*
@@ -114,6 +141,7 @@ static void decide_verdict(struct turn *t)
         {"promotable", true, OVNHA_MAY, verdict->reason, NULL, code},
     });
 
+    report(row, &t->out->row.verdict);
     verdict->candidacy = (enum ovnha_candidacy)row->result;
     verdict->preferred &= row->result == OVNHA_MAY;
     if (row->result != OVNHA_MUST_WAIT) {
@@ -122,7 +150,7 @@ static void decide_verdict(struct turn *t)
         *verdict = (struct ovnha_candidacy_verdict){OVNHA_MUST_WAIT, .n_awaited = 1};
         ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, row->subject);
     }
-    explain(row, verdict->reason, sizeof verdict->reason);
+    ovnha_text_copy(verdict->reason, sizeof verdict->reason, t->out->row.verdict.reason);
     t->out->code = row->code;
 }
 
@@ -174,7 +202,8 @@ static void decide_score(struct turn *t)
     });
 
     t->out->score.score = row->result;
-    explain(row, t->out->score.reason, sizeof t->out->score.reason);
+    report(row, &t->out->row.score);
+    ovnha_text_copy(t->out->score.reason, sizeof t->out->score.reason, t->out->row.score.reason);
 }
 
 /* Each new score makes Pacemaker recompute its transition, so one that would be taken back
@@ -187,21 +216,31 @@ static void decide_publication(struct turn *t, bool is_due)
         (!f->published.is_known || is_replica_score(f->published.score));
     const bool is_replica = !t->is_active && f->node.condition == OVNHA_COPY_BACKUP &&
                             t->out->verdict.candidacy == OVNHA_MAY;
+    const bool is_unchanged = f->published.is_known && f->published.score == t->out->score.score;
     const struct row *row = first((const struct row[]){
-        {"pending", f->published.is_pending, .result = OVNHA_PUBLISH_NOTHING},
-        {"in-transit", is_in_transit(f), .result = OVNHA_PUBLISH_NOTHING},
-        {"busy", f->may_be_busy_active && !lacks_active_score, .result = OVNHA_PUBLISH_NOTHING},
-        {"unchecked", is_replica && f->awaits_check, .result = OVNHA_PUBLISH_NOTHING},
-        {"holder-unknown", is_replica && f->awaits_view, .result = OVNHA_PUBLISH_NOTHING},
+        {"pending", f->published.is_pending, OVNHA_PUBLISH_NOTHING,
+         .text = "a score is being written"},
+        {"in-transit", is_in_transit(f), OVNHA_PUBLISH_NOTHING,
+         .text = "the instance is stopping, or recovering from a crash"},
+        {"busy", f->may_be_busy_active && !lacks_active_score, OVNHA_PUBLISH_NOTHING,
+         .text = "a busy server of the active node is no reason to change the score"},
+        {"unchecked", is_replica && f->awaits_check, OVNHA_PUBLISH_NOTHING,
+         .text = "the node's readiness to serve has not been checked yet"},
+        {"holder-unknown", is_replica && f->awaits_view, OVNHA_PUBLISH_NOTHING,
+         .text = "the CIB has not been read since the membership changed"},
         /* -INFINITY would have it demoted when quorum returns. */
-        {"awaits-quorum", f->awaits_quorum, .result = OVNHA_PUBLISH_NOTHING},
-        {"due", is_due, .result = OVNHA_PUBLISH_SCORE},
+        {"awaits-quorum", f->awaits_quorum, OVNHA_PUBLISH_NOTHING,
+         .text = "the last active node keeps its score until quorum returns"},
+        {"due", is_due, OVNHA_PUBLISH_SCORE, .text = "the score is being sent to Pacemaker"},
         {"dropped", f->published.is_dropped && f->published.score == t->out->score.score,
-         .result = OVNHA_PUBLISH_AGAIN},
-        {"not-due", true, .result = OVNHA_PUBLISH_NOTHING},
+         OVNHA_PUBLISH_AGAIN, .text = "Pacemaker has dropped the score, so it is sent again"},
+        {"not-due", true, OVNHA_PUBLISH_NOTHING,
+         .text = is_unchanged ? "the score is unchanged since it was sent"
+                              : "the new score is held back during a role change"},
     });
 
     t->out->publication = (enum ovnha_publication)row->result;
+    report(row, &t->out->row.publication);
 }
 
 /* No promotion begins while the holder is known to serve.  An operation with the wrong
@@ -219,31 +258,51 @@ static void decide_response(struct turn *t, const struct ovnha_order_facts *orde
                                d->sound_role == OVNHA_ROLE_ACTIVE;
     const bool is_succeeded = order->has_yielded || !f->node.is_recorded;
     const struct row *row = first((const struct row[]){
+        /* Of two concurrent promotes, the later one finds this node as lagging in the generation
+         * that the earlier one has just opened.  The verdict and the score ignore this, because
+         * the node must be promotable as soon as the active node is lost. */
+        {"lags-behind-active", order->is_attempt && lags_behind_live_active(f), OVNHA_RESPONSE_REFUSE,
+         "%s is active and this replica is lagging: use 'ovnha switchover' to move the role",
+         .subject = f->record->active},
+        {"attempt-refused", order->is_attempt && !is_candidate, OVNHA_RESPONSE_REFUSE,
+         .text = d->verdict.reason},
+        {"attempt-allowed", order->is_attempt, OVNHA_RESPONSE_RUN, .text = d->verdict.reason},
         /* It reports success, because a restart would erase that this node has stayed in sync. */
-        {"stalled", order->has_stalled, .result = OVNHA_RESPONSE_DEMOTE},
-        {"awaits-view", f->awaits_view || order->awaits_view, .result = OVNHA_RESPONSE_WAIT},
+        {"stalled", order->has_stalled, OVNHA_RESPONSE_DEMOTE,
+         .text = "is abandoned, because it lacks votes or the CIB"},
+        {"awaits-view", f->awaits_view || order->awaits_view, OVNHA_RESPONSE_WAIT,
+         .text = "waits until the CIB has been read"},
         {"awaits-peers", promotes && d->verdict.candidacy == OVNHA_MUST_WAIT && f->awaits_peers,
-         .result = OVNHA_RESPONSE_WAIT},
-        {"awaits-server", promotes && f->hides_roles && !order->is_overdue,
-         .result = OVNHA_RESPONSE_WAIT},
-        {"not-ordered", !order->is_ordered, .result = OVNHA_RESPONSE_RUN},
-        {"outdated-score", promotes && is_replica && !is_candidate, .result = OVNHA_RESPONSE_SKIP},
-        {"holder-ignores", is_contested && order->is_overdue, .result = OVNHA_RESPONSE_SKIP},
-        {"holder-silent", is_contested && !d->holder_serves, .result = OVNHA_RESPONSE_WAIT},
+         OVNHA_RESPONSE_WAIT, .text = "waits for the reports of the other daemons"},
+        {"awaits-server", promotes && f->hides_roles && !order->is_overdue, OVNHA_RESPONSE_WAIT,
+         .text = "waits for a busy server"},
+        {"not-ordered", !order->is_ordered, OVNHA_RESPONSE_RUN,
+         .text = "runs, because it is a probe or does not come from Pacemaker"},
+        {"outdated-score", promotes && is_replica && !is_candidate, OVNHA_RESPONSE_SKIP,
+         .text = "is skipped, because Pacemaker has acted on an outdated score"},
+        {"holder-ignores", is_contested && order->is_overdue, OVNHA_RESPONSE_SKIP,
+         "is skipped, because %s has not given up the role in time", .subject = f->record->active},
+        {"holder-silent", is_contested && !d->holder_serves, OVNHA_RESPONSE_WAIT,
+         "waits until it is known whether %s still serves", .subject = f->record->active},
         {"holder-yields", is_contested && d->holder == OVNHA_HOLDER_YIELDS && is_candidate,
-         .result = OVNHA_RESPONSE_CLAIM},
-        {"holder-keeps", is_contested, .result = OVNHA_RESPONSE_SKIP},
-        {"unmanaged-active", wants_replica && f->is_unmanaged, .result = OVNHA_RESPONSE_SKIP},
-        {"demote-omitted", wants_replica, .result = OVNHA_RESPONSE_DEMOTE},
+         OVNHA_RESPONSE_CLAIM, "waits for %s to hand over", .subject = f->record->active},
+        {"holder-keeps", is_contested, OVNHA_RESPONSE_SKIP,
+         "is skipped, because %s is still active", .subject = f->record->active},
+        {"unmanaged-active", wants_replica && f->is_unmanaged, OVNHA_RESPONSE_SKIP,
+         .text = "is skipped, because it expects a replica but this unmanaged node is active"},
+        {"demote-omitted", wants_replica, OVNHA_RESPONSE_DEMOTE,
+         .text = "becomes a demote, because it expects a replica but this node is active"},
         {"not-promoted", order->expects_promoted && is_replica &&
-                         (is_succeeded || t->memory->is_mistaken), .result = OVNHA_RESPONSE_SKIP},
+                         (is_succeeded || t->memory->is_mistaken), OVNHA_RESPONSE_SKIP,
+         .text = "is skipped, because this replica is promoted only in Pacemaker"},
         /* A demote would interrupt the replication. */
         {"never-promoted", order->action == OVNHA_DEMOTE && is_replica && t->memory->is_mistaken,
-         .result = OVNHA_RESPONSE_SKIP},
-        {"as-ordered", true, .result = OVNHA_RESPONSE_RUN},
+         OVNHA_RESPONSE_SKIP, .text = "is skipped, because this node is already a replica"},
+        {"as-ordered", true, OVNHA_RESPONSE_RUN, .text = "runs as Pacemaker ordered"},
     });
 
     t->out->response = (enum ovnha_response)row->result;
+    report(row, &t->out->row.response);
 }
 
 /* clang-format on */
@@ -362,19 +421,6 @@ static void find_holder(struct turn *t)
 /*
  * The waits for nodes that may have more writes.
  */
-
-static const struct ovnha_peer_facts *find_peer(const struct ovnha_role_facts *f,
-                                                const char *name)
-{
-    static const struct ovnha_peer_facts unheard;
-
-    for (size_t p = 0; p < f->n_peers; p++) {
-        if (strcmp(f->peer[p].name, name) == 0) {
-            return &f->peer[p];
-        }
-    }
-    return &unheard;
-}
 
 /* `or_restarts`: or it is restarting a crashed server in place. */
 static bool peer_serves(const struct ovnha_role_facts *f, bool or_restarts)

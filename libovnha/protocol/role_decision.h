@@ -17,7 +17,7 @@
  *   score        Should Pacemaker choose this node?  It takes the highest score, and never
  *                -INFINITY.  Bans, standby and maintenance are Pacemaker's own matter.
  *   publication  Is that score sent to Pacemaker now?
- *   response     What becomes of an operation that Pacemaker has ordered?
+ *   response     What becomes of an operation, or of the attempt that a promotion records?
  *
  * The row "replication" stands for these conditions, which promotion.c checks.  The *record*
  * is the replication state, and the reason codes are in parentheses.
@@ -94,9 +94,10 @@ struct ovnha_holder_facts {
     ovnha_msec alive_at;               /* when a probe last found a server, or 0 */
 };
 
-/* The operation that is next to begin. */
+/* The operation that is next to begin, or a promotion that has reached its attempt. */
 struct ovnha_order_facts {
     enum ovnha_action action;
+    bool is_attempt;       /* it is about to be recorded; the other flags are false */
     bool is_ordered;       /* by Pacemaker, and neither a probe nor a notification */
     bool is_probe;         /* by Pacemaker */
     bool is_manual;        /* an administrator runs the agent */
@@ -198,6 +199,13 @@ enum ovnha_response {
     OVNHA_RESPONSE_CLAIM,  /* wait, and ask the holder to hand over */
     OVNHA_RESPONSE_DEMOTE, /* run a demote in its place */
     OVNHA_RESPONSE_SKIP,   /* change nothing, and return the expected exit code */
+    OVNHA_RESPONSE_REFUSE, /* only for an attempt */
+};
+
+/* The row of a table that applied first.  doc/decision.md lists the names. */
+struct ovnha_deciding_row {
+    const char *name;
+    char reason[256];
 };
 
 struct ovnha_role_decision {
@@ -208,6 +216,10 @@ struct ovnha_role_decision {
     struct ovnha_eligibility score;
     enum ovnha_publication publication;
     enum ovnha_response response;
+    struct {
+        struct ovnha_deciding_row verdict, score, publication;
+        struct ovnha_deciding_row response; /* its name is NULL without an order */
+    } row;
 
     enum ovnha_holder holder;
     bool holder_serves;   /* there is evidence for that, and not just none against it */

@@ -75,7 +75,8 @@ static const struct field published[] = {
 static const struct field order[] = {
     OF(NUMBER, action), OF(FLAG, is_ordered), OF(FLAG, is_probe), OF(FLAG, is_manual),
     OF(FLAG, expects_promoted), OF(FLAG, is_overdue), OF(FLAG, has_claimed),
-    OF(FLAG, has_yielded), OF(FLAG, awaits_view), OF(FLAG, has_stalled), END};
+    OF(FLAG, has_yielded), OF(FLAG, awaits_view), OF(FLAG, has_stalled),
+    OF(FLAG, is_attempt), END};
 #undef OF
 
 #define VALUE(prefix, name) {#name, prefix##name}

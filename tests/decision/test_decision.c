@@ -53,7 +53,8 @@ static void print_answer(FILE *out, const struct scene *scene, bool has_order,
                                         "serving"};
     static const char *const holders[] = {"gone", "yields", "stays"};
     static const char *const publications[] = {"no", "yes", "again"};
-    static const char *const responses[] = {"run", "wait", "claim", "demote", "skip"};
+    static const char *const responses[] = {"run",    "wait", "claim",
+                                            "demote", "skip", "refuse"};
     static const char *const states[] = {[OVNHA_ACTIVE_RETIRED] = "retired",
                                          [OVNHA_ACTIVE_UNHEARD] = "unheard",
                                          [OVNHA_ACTIVE_SERVING] = "serving"};
@@ -85,9 +86,16 @@ static void print_answer(FILE *out, const struct scene *scene, bool has_order,
     }
 }
 
+static void print_row(FILE *out, const char *table, const struct ovnha_deciding_row *row)
+{
+    if (row->name) {
+        fprintf(out, "  %s: %s, %s\n", table, row->name, row->reason);
+    }
+}
+
 static void run_line(FILE *out, struct scene *scene, char *line)
 {
-    struct ovnha_role_decision decision;
+    static struct ovnha_role_decision decision;
     const char *key = strsep(&line, ":");
     const char *unknown = line ? scene_apply(scene, key, line) : key;
 
@@ -100,6 +108,11 @@ static void run_line(FILE *out, struct scene *scene, char *line)
 
         scene_decide(scene, &decision);
         print_answer(out, scene, has_order, &decision);
+    } else if (strcmp(key, "rows") == 0) {
+        print_row(out, "verdict", &decision.row.verdict);
+        print_row(out, "score", &decision.row.score);
+        print_row(out, "publication", &decision.row.publication);
+        print_row(out, "response", &decision.row.response);
     }
 }
 
@@ -168,6 +181,7 @@ static void report(bool ok, const char *subject, const char *text)
     printf("%s %u - %s: %s\n", ok ? "ok" : "not ok", ++n_tests, subject, text);
 }
 
+/* The name of the deciding row changes with any mutation, so rows.case does not count. */
 static void test_mutation(const glob_t *cases, const struct row *row, bool applies)
 {
     bool is_noticed = false;
@@ -175,11 +189,29 @@ static void test_mutation(const glob_t *cases, const struct row *row, bool appli
     mutated = row;
     mutated_applies = applies;
     for (size_t i = 0; i < cases->gl_pathc && !is_noticed; i++) {
-        is_noticed = find_difference(cases->gl_pathv[i]);
+        is_noticed = !strstr(cases->gl_pathv[i], "/rows.case") &&
+                     find_difference(cases->gl_pathv[i]);
     }
     report(is_noticed, row->name,
            applies ? "a case notices if the row always applies"
                    : "a case notices if the row never applies");
+}
+
+static bool is_in_manual(const char *path, const char *name)
+{
+    FILE *file = fopen(path, "re");
+    char line[LINE_SIZE], cell[LINE_SIZE];
+    bool is_found = false;
+
+    if (!file) {
+        return false;
+    }
+    snprintf(cell, sizeof cell, "| `%s` |", name);
+    while (!is_found && fgets(line, sizeof line, file)) {
+        is_found = strstr(line, cell);
+    }
+    fclose(file);
+    return is_found;
 }
 
 int main(int argc, char *argv[])
@@ -212,6 +244,10 @@ int main(int argc, char *argv[])
             test_mutation(&cases, row, false);
             test_mutation(&cases, row, true);
         }
+    }
+    snprintf(text, sizeof text, "%s/doc/decision.md", source ? source : ".");
+    for (const struct row *row = rows; row < rows + n_rows; row++) {
+        report(is_in_manual(text, row->name), row->name, "the manual describes the row");
     }
     report(n_tables == 4, "tables", "the cases reach the last row of each");
     globfree(&cases);

@@ -240,6 +240,31 @@ void trouble_has_a_name(void **state)
     assert_says(status_of(active, others[0]), "{'restarting': true}");
 }
 
+void status_has_the_rows_that_decided(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    assert_says(status_of(active, others[0]),
+                "{'decision': {'verdict': {'row': 'promotable'}, "
+                "'score': {'row': 'active', 'value': '100', 'reason': 'is active'}, "
+                "'publication': {'row': 'not-due'}}}");
+    active->is_in_maintenance = true;
+    pass(5000);
+    assert_says(status_of(others[0], active),
+                "{'decision': {'verdict': {'row': 'promotable'}, "
+                "'score': {'row': 'holder-stays', 'value': '-INFINITY'}}}");
+    active->is_in_maintenance = false;
+    active->managed.is_banned = true;
+    pass(SETTLE_MS);
+    assert_says(status_of(active, others[0]),
+                "{'decision': {'score': {'row': 'replica'}, "
+                "'response': {'row': 'as-ordered', 'operation': 'demote'}}}");
+    assert_says(status_of(the_active(), active),
+                "{'decision': {'response': {'row': 'attempt-allowed', "
+                "'operation': 'promote'}}}");
+}
+
 /* In a second at most, whoever else does.  Of the others nothing is said: one is of a
  * version that cannot be asked, the other one is off. */
 void only_who_can_answer_is_waited_for(void **state)

@@ -188,6 +188,7 @@ static const struct CMUnitTest stories[] = {
     STORY(who_can_take_over_is_named),
     STORY(each_node_says_how_it_is),
     STORY(trouble_has_a_name),
+    STORY(status_has_the_rows_that_decided),
     STORY(only_who_can_answer_is_waited_for),
     STORY(a_host_that_dies_during_the_question_is_unreachable),
     STORY(a_copy_that_waits_says_for_whom),

@@ -9,6 +9,7 @@
 /* answer_stories.c */
 void each_node_says_how_it_is(void **state);
 void trouble_has_a_name(void **state);
+void status_has_the_rows_that_decided(void **state);
 void only_who_can_answer_is_waited_for(void **state);
 void a_host_that_dies_during_the_question_is_unreachable(void **state);
 void a_copy_that_waits_says_for_whom(void **state);

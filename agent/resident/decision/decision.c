@@ -12,6 +12,12 @@ void ovnha_decision_destroy(struct resident_decision *decision)
     ovnha_task_abandon(&decision->holder.probe);
 }
 
+/* A notification follows each role change, and would hide the response to that. */
+static bool is_reported(const struct ovnha_order_facts *order)
+{
+    return order->is_ordered || order->is_probe || order->is_manual || order->is_attempt;
+}
+
 void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *order)
 {
     struct resident_decision *self = r->decision;
@@ -21,10 +27,19 @@ void ovnha_decision_make(struct resident *r, const struct ovnha_order_facts *ord
     ovnha_decision_gather(r, &facts);
     facts.order = order;
     ovnha_role_decide(&facts, &self->memory, &self->last);
+    if (order && is_reported(order)) {
+        self->response =
+            (struct resident_response){order->action, self->last.row.response};
+    }
     ovnha_instance_judged(r, &self->last.verdict);
     if (self->memory.is_candidate != was_candidate) {
         ovnha_resident_tell(r);
     }
+}
+
+const struct resident_response *ovnha_decision_last_response(const struct resident *r)
+{
+    return &r->decision->response;
 }
 
 void ovnha_decision_keep(struct resident *r)

@@ -19,6 +19,7 @@ struct resident_holder {
 struct resident_decision {
     struct ovnha_role_decision last;
     struct ovnha_role_memory memory;
+    struct resident_response response;
     struct resident_holder holder;
     char write_trouble[OVNHA_ERR_SIZE]; /* the text of that fact */
 };

@@ -168,5 +168,7 @@ void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
                             json_t *judged);
 /* Why this active node keeps the role although it would give way, or "". */
 json_t *ovnha_reporting_reason_to_stay(const struct resident *r);
+/* {TABLE: {"row", "reason", ...}}, without the tables that have not decided yet. */
+json_t *ovnha_reporting_deciding_rows(const struct resident *r);
 
 #endif

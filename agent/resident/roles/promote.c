@@ -74,33 +74,16 @@ static void record(struct resident *r, make_record *make,
     ovnha_resident_check_promotion(r);
 }
 
-/* Of two concurrent promotes, the later one finds this node as lagging in the generation
- * that the earlier one has just opened. */
-static bool lags_behind_live_active(const struct resident *r)
-{
-    const struct ovnha_member *own = ovnha_sync_own_entry(r);
-    const struct resident_peer *active = ovnha_peers_active(r);
-
-    return own && ovnha_entry_lags(own) && active && active->state.present &&
-           active->beat.measures;
-}
-
 /* False: may not, and `why` says so. */
 static bool make_attempt(struct resident *r, struct ovnha_repl_state *fresh,
                          struct ovnha_err *why)
 {
+    static const struct ovnha_order_facts attempt = {OVNHA_PROMOTE, .is_attempt = true};
     const struct ovnha_promotion_facts *facts = ovnha_sync_judgement(r);
     char uuid[OVNHA_UUID_SIZE];
 
-    if (lags_behind_live_active(r)) {
-        (void)ovnha_fail(why, OVNHA_ERR_CONFLICT,
-                         "%s is active and this replica is lagging: use 'ovnha "
-                         "switchover' to move the role",
-                         ovnha_sync_record(r)->active);
-        return false;
-    }
-    ovnha_decision_make(r, NULL);
-    const bool may = ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY;
+    ovnha_decision_make(r, &attempt);
+    const bool may = ovnha_decision(r)->response == OVNHA_RESPONSE_RUN;
 
     if (may && ovnha_promotion_newest(facts, fresh)) {
         ovnha_resident_make_uuid(uuid);
@@ -108,7 +91,7 @@ static bool make_attempt(struct resident *r, struct ovnha_repl_state *fresh,
         ovnha_repl_attempt(fresh, ovnha_instance_node(r), uuid);
         ovnha_repl_attempt_above(fresh, ovnha_promotion_counter(facts));
     }
-    ovnha_text_copy(why->text, sizeof why->text, ovnha_instance_facts(r)->lineage.reason);
+    ovnha_text_copy(why->text, sizeof why->text, ovnha_decision(r)->row.response.reason);
     return may;
 }
 

@@ -6,6 +6,8 @@ cli_libcli_a_SOURCES += \
 	cli/status/http.h \
 	cli/status/damage.c \
 	cli/status/damage.h \
+	cli/status/decision.c \
+	cli/status/decision.h \
 	cli/status/findings.c \
 	cli/status/findings_node.c \
 	cli/status/fold.c \

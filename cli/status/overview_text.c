@@ -8,6 +8,7 @@
 
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
+#include "decision.h"
 #include "fold.h"
 #include "relays.h"
 #include "text.h"
@@ -18,7 +19,7 @@
 struct page {
     FILE *out;
     bool colour;
-    bool all; /* also the folded findings and the databases */
+    bool all; /* also the folded findings, the databases and the deciding rows */
     size_t n; /* values of what is printed now */
     struct ovnha_value value[OVNHA_VALUES_MAX];
 };
@@ -123,7 +124,7 @@ static void print_db(struct page *page, const struct ovnha_overview_db *db)
     const bool follows = db->source[0] && strcmp(db->state, "backup") == 0;
 
     page->n = ovnha_values_of_db(db, page->value);
-    fprintf(page->out, "  %-10s ", db->name);
+    fprintf(page->out, "  %-11s ", db->name);
     if (strcmp(db->presence, "running") != 0) {
         put(page, OVNHA_RED,
             strcmp(db->presence, "absent") == 0 ? "not running" : db->presence);
@@ -154,6 +155,7 @@ static void print_dbs(struct page *page, const struct ovnha_overview *o)
         for (size_t d = 0; d < o->node[i].n_dbs; d++) {
             print_db(page, &o->node[i].db[d]);
         }
+        ovnha_print_decision(page->out, &o->node[i].decision);
     }
 }
 
@@ -316,6 +318,7 @@ void ovnha_overview_print(FILE *out, const struct ovnha_overview *o,
     ovnha_fold(o, findings, &folding);
     ovnha_print_verdict(out, colour, o, findings->worst, folding.n_problems);
     ovnha_print_node_table(out, colour, o);
+    ovnha_print_lowered_scores(out, o);
     for (size_t i = 0; i < folding.n_causes; i++) {
         print_cause(&page, findings, &folding, folding.cause[i]);
     }

@@ -234,6 +234,7 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
                             struct ovnha_value values[OVNHA_VALUES_MAX])
 {
     const struct ovnha_cli_node *seen = node->seen;
+    const struct ovnha_overview_decision *decision = &node->decision;
     const bool recorded = o->cluster.record_known;
     const bool opened = recorded && ovnha_repl_exists(&o->cluster.record);
     const bool here = node->in_cluster, answered = node->heard == OVNHA_HEARD_ALL;
@@ -275,6 +276,16 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
         {"candidacy", text(node->candidacy), NO_METRIC},
         {"reason", text(node->reason), NO_METRIC},
         {"reason_code", text(ovnha_reason_name(node->reason_code)), NO_METRIC},
+        {"decision.verdict.row", text(decision->verdict.name), NO_METRIC},
+        {"decision.verdict.reason", text(decision->verdict.reason), NO_METRIC},
+        {"decision.score.row", text(decision->score.name), NO_METRIC},
+        {"decision.score.reason", text(decision->score.reason), NO_METRIC},
+        {"decision.score.value", text(decision->score_value), NO_METRIC},
+        {"decision.publication.row", text(decision->publication.name), NO_METRIC},
+        {"decision.publication.reason", text(decision->publication.reason), NO_METRIC},
+        {"decision.response.row", text(decision->response.name), NO_METRIC},
+        {"decision.response.reason", text(decision->response.reason), NO_METRIC},
+        {"decision.response.operation", text(decision->operation), NO_METRIC},
         {"set_aside", number(node->set_aside), "ovnha_node_set_aside_copies",
          "Number of old database files on the node that may hold lost writes and await "
          "review with ovnha salvage."},

@@ -138,6 +138,18 @@ struct ovnha_overview_synchronous {
     char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 
+/* The row that decided in one table of doc/decision.md. */
+struct ovnha_overview_row {
+    char name[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
+    char reason[OVNHA_OVERVIEW_TEXT];
+};
+
+struct ovnha_overview_decision {
+    struct ovnha_overview_row verdict, score, publication, response;
+    char score_value[OVNHA_OVERVIEW_WORD]; /* which Pacemaker may not have yet */
+    char operation[OVNHA_OVERVIEW_WORD];   /* that got the response */
+};
+
 /* What is known from a node's helper. */
 enum ovnha_heard {
     OVNHA_HEARD_NOTHING, /* nobody could be asked */
@@ -182,6 +194,7 @@ struct ovnha_overview_node {
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
+    struct ovnha_overview_decision decision;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     int64_t in_doubt;  /* those of them whose loss is not certain */
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
@@ -323,7 +336,7 @@ void ovnha_overview_judge_node(const struct ovnha_overview *overview,
  * Printed.
  */
 
-/* `all` adds the folded findings and a line for each database. */
+/* `all` adds the folded findings, and a line for each database and deciding row. */
 void ovnha_overview_print(FILE *out, const struct ovnha_overview *overview,
                           const struct ovnha_findings *findings, bool colour, bool all);
 /* doc/status-json.md describes it. */

@@ -396,6 +396,22 @@ static void take_container(struct ovnha_overview_node *node, json_t *from)
     take_list(&node->missing_mounts, json_object_get(from, "missing-mounts"));
 }
 
+static void take_row(struct ovnha_overview_row *row, json_t *from)
+{
+    WORD(from, "row", row->name);
+    WORD(from, "reason", row->reason);
+}
+
+static void take_decision(struct ovnha_overview_decision *decision, json_t *from)
+{
+    take_row(&decision->verdict, json_object_get(from, "verdict"));
+    take_row(&decision->score, json_object_get(from, "score"));
+    take_row(&decision->publication, json_object_get(from, "publication"));
+    take_row(&decision->response, json_object_get(from, "response"));
+    WORD(json_object_get(from, "score"), "value", decision->score_value);
+    WORD(json_object_get(from, "response"), "operation", decision->operation);
+}
+
 static void take_answer(struct ovnha_overview_node *node, json_t *from)
 {
     json_t *northd = json_object_get(from, "northd");
@@ -409,6 +425,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "candidacy", node->candidacy);
     WORD(from, "reason", node->reason);
     node->reason_code = reason_code(from, node->reason);
+    take_decision(&node->decision, json_object_get(from, "decision"));
     WORD(northd, "status", node->northd);
     WORD(northd, "version", node->northd_version);
     node->time_ms = number(from, "time");

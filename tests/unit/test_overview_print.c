@@ -111,20 +111,91 @@ static void test_all_is_well(void **state)
         print_all(), HEALTHY
         "\n"
         "node1\n"
-        "  nb         active, 1.2 MB, 3 sessions, clients ptcp:6641:10.77.0.100, "
+        "  nb          active, 1.2 MB, 3 sessions, clients ptcp:6641:10.77.0.100, "
         "replicas ptcp:6643:10.77.0.1\n"
-        "  sb         active, 1.2 MB, 3 sessions, clients ptcp:6642:10.77.0.100, "
+        "  sb          active, 1.2 MB, 3 sessions, clients ptcp:6642:10.77.0.100, "
         "replicas ptcp:6644:10.77.0.1\n"
         "node2\n"
-        "  nb         backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
+        "  nb          backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
-        "  sb         backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
+        "  sb          backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
         "node3\n"
-        "  nb         backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
+        "  nb          backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
-        "  sb         backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
+        "  sb          backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n");
+}
+
+#define HOLDER_STAYS "leaves the role to node1, which Pacemaker cannot demote"
+
+/* node1 has a daemon that reports no rows. */
+static void look_at_rows(const char *changes)
+{
+    look(changes);
+    overview->node[1].decision = overview->node[2].decision =
+        (struct ovnha_overview_decision){
+            .verdict = {"promotable", "is in sync"},
+            .score = {"replica", "is in sync"},
+            .score_value = "50",
+            .publication = {"not-due", "the score is unchanged"},
+            .response = {"as-ordered", "runs as Pacemaker ordered"},
+            .operation = "monitor"};
+    overview->node[2].decision.response.name[0] = '\0';
+}
+
+static void test_only_all_shows_the_rows_of_healthy_nodes(void **state)
+{
+    (void)state;
+    look_at_rows("");
+    assert_string_equal(print(false), HEALTHY);
+    assert_has(print_all(), "replicas ptcp:6644:10.77.0.1\nnode2\n");
+    assert_has(printed, "3 sessions\n"
+                        "  verdict     is in sync [promotable]\n"
+                        "  score       50: is in sync [replica]\n"
+                        "  publication the score is unchanged [not-due]\n"
+                        "  response    monitor: runs as Pacemaker ordered [as-ordered]\n"
+                        "node3\n");
+    assert_null(strstr(strstr(printed, "\nnode3\n"), "response"));
+}
+
+static void test_a_lowered_score_has_its_reason(void **state)
+{
+    struct ovnha_overview_decision *decision = &overview->node[1].decision;
+
+    (void)state;
+    look_at_rows("node2 no-score; node3 not-ready");
+    decision->score = (struct ovnha_overview_row){"holder-stays", HOLDER_STAYS};
+    COPY(decision->score_value, "-INFINITY");
+    overview->node[2].decision.score = (struct ovnha_overview_row){"not-ready", "is not ready"};
+    COPY(overview->node[2].decision.score_value, "10");
+    assert_has(print(false),
+               "paused  10\n\n"
+               "score        -INFINITY on node2: " HOLDER_STAYS " [holder-stays]\n"
+               "score        10 on node3: is not ready [not-ready]\n\n");
+
+    json_t *json = ovnha_overview_to_json(overview, findings);
+    const char *row, *reason, *value;
+
+    assert_int_equal(json_unpack(json, "{s:[{s:{s:{s:n}}},{s:{s:{s:s,s:s,s:s}}}]}", "nodes",
+                                 "decision", "score", "row", "decision", "score", "row",
+                                 &row, "reason", &reason, "value", &value),
+                     0);
+    assert_string_equal(row, "holder-stays");
+    assert_string_equal(reason, HOLDER_STAYS);
+    assert_string_equal(value, "-INFINITY");
+    json_decref(json);
+}
+
+static void test_a_score_that_Pacemaker_lacks_has_its_publication(void **state)
+{
+    (void)state;
+    look_at_rows("node2 no-score");
+    overview->node[1].decision.publication = (struct ovnha_overview_row){"due", "is being sent"};
+    assert_has(print(false), "\nscore        50 on node2: is in sync [replica]\n"
+                             "publication  Pacemaker has -INFINITY: is being sent [due]\n");
+    look("node2 no-score");
+    assert_null(strstr(print_all(), "\nscore "));
 }
 
 static void test_a_bad_night(void **state)
@@ -184,7 +255,7 @@ static void test_a_bad_night(void **state)
         "vip          10.77.0.100 is stopped (vip)\n"
         "this node    is active and is in sync with generation 6a0d2ab2\n"
         "not shown    3 related findings: ovnha status --all\n");
-    assert_has(print_all(), "  sb         not responding, 1.2 MB, 3 sessions\n");
+    assert_has(print_all(), "  sb          not responding, 1.2 MB, 3 sessions\n");
 }
 
 static void test_what_Pacemaker_alone_knows(void **state)
@@ -820,6 +891,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(test_all_is_well),
+        TEST(test_only_all_shows_the_rows_of_healthy_nodes),
+        TEST(test_a_lowered_score_has_its_reason),
+        TEST(test_a_score_that_Pacemaker_lacks_has_its_publication),
         TEST(test_a_bad_night),
         TEST(test_what_Pacemaker_alone_knows),
         TEST(test_one_that_is_joining),

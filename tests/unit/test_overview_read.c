@@ -180,6 +180,28 @@ static void test_a_node_that_has_left_corosync_is_unreachable(void **state)
 }
 
 /* What the active has sent, less what the replica says it has read. */
+static void test_deciding_rows_are_optional(void **state)
+{
+    (void)state;
+    take_report("{\"format\":1,\"resource\":\"ovndb\",\"judged\":{" JUDGED "},"
+                "\"nodes\":{\"node3\":{\"version\":\"1.2.0\"},\"node1\":{\"decision\":{"
+                "\"verdict\":{\"row\":\"promotable\",\"reason\":\"is in sync\"},"
+                "\"score\":{\"row\":\"mistaken\",\"value\":\"-INFINITY\"},"
+                "\"publication\":{\"row\":\"due\"},"
+                "\"response\":{\"row\":\"stalled\",\"operation\":\"promote\"}}}}}");
+    const struct ovnha_overview_decision *decision = &node("node1")->decision;
+
+    assert_string_equal(decision->verdict.name, "promotable");
+    assert_string_equal(decision->verdict.reason, "is in sync");
+    assert_string_equal(decision->score.name, "mistaken");
+    assert_string_equal(decision->score_value, "-INFINITY");
+    assert_string_equal(decision->publication.name, "due");
+    assert_string_equal(decision->response.name, "stalled");
+    assert_string_equal(decision->operation, "promote");
+    assert_int_equal(node("node3")->heard, OVNHA_HEARD_ALL);
+    assert_string_equal(node("node3")->decision.score.name, "");
+}
+
 static void test_lag(void **state)
 {
     const struct ovnha_overview_db *db;
@@ -323,6 +345,7 @@ int main(void)
         TEST(test_one_that_is_joining_is_in_no_standby),
         TEST(test_a_report),
         TEST(test_a_node_that_has_left_corosync_is_unreachable),
+        TEST(test_deciding_rows_are_optional),
         TEST(test_lag),
         TEST(test_lag_of_another_session_is_not_known),
         TEST(test_the_last_change_is_of_the_active),

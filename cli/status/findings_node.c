@@ -572,6 +572,43 @@ static const char *describe_loss(const struct ovnha_overview_node *node)
                               : "that were lost in a failover or split brain";
 }
 
+static bool is_absent(const struct ovnha_overview_db *db)
+{
+    return strcmp(db->presence, "absent") == 0;
+}
+
+/* Pacemaker shows a failed instance as stopped or demoting while its other servers run.
+ */
+static bool has_crashed_server(const struct ovnha_overview_node *node)
+{
+    const char *pending = node->seen->pending_op;
+    const bool starts_or_stops = pending[0] && strcmp(pending, "Demoting") != 0;
+    bool has_absent = false, has_running = false;
+
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        has_absent |= is_absent(&node->db[i]);
+        has_running |= strcmp(node->db[i].presence, "running") == 0;
+    }
+    return has_absent && has_running && !starts_or_stops;
+}
+
+static void find_crashed_servers(const struct ovnha_overview *o,
+                                 const struct ovnha_overview_node *node,
+                                 struct ovnha_findings *f)
+{
+    const bool was_active =
+        o->cluster.record_known && strcmp(o->cluster.record.active, node->name) == 0;
+
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        const size_t first = f->n;
+
+        if (is_absent(&node->db[i])) {
+            judge_service(o, node, &node->db[i], was_active ? TO_SERVE : TO_FOLLOW, f);
+            set_db(f, first, &node->db[i]);
+        }
+    }
+}
+
 static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -581,8 +618,13 @@ static void judge_copy(const struct ovnha_overview *o,
                                ? TO_WAIT
                                : TO_FOLLOW;
     const bool runs = ovnha_overview_runs(o, node), changes = node->seen->pending_op[0];
+    const bool is_steady = runs && !changes;
+    const bool has_failed = !is_steady && has_crashed_server(node);
 
-    for (size_t i = 0; i < node->n_dbs && runs && !changes; i++) {
+    if (has_failed) {
+        find_crashed_servers(o, node, f);
+    }
+    for (size_t i = 0; i < node->n_dbs && is_steady; i++) {
         const size_t first = f->n;
 
         judge_server(o, node, &node->db[i], duty, f);

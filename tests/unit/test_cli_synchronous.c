@@ -287,6 +287,29 @@ static void test_held_writes_have_their_age(void **state)
     assert_string_equal(found(), "critical synchronous-waiting node3; ");
 }
 
+/* Pacemaker shows the instance as stopped or demoting while Southbound is busy. */
+static void test_a_dead_server_of_a_failed_instance_is_named(void **state)
+{
+    static const char *const pending[] = {"", "Demoting"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof pending / sizeof pending[0]; i++) {
+        configure(STRICT);
+        report(MODE(AWAITING, ",\"running\":false"), REPLICA, 2);
+        struct ovnha_overview_node *node = &all->node[2];
+
+        node->db[node->n_dbs++] =
+            (struct ovnha_overview_db){.name = "sb", .presence = "running"};
+        snprintf(node->db[0].presence, sizeof node->db[0].presence, "absent");
+        all->cluster.node[2].role = OVNHA_CLI_STOPPED;
+        all->cluster.node[2].pending_op = pending[i];
+        ovnha_overview_judge(all, &findings);
+        print_all();
+        assert_printed("CRITICAL     the nb server on node3 is not running");
+        assert_null(strstr(printed, "CRITICAL     ovnha-gate"));
+    }
+}
+
 static void test_held_writes_without_a_daemon(void **state)
 {
     static const struct {
@@ -433,6 +456,8 @@ int main(void)
             test_an_obstacle_is_critical_only_without_an_active_node, tear_down),
         cmocka_unit_test_teardown(test_maintenance_mode, tear_down),
         cmocka_unit_test_teardown(test_held_writes_have_their_age, tear_down),
+        cmocka_unit_test_teardown(test_a_dead_server_of_a_failed_instance_is_named,
+                                  tear_down),
         cmocka_unit_test_teardown(test_held_writes_without_a_daemon, tear_down),
         cmocka_unit_test_teardown(test_held_writes_on_another_node, tear_down),
         cmocka_unit_test_teardown(test_a_mode_that_is_still_on, tear_down),

@@ -307,6 +307,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/attribute_stories.c \
 	tests/simulation/bookkeeping.c \
 	tests/simulation/bookkeeping.h \
+	tests/simulation/busy_stories.c \
 	tests/simulation/client_stories.c \
 	tests/simulation/client_stories.h \
 	tests/simulation/clients.c \

@@ -137,6 +137,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_gate_is_wanted \
 	-Wl,--wrap=ovnha_interface_find \
 	-Wl,--wrap=ovnha_interface_is_down \
+	-Wl,--wrap=ovnha_kill_server \
 	-Wl,--wrap=ovnha_machine \
 	-Wl,--wrap=ovnha_nodes_find \
 	-Wl,--wrap=ovnha_nodes_read \

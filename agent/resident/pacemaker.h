@@ -56,6 +56,9 @@ bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kin
                                   resident_job_over *over);
 /* Fails the job.  Its plan's steps for a failure still run. */
 void ovnha_resident_cancel_job(struct resident *r);
+/* Ends the job if it is a monitor that waits for a silent server.  The monitor begins
+ * again when the daemon is idle. */
+void ovnha_pacemaker_interrupt_monitor(struct resident *r);
 /* Ends the job at once.  The caller is responsible for the state of the servers. */
 void ovnha_resident_abort_job(struct resident *r);
 void ovnha_resident_release_job(struct resident *r);

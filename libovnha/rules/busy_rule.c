@@ -69,6 +69,29 @@ bool ovnha_busy_hides_roles(const struct ovnha_facts *facts)
     return ovnha_condition(facts) == OVNHA_COPY_SILENT && !ovnha_condition_hangs(facts);
 }
 
+bool ovnha_busy_is_silent(const struct ovnha_server_facts *server)
+{
+    return server->presence == OVNHA_PRESENCE_RUNNING && !server->answered;
+}
+
+bool ovnha_busy_hides_crash(const struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (facts->server[i].presence == OVNHA_PRESENCE_ABSENT) {
+            return ovnha_condition(facts) == OVNHA_COPY_SILENT;
+        }
+    }
+    return false;
+}
+
+bool ovnha_has_dead_server(const struct ovnha_facts *facts)
+{
+    const enum ovnha_condition condition = ovnha_condition(facts);
+
+    return condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL ||
+           ovnha_busy_hides_crash(facts);
+}
+
 bool ovnha_busy_beside_active(const struct ovnha_facts *facts)
 {
     return answered_role(facts) == OVNHA_ROLE_ACTIVE &&

@@ -20,6 +20,16 @@ bool ovnha_busy_keeps_score(const struct ovnha_facts *facts, bool is_recorded_ac
 /* Whether all servers run, and the only ones that do not respond may be busy. */
 bool ovnha_busy_hides_roles(const struct ovnha_facts *facts);
 
+/* Whether the server runs and has not responded, be it busy or hung. */
+bool ovnha_busy_is_silent(const struct ovnha_server_facts *server);
+
+/* Whether a server is dead while another is silent.  ovnha_condition() reports only the
+ * silent one, because that may still acknowledge writes. */
+bool ovnha_busy_hides_crash(const struct ovnha_facts *facts);
+
+/* Whether a server is dead, and each of the others is dead or belongs to the instance. */
+bool ovnha_has_dead_server(const struct ovnha_facts *facts);
+
 /* Whether a server of an active instance responds as active, and another may be busy. */
 bool ovnha_busy_beside_active(const struct ovnha_facts *facts);
 

@@ -13,6 +13,8 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "busy_rule.h"
+
 static void refuse(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     char text[OVNHA_ERR_SIZE];
@@ -218,21 +220,19 @@ static bool others_are(const struct ovnha_facts *facts, enum ovnha_sync_state st
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         const struct ovnha_server_facts *server = &facts->server[i];
 
-        if (server->presence != OVNHA_PRESENCE_ABSENT && server->sync.state != state) {
+        if (server->answered && server->sync.state != state) {
             return false;
         }
     }
     return true;
 }
 
-/* Only the daemon restarts a replica, and it names the recorded active node. */
+/* Only the daemon restarts a replica, and it names the recorded active node.  The restart
+ * needs nothing from a silent server. */
 static bool is_dead_replica(const struct ovnha_facts *facts)
 {
-    const enum ovnha_condition condition = ovnha_condition(facts);
-
-    return (condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL) &&
-           facts->memory.role == OVNHA_ROLE_BACKUP && facts->recorded_active[0] &&
-           others_are(facts, OVNHA_SYNC_BACKUP);
+    return ovnha_has_dead_server(facts) && facts->memory.role == OVNHA_ROLE_BACKUP &&
+           facts->recorded_active[0] && others_are(facts, OVNHA_SYNC_BACKUP);
 }
 
 /* The servers get no source here, so they keep their databases. */

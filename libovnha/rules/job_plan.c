@@ -9,6 +9,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "busy_rule.h"
 #include "decisions.h"
 #include "forced_promotion.h"
 #include "hung_disk_plan.h"
@@ -90,10 +91,10 @@ static bool awaits_daemon(const struct ovnha_job_facts *facts)
 {
     const struct ovnha_facts *base = &facts->base;
     const bool asks = base->action == OVNHA_MONITOR || base->action == OVNHA_DEMOTE;
+    const bool has_crashed = ovnha_recovery_is_due(base) || ovnha_busy_hides_crash(base);
 
     return base->helper_runs == OVNHA_YES && !facts->has_recovered &&
-           ((asks && ovnha_facts_guarded(base) && ovnha_recovery_is_due(base)) ||
-            lacks_northd(base));
+           ((asks && ovnha_facts_guarded(base) && has_crashed) || lacks_northd(base));
 }
 
 /* Only the step that compares the schemas itself can choose a feeder because of them. */

@@ -28,6 +28,7 @@
 #include "agent/host/repair/scrubber.h"
 #include "agent/host/database/file_sync.h"
 #include "agent/host/operation/gather.h"
+#include "agent/host/operation/hung_disk.h"
 #include "agent/host/listeners/port_check.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/checks/schema_check.h"
@@ -476,6 +477,14 @@ void kill_server(struct host *host, size_t i)
     make_readable(host, host->pid[i]);
 }
 
+MOCK(enum ovnha_result, ovnha_kill_server, const struct ovnha_context *context, size_t i,
+     const char *reason, struct ovnha_err *err)
+{
+    (void)context, (void)reason, (void)err;
+    kill_server(here, i);
+    return OVNHA_OK;
+}
+
 void start_by_hand(struct host *host)
 {
     for (size_t i = 0; i < DATABASES; i++) {
@@ -615,9 +624,13 @@ void ovnha_execute_at_once(struct execution *x, step_function *function,
  * Workers.
  */
 
-/* For a server that does not answer, as long as it is not known to hang. */
+/* For a server that does not answer, as long as it is not known to hang.  The restart of
+ * a replica does not wait. */
 static bool is_waiting(const struct host *host)
 {
+    if (host->helper->pacemaker->job.kind == RESIDENT_RESTART_REPLICA) {
+        return false;
+    }
     return (is_silent(host, 0) || is_silent(host, 1)) && host->is_busy;
 }
 

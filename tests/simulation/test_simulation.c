@@ -222,6 +222,7 @@ static const struct {
     {"lasting", &(const struct stories){lasting, 1}},
     {"host", &host_stories},
     {"server", &server_stories},
+    {"busy", &busy_stories},
     {"record", &record_stories},
     {"person", &person_stories},
     {"northd", &northd_stories},

@@ -100,7 +100,8 @@ static void gather_promotion(const struct ovnha_context *context,
 
 #define MONITOR_DISK_MS 100
 
-/* Stands in for the operation's time while the servers are asked, if one is hung. */
+/* Stands in for the operation's time while the servers are asked, if one is hung or its
+ * reply is not needed. */
 #define LAST_CHANCE_MS 4000
 
 static void gather_mounts(const struct ovnha_context *context,
@@ -189,6 +190,15 @@ static bool has_hung_server(const struct ovnha_helper_facts *daemon,
     return false;
 }
 
+static bool awaits_silent_servers(const struct ovnha_helper_facts *daemon,
+                                  const struct ovnha_facts *facts)
+{
+    if (facts->action == OVNHA_RESTART) {
+        return facts->memory.role != OVNHA_ROLE_BACKUP;
+    }
+    return !ovnha_job_kills_hung(facts->action) || !has_hung_server(daemon, facts);
+}
+
 /* The plans know only a paused ovn-northd on a replica.  One that is active there without
  * the daemon has ignored the flows of the active node, and must be restarted. */
 static enum ovnha_northd_status northd_for_plan(bool is_controlled,
@@ -244,7 +254,7 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     }
     struct ovnha_context asking = *context;
 
-    if (ovnha_job_kills_hung(action) && has_hung_server(daemon, &facts->base)) {
+    if (!awaits_silent_servers(daemon, &facts->base)) {
         asking.deadline = ovnha_deadline_earlier(
             context->deadline, ovnha_deadline_after(ovnha_now(), LAST_CHANCE_MS));
     }

@@ -8,6 +8,7 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/host/service/feeder_notes.h"
+#include "libovnha/rules/busy_rule.h"
 
 void ovnha_instance_destroy(struct resident_instance *instance)
 {
@@ -193,7 +194,12 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i)
 
 void ovnha_instance_service_observed(struct resident *r, bool serving)
 {
-    if (serving || ovnha_instance_condition(r) != OVNHA_COPY_SILENT) {
+    /* A crash ends the service, and with it the removal of replicas that lose their
+     * connections. */
+    const bool may_still_serve = ovnha_instance_condition(r) == OVNHA_COPY_SILENT &&
+                                 !ovnha_busy_hides_crash(&r->instance->facts);
+
+    if (serving || !may_still_serve) {
         r->instance->served = serving;
     }
 }

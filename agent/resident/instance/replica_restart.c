@@ -15,10 +15,14 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/view.h"
+#include "libovnha/rules/busy_rule.h"
 #include "libovnha/rules/restart_limits.h"
 
 /* For the worker to preserve the database and to connect. */
 #define FOLLOW_MS 20000
+
+/* For the worker to find that another server is silent. */
+#define SILENCE_MS 2000
 
 static void restart_ended(struct resident *r, const struct ovnha_operation *operation)
 {
@@ -32,6 +36,8 @@ static void restart_ended(struct resident *r, const struct ovnha_operation *oper
 static void restart(struct resident *r)
 {
     struct resident_replica_restart *state = &r->instance->replica_restart;
+    const int within_ms =
+        SILENCE_MS + ovnha_restart_timeout_ms(ovnha_instance_database_bytes(r));
 
     if (!ovnha_restarts_allow(&state->past, ovnha_now())) {
         qb_log(LOG_WARNING, "the replica's server has crashed too often recently; "
@@ -39,13 +45,22 @@ static void restart(struct resident *r)
         state->was_running = false;
     } else if (!ovnha_resident_is_managed(r)) {
         state->was_running = false;
-    } else if (ovnha_resident_begin_own_job(
-                   r, RESIDENT_RESTART_REPLICA, OVNHA_RESTART,
-                   ovnha_restart_timeout_ms(ovnha_instance_database_bytes(r)),
-                   restart_ended)) {
+    } else if (ovnha_resident_begin_own_job(r, RESIDENT_RESTART_REPLICA, OVNHA_RESTART,
+                                            within_ms, restart_ended)) {
         qb_log(LOG_NOTICE, "a server of this replica has exited: restarting it");
         ovnha_restarts_note(&state->past, ovnha_now());
         state->was_running = false;
+    }
+}
+
+static void restart_when_possible(struct resident *r)
+{
+    if (ovnha_view_await(r) == OVNHA_UNKNOWN) {
+        return;
+    }
+    ovnha_pacemaker_interrupt_monitor(r);
+    if (ovnha_resident_may_begin(r)) {
+        restart(r);
     }
 }
 
@@ -65,6 +80,8 @@ void ovnha_resident_restart_replica(struct resident *r)
 {
     struct resident_replica_restart *state = &r->instance->replica_restart;
     const enum ovnha_condition condition = ovnha_instance_condition(r);
+    const bool has_crashed =
+        state->was_running && ovnha_has_dead_server(&r->instance->facts);
 
     /* A server that died as the active one stays down after the demotion. */
     if (r->instance->facts.memory.role != OVNHA_ROLE_BACKUP ||
@@ -75,9 +92,7 @@ void ovnha_resident_restart_replica(struct resident *r)
         if (state->must_follow) {
             follow_active(r);
         }
-    } else if ((condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL) &&
-               state->was_running && ovnha_resident_may_begin(r) &&
-               ovnha_view_await(r) != OVNHA_UNKNOWN) {
-        restart(r);
+    } else if (has_crashed) {
+        restart_when_possible(r);
     }
 }

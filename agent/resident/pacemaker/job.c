@@ -548,6 +548,25 @@ static void abort_job(struct resident *r, bool begins_again)
     }
 }
 
+void ovnha_pacemaker_interrupt_monitor(struct resident *r)
+{
+    const struct resident_job *job = &r->pacemaker->job;
+    const bool is_gathering = job->kind == RESIDENT_OPERATION && !job->is_cancelled &&
+                              job->operation->action == OVNHA_MONITOR &&
+                              !job->operation->is_planned;
+    const bool waits = is_gathering && ovnha_instance_condition(r) == OVNHA_COPY_SILENT;
+
+    if (!waits) {
+        return;
+    }
+    /* If the monitor then finds a crash, it must still wait for the recovery. */
+    struct ovnha_helper_facts *known = &r->pacemaker->calls.call[0]->operation.helper;
+    const bool has_recovered = known->has_recovered;
+
+    abort_job(r, true);
+    known->has_recovered = has_recovered;
+}
+
 void ovnha_resident_abort_job(struct resident *r)
 {
     abort_job(r, false);

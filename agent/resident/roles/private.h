@@ -42,6 +42,8 @@ struct resident_restart {
     ovnha_msec near_until;
     ovnha_msec asked_at; /* the recovery waits for a forecast; or 0 */
     bool put_off; /* handling of the last crash is postponed, and that was logged */
+    ovnha_msec delayed_since; /* a silent server delays the recovery; or 0 */
+    bool has_killed;          /* such a server, for the present recovery */
     struct ovnha_restarts past;
 };
 
@@ -76,5 +78,14 @@ void ovnha_proofs_end(struct resident *r);
 void ovnha_proofs_reset(struct resident_handover *handover);
 /* On a replica: finds out whether it has all writes of another node's switchover. */
 void ovnha_proofs_answer(struct resident *r);
+
+/* busy_servers.c */
+
+/* If silent servers delay the recovery from a crash, holds back monitors for a short
+ * time, and then kills those servers. */
+void ovnha_roles_kill_busy_servers(struct resident *r);
+/* Whether a server that had not crashed was silent during this restart in place. */
+bool ovnha_roles_restart_was_delayed(const struct resident *r,
+                                     const struct ovnha_operation *restart);
 
 #endif

@@ -14,6 +14,7 @@
 
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
+#include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
 #include "agent/resident/decision.h"
@@ -76,6 +77,15 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
     facts.has_candidate = false;
     facts.restarts.n = 0;
     ovnha_recovery(&facts, ovnha_now(), &alone);
+    /* The replicas may lack the last writes of a server that was busy. */
+    const bool keeps_writes = r->roles->restart.has_killed && !prefers_move &&
+                              alone.recovery == OVNHA_RECOVERY_RESTART;
+
+    if (keeps_writes) {
+        *verdict = alone;
+        ovnha_text_copy(verdict->reason, sizeof verdict->reason,
+                        "a failover could lose writes of the killed server");
+    }
     /* A node that is not ready gives way at the end of its restart. */
     const bool has_choice = verdict->recovery != alone.recovery ||
                             (alone.recovery == OVNHA_RECOVERY_RESTART &&
@@ -105,6 +115,11 @@ static void log_end(struct resident *r, const struct ovnha_operation *operation)
     qb_log(worked ? LOG_NOTICE : LOG_ERR, OVNHA_LINE_RESTART_OVER,
            worked ? "is done" : "has failed");
     ovnha_peers_expect_reports(r, SESSIONS_SETTLE_MS);
+    r->roles->restart.has_killed = false;
+    if (!worked) {
+        /* That gives the recovery another try, within the limits for restarts. */
+        r->roles->restart.served |= ovnha_roles_restart_was_delayed(r, operation);
+    }
 }
 
 static void start(struct resident *r, int within_ms)
@@ -135,7 +150,9 @@ void ovnha_resident_recover(struct resident *r)
         ovnha_resident_is_seen_serving(r) ||
         (r->roles->restart.served &&
          ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
+    r->roles->restart.has_killed &= r->roles->restart.served;
     await_deaths(r);
+    ovnha_roles_kill_busy_servers(r);
     if (!r->roles->restart.served || !ovnha_recovery_is_due(ovnha_instance_facts(r))) {
         r->roles->restart.put_off = false;
         r->roles->restart.asked_at = 0;

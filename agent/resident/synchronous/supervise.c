@@ -115,14 +115,22 @@ static void supervise(struct resident_gate *gate)
         gate->failed_at = 0;
         return;
     }
-    if (!ovnha_deadline_passed(gate->retry_at, ovnha_now()) || !may_intervene(gate->r)) {
+    if (!ovnha_deadline_passed(gate->retry_at, ovnha_now())) {
+        return;
+    }
+    const bool is_down = !gate->connection.link || ovnha_gate_hangs(gate);
+
+    if (is_down) {
+        ovnha_pacemaker_interrupt_monitor(gate->r);
+    }
+    if (!may_intervene(gate->r)) {
         return;
     }
     if (has_no_server(gate)) {
         qb_log(LOG_NOTICE, "stopping the gate of %s: its server is not active",
                ovnha_gate_name(gate));
         start_task(gate, GATE_TASK_STOP);
-    } else if (!gate->connection.link || ovnha_gate_hangs(gate)) {
+    } else if (is_down) {
         restart(gate);
     }
 }

@@ -8,6 +8,7 @@
 
 static struct gate_ids awaited;
 static bool hold_all = true;
+static uint64_t exempt; /* the last epoch that needs no confirmation */
 static struct ovnha_loop_timer *timer;
 static ovnha_msec postponed_until; /* 0: no round is waiting for its batch */
 
@@ -44,6 +45,9 @@ void gate_barrier_run(void)
     uint64_t safe = gate_epoch();
 
     run_rounds(safe);
+    if (exempt) {
+        gate_clients_release(exempt);
+    }
     if (!hold_all && gate_replicas_confirmed(&safe) == awaited.n) {
         gate_clients_release(safe);
     } else {
@@ -57,6 +61,11 @@ void gate_barrier_await(const struct gate_ids *ids, bool hold)
     awaited = *ids;
     hold_all = hold;
     gate_replicas_await(ids);
+}
+
+void gate_barrier_release(uint64_t epoch)
+{
+    exempt = epoch > exempt ? epoch : exempt;
 }
 
 const struct gate_ids *gate_barrier_awaited(void)

@@ -6,7 +6,7 @@
 
 #include "ids.h"
 
-/* Decides which output may be released.  Until the first gate_barrier_await(), none. */
+/* Decides which output may be released.  Until the first order, none. */
 
 void gate_barrier_init(void);
 
@@ -14,6 +14,9 @@ void gate_barrier_init(void);
 void gate_barrier_run(void);
 
 void gate_barrier_await(const struct gate_ids *ids, bool hold);
+
+/* Releases the output of epochs up to `epoch`, whichever replicas have confirmed them. */
+void gate_barrier_release(uint64_t epoch);
 
 const struct gate_ids *gate_barrier_awaited(void);
 bool gate_barrier_holds_all(void);

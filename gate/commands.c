@@ -7,6 +7,7 @@
 #include "barrier.h"
 #include "control.h"
 #include "drain.h"
+#include "epoch.h"
 #include "replica.h"
 #include "status.h"
 #include "tls.h"
@@ -19,6 +20,9 @@ static const char *database_name;
 static void run_status(struct ovnha_request *request, const json_t *args)
 {
     (void)args;
+    if (gate_epoch_is_watching()) {
+        gate_epoch_refresh();
+    }
     gate_barrier_run();
     char *text = gate_status_text(database_name);
 
@@ -63,6 +67,19 @@ static void run_track(struct ovnha_request *request, const json_t *args)
     }
 }
 
+static void run_release(struct ovnha_request *request, const json_t *args)
+{
+    const char *text = gate_argument(args, 0);
+    int64_t epoch;
+
+    if (!gate_parse_number(text, (int64_t)gate_epoch(), &epoch)) {
+        gate_refuse_argument(request, text, "an epoch from gate/status");
+        return;
+    }
+    gate_barrier_release((uint64_t)epoch);
+    run_status(request, args);
+}
+
 static void run_drain(struct ovnha_request *request, const json_t *args)
 {
     const char *text = gate_argument(args, 0);
@@ -92,6 +109,7 @@ static const struct gate_command commands[] = {
     {"gate/status", "usage: gate/status", 0, 0, run_status},
     {"gate/await", "usage: gate/await [--hold] [ID...]", 0, SIZE_MAX, run_await},
     {"gate/track", "usage: gate/track [ID...]", 0, SIZE_MAX, run_track},
+    {"gate/release", "usage: gate/release EPOCH", 1, 1, run_release},
     {"gate/drain", "usage: gate/drain [MS]", 0, 1, run_drain},
     {"gate/load-tls", "usage: gate/load-tls KEY CERT CA", 3, 3, run_load_tls},
     {"exit", "usage: exit", 0, 0, gate_control_exit},
@@ -101,8 +119,8 @@ void gate_commands_open(const char *path, const char *database)
 {
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
-        "unknown command: use gate/status, gate/await, gate/track, gate/drain, "
-        "gate/load-tls or exit"};
+        "unknown command: use gate/status, gate/await, gate/track, gate/release, "
+        "gate/drain, gate/load-tls or exit"};
 
     database_name = database;
     gate_drain_init();

@@ -25,8 +25,8 @@ char *gate_status_text(const char *database)
     const struct gate_client_totals clients = gate_clients_totals();
     /* clang-format off */
     json_t *status = json_pack(
-        "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:o, s:s, s:s, s:o,"
-        " s:o}",
+        "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:b, s:o, s:s, s:s,"
+        " s:o, s:o}",
         "pid", (int)getpid(),
         "database", database,
         "epoch", (json_int_t)gate_epoch(),
@@ -39,6 +39,7 @@ char *gate_status_text(const char *database)
         "max_clients", (json_int_t)clients.limit,
         "refused", (json_int_t)gate_listeners_refused(),
         "watching", gate_epoch_is_watching(),
+        "releases", gate_epoch_is_watching(),
         "awaited", ids_to_json(gate_barrier_awaited()),
         "tls", gate_tls_source(),
         "last_error", gate_last_warning(),

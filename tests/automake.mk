@@ -264,6 +264,7 @@ tests_model_test_model_SOURCES = \
 	tests/model/events.h \
 	tests/model/explore.c \
 	tests/model/explore.h \
+	tests/model/daemons.c \
 	tests/model/gate.c \
 	tests/model/hosts.c \
 	tests/model/invariants.c \
@@ -346,6 +347,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
 	tests/simulation/stories.h \
+	tests/simulation/survivor_stories.c \
 	tests/simulation/synchronous_stories.c \
 	tests/simulation/test_simulation.c \
 	tests/simulation/view.c \

@@ -302,6 +302,7 @@ void ovnha_invocation_read(int argc, char *argv[], ovnha_env_get *get, void *aux
     in.log_facility =
         read_or(&from, "HA_LOGFACILITY", read_or(&from, "PCMK_logfacility", ""));
     in.log_file = read_or(&from, "HA_LOGFILE", read_or(&from, "PCMK_logfile", ""));
+    in.replaces_daemon = is_true(read_or(&from, OVNHA_REPLACES_VARIABLE, ""));
     /* The shell agents' way, and Pacemaker's: PCMK_debug is true, or it lists daemons, of
      * which the one that runs agents stands for them. */
     in.traced = is_true(read_or(&from, "OCF_TRACE_RA", "")) ||

@@ -42,6 +42,7 @@ struct ovnha_invocation {
     enum ovnha_role expected; /* the role the operation is for */
     bool unnotified;  /* the clone's notify is off: nobody tells us of promotions */
     bool is_probe;    /* monitor that only looks what is there: without an interval */
+    bool replaces_daemon; /* it has just made the previous daemon exit */
     int check_level;  /* 0, 10 or 20 */
     /* This node, or else the host name.  If `proxied`, the host of the container. */
     const char *node;
@@ -67,6 +68,9 @@ struct ovnha_invocation {
     const char *trace_dir;
     struct ovnha_notification notify;
 };
+
+/* The agent sets it for the daemon that it starts in the place of another. */
+#define OVNHA_REPLACES_VARIABLE "OVNHA_REPLACES_DAEMON"
 
 /* The value of an environment variable, or NULL. */
 typedef const char *ovnha_env_get(const char *name, void *aux);

@@ -81,14 +81,15 @@ static enum ovnha_result local_group_join(const struct ovnha_provider *p,
  * Membership and quorum.
  */
 
-static void report_quorum(bool quorate, const uint32_t *members, size_t n, void *aux)
+static void report_quorum(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
+                          void *aux)
 {
     const struct local *local = aux;
 
     if (local->ring) {
         ovnha_ring_set_reported(local->ring, members, n);
     }
-    local->quorum_changed(quorate, members, n, local->quorum_aux);
+    local->quorum_changed(quorate, ring, members, n, local->quorum_aux);
 }
 
 static enum ovnha_result local_quorum_track(const struct ovnha_provider *p,

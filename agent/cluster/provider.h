@@ -50,9 +50,10 @@ struct ovnha_group_callbacks {
     void (*joined)(void *aux); /* any member, including this one */
 };
 
-/* Reports the node IDs of the current membership, and whether it has quorum. */
-typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t n,
-                                   void *aux);
+/* Reports the node IDs of the current membership, and whether it has quorum.  `ring`
+ * is Corosync's sequence number of that membership, or 0 if it is unknown. */
+typedef void ovnha_quorum_callback(bool quorate, uint64_t ring, const uint32_t *members,
+                                   size_t n, void *aux);
 
 /* A node attribute: the UUID of a generation in which the node was active, and no longer
  * accepts writes.  It is set only if the daemon cannot say so itself. */

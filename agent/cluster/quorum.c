@@ -19,11 +19,10 @@ static void notify(quorum_handle_t handle, uint32_t quorate, uint64_t ring, uint
 {
     const void *context = NULL;
 
-    (void)ring;
     if (quorum_context_get(handle, &context) == CS_OK && context) {
         const struct ovnha_quorum *quorum = context;
 
-        quorum->changed(quorate != 0, members, n, quorum->aux);
+        quorum->changed(quorate != 0, ring, members, n, quorum->aux);
     }
 }
 

@@ -54,9 +54,13 @@ static bool nothing_runs(const struct ovnha_context *context)
            !ovnha_helper_lock_is_held(context);
 }
 
-/* The file `unbroken` stays: the host has kept its power, and so its page cache. */
+/* The file `unbroken` stays: the host has kept its power, and so its page cache.  The
+ * standing names servers by their pids, which the new container uses again. */
 static void forget_processes(const struct ovnha_context *context)
 {
+    char path[OVNHA_PATH_SIZE];
+
+    (void)unlink(ovnha_context_path(context, OVNHA_STATE_STANDING, path));
     if (unlink(context->paths.memory) == 0) {
         ovnha_log(LOG_INFO, "removed the runtime state of the previous container");
     }

@@ -296,7 +296,9 @@ static bool report_quorum(struct ovnha_remote_events *events, json_t *event)
     }
     events->quorate = quorate;
     events->ring_lacks_quorum = false;
-    events->quorum_changed(quorate, members, n, events->quorum_aux);
+    events->quorum_changed(quorate,
+                           (uint64_t)json_integer_value(json_object_get(event, "ring")),
+                           members, n, events->quorum_aux);
     return true;
 }
 

@@ -108,7 +108,8 @@ static json_t *next_message(struct stream *stream)
  * Quorum.
  */
 
-static void quorum_changed(bool quorate, const uint32_t *members, size_t n, void *aux)
+static void quorum_changed(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
+                           void *aux)
 {
     struct stream *stream = aux;
     json_t *ids = json_array();
@@ -117,8 +118,8 @@ static void quorum_changed(bool quorate, const uint32_t *members, size_t n, void
         json_array_append_new(ids, json_integer(members[i]));
     }
     stream->ring_lacks_quorum = false; /* a report replaces that conclusion */
-    emit(stream, json_pack("{s:s,s:b,s:o}", "event", "quorum", "quorate", quorate,
-                           "members", ids));
+    emit(stream, json_pack("{s:s,s:b,s:I,s:o}", "event", "quorum", "quorate", quorate,
+                           "ring", (json_int_t)ring, "members", ids));
 }
 
 static void report_ring(struct stream *stream, bool lacks_quorum)

@@ -67,7 +67,6 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/pacemaker/private.h \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
-	agent/resident/peers/attachment_file.c \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \
@@ -76,6 +75,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/knowledge_file.c \
 	agent/resident/peers/lag.c \
+	agent/resident/peers/lag_file.c \
 	agent/resident/peers/listeners.c \
 	agent/resident/peers/members.c \
 	agent/resident/peers/own_stream.c \
@@ -85,9 +85,9 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/periods.h \
 	agent/resident/peers/placement.c \
 	agent/resident/peers/private.h \
+	agent/resident/peers/returning.c \
 	agent/resident/peers/schemas.c \
 	agent/resident/peers/send.c \
-	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
 	agent/resident/reachability/private.h \
@@ -149,9 +149,11 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/sync/record.c \
 	agent/resident/sync/record_store.c \
 	agent/resident/sync/reports.c \
+	agent/resident/sync/standing.c \
+	agent/resident/sync/standing_files.c \
 	agent/resident/sync/sync.c \
-	agent/resident/sync/unbroken.c \
 	agent/resident/sync/upkeep.c \
+	agent/resident/sync/withdrawal_file.c \
 	agent/resident/synchronous.h \
 	agent/resident/synchronous/audit.c \
 	agent/resident/synchronous/control.c \

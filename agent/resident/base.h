@@ -6,6 +6,7 @@
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/role_decision.h"
+#include "libovnha/protocol/standing.h"
 
 /* The bottom floor: the state that every module reads, and the loop's timer. */
 
@@ -214,6 +215,14 @@ bool ovnha_resident_lasts(ovnha_msec *since, bool is_so, int ms);
 /* Both clear *waiting before they answer.  To refuse NULL does nothing. */
 void ovnha_resident_reply(struct ovnha_request **waiting, const char *text);
 void ovnha_resident_refuse(struct ovnha_request **waiting, const char *why);
+
+/* Any module can report what affects this node's standing; the sync module owns it. */
+
+void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event event);
+/* Declares the record's entry for `attachment` invalid, also across a reboot. */
+void ovnha_sync_withdraw(struct resident *r, const char *attachment, const char *why);
+/* The same for the present entry. */
+void ovnha_resident_withdraw(struct resident *r, const char *why);
 
 /* Any module can have a message sent; the messages module composes it. */
 

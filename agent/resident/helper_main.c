@@ -208,6 +208,8 @@ static int run_daemon(unsigned attempt)
     const struct ovnha_invocation *invocation = &resident.invocation;
 
     resident.attempt = attempt;
+    resident.invocation.replaces_daemon &= attempt == 0;
+    unsetenv(OVNHA_REPLACES_VARIABLE);
     const int code = ovnha_resident_run(
         invocation, invocation->proxied ? &ovnha_proxy_provider : &ovnha_local_provider,
         daemon_ready);

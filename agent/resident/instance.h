@@ -48,9 +48,13 @@ ovnha_msec ovnha_instance_attached_at(const struct resident *r);
 const struct ovnha_attachments *ovnha_instance_attachments(const struct resident *r);
 /* Whether the token of the current attachment was read back. */
 bool ovnha_instance_is_confirmed(const struct resident *r);
+/* False if its disk hangs, or if a server is dead and is not being restarted. */
+bool ovnha_instance_can_replicate(const struct resident *r);
 
 /* Events. */
 
+/* An earlier daemon has had this attachment.  Call it for the oldest one first. */
+void ovnha_instance_recall_attachment(struct resident *r, const char *uuid);
 /* All servers replicate from `source`. */
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
                                      const char *source);

@@ -17,6 +17,8 @@ const char *ovnha_membership_voter_id(const struct resident *r);
 /* As Corosync reports it.  Decisions use ovnha_resident_quorum(). */
 enum ovnha_tristate ovnha_membership_quorate(const struct resident *r);
 bool ovnha_membership_lacks_corosync(const struct resident *r);
+/* Corosync's number for the present membership, or 0. */
+uint64_t ovnha_membership_ring(const struct resident *r);
 /* Whether Corosync has reported its members. */
 bool ovnha_membership_is_known(const struct resident *r);
 /* When that or the quorum last changed. */

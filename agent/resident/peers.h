@@ -41,10 +41,13 @@ struct resident_peer_beat {
     bool changes_ports;   /* its ovnha_pacemaker_changes_ports() */
     bool holds_role;      /* it serves, or ovnha_pacemaker_holds_role() */
     bool is_unmanaged, has_rival; /* as in membership.h */
-    uint64_t claim;               /* its ovnha_pacemaker_claim() */
-    ovnha_msec at;                /* of the last heartbeat, or 0 */
-    ovnha_msec storing_until;     /* it is saving a replication state */
-    ovnha_msec busy_at;           /* of the last one with ovnha_roles_is_catching_up() */
+    bool stays_away;              /* it cannot replicate, or cannot be promoted */
+    int64_t waiting_gate;         /* that lacks this node's session, or 0 */
+    ovnha_msec waiting_since;
+    uint64_t claim;           /* its ovnha_pacemaker_claim() */
+    ovnha_msec at;            /* of the last heartbeat, or 0 */
+    ovnha_msec storing_until; /* it is saving a replication state */
+    ovnha_msec busy_at;       /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
@@ -58,8 +61,7 @@ struct resident_lag {
     char stream[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* its connections */
     struct ovnha_lag db[OVNHA_DB_MAX];
     ovnha_msec stepped_at;
-    ovnha_msec detached_ms; /* time served since the attachment ended */
-    bool is_inherited;      /* it may lack up to max_lag from the previous generation */
+    bool is_inherited; /* it may lack up to max_lag from the previous generation */
 };
 
 /* From another node's ovnha_roles_drained(), if that names this node. */
@@ -129,8 +131,11 @@ bool ovnha_peers_lacks_stream(const struct resident *r);
 /* In synchronous mode: whether this replica has just attached, and has not reported its
  * connections yet.  The active node cannot await it before that. */
 bool ovnha_peers_owes_streams(const struct resident *r);
-/* The last attachment that this replica withdrew, or "". */
-const char *ovnha_peers_withdrawn(const struct resident *r);
+/* Nonzero while a gate of the active node has only just begun to wait for this replica's
+ * session.  A new gate gives another number. */
+int64_t ovnha_peers_waiting_gate(const struct resident *r);
+/* max_lag, or the smallest lag that heartbeats can measure. */
+ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
 /* Whether its last heartbeat is recent. */
 bool ovnha_peer_was_heard_lately(const struct resident_peer *peer);
 /* Whether this replica's Southbound lags beside a synchronous Northbound. */
@@ -225,23 +230,26 @@ json_t *ovnha_peers_schemas_to_json(const struct resident *r);
 
 /* Heartbeats, with which replicas report once a second how far they have read. */
 
-void ovnha_resident_load_withdrawal(struct resident *r);
-/* Starts, continues or repeats the write, and waits up to `wait_ms` for it. */
-void ovnha_peers_save_withdrawal(struct resident *r, int wait_ms);
-/* For an orderly exit, and for the start, which learns whether the attachment goes on. */
-void ovnha_peers_save_attachment(const struct resident *r);
-bool ovnha_peers_load_attachment(struct resident *r);
+/* The connection of database `i` when the previous daemon ended. */
+void ovnha_peers_recall_stream(struct resident *r, size_t i, const char *name);
 /* Whether a voter reports progress in saving a replication state. */
 bool ovnha_peers_voter_is_storing(const struct resident *r);
 /* Call before a check of the servers, and ovnha_resident_beat() after it. */
 void ovnha_resident_sample_streams(struct resident *r);
 void ovnha_resident_beat(struct resident *r);
-/* Declares the record's entry for this replica invalid. */
-void ovnha_resident_withdraw(struct resident *r, const char *why);
 /* Discards the samples because the attachment has changed. */
 void ovnha_resident_forget_streams(struct resident *r);
 
 /* Replication lag. */
+
+/* Call once, at the start. */
+void ovnha_peers_load_lags(struct resident *r);
+/* A number that changes whenever a client writes to database `i`. */
+uint64_t ovnha_peers_stamp(const struct resident *r, size_t i);
+/* A gate has found that peer `p` has every write to database `i` up to that stamp. */
+void ovnha_peers_note_confirmed(struct resident *r, size_t p, size_t i, uint64_t stamp);
+/* Whether that stamp is `stamp`. */
+bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t stamp);
 
 /* Adds the in-sync nodes of the previous generation to `opened` as lagging.  `continues`:
  * this node was active in that generation, and has measured their lag. */

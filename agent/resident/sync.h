@@ -8,6 +8,8 @@
 
 /* The replication state (the record): which nodes are in sync. */
 
+void ovnha_sync_destroy(struct resident_sync *sync);
+
 /* State. */
 
 /* The record in the CIB when it was last read. */
@@ -44,9 +46,6 @@ void ovnha_sync_recall_failure(struct resident *r, int64_t failure);
 /* This node is about to open a generation, after which clients may write. */
 void ovnha_sync_note_opening(struct resident *r);
 
-/* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
- * needs the peers' reports. */
-void ovnha_sync_continuity_lost(struct resident *r);
 /* Updates ovnha_sync_judgement(). */
 void ovnha_sync_update_judgement(struct resident *r);
 
@@ -87,13 +86,25 @@ void ovnha_resident_share_record(struct resident *r);
 /* Facts for the rules. */
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts);
-/* After a check: notes whether the instance has stayed in sync and quorate. */
+/* After a check: updates the standing, and accepts files that have proven good. */
 void ovnha_resident_live_through(struct resident *r);
 
-/* Power loss. */
+/* The standing (protocol/standing.h).  base.h has the events that any module reports. */
 
-void ovnha_resident_load_unbroken(struct resident *r);
-void ovnha_resident_set_unbroken(struct resident *r, bool unbroken);
+enum ovnha_standing ovnha_sync_standing(const struct resident *r);
+/* Whether this node has declared its present entry invalid. */
+bool ovnha_sync_has_withdrawn(const struct resident *r);
+/* [GENERATION, REVISION] of the newest record that this node has heard of, if that does
+ * not list it and it has given up its claim.  Otherwise NULL. */
+json_t *ovnha_sync_removal_to_json(const struct resident *r);
+/* Call once, after the first check of the servers. */
+void ovnha_sync_load_standing(struct resident *r);
+/* Call before each report.  It writes only what has changed. */
+void ovnha_sync_store_standing(struct resident *r);
+/* Starts, continues or repeats the write, and waits up to `wait_ms` for it. */
+void ovnha_sync_save_withdrawal(struct resident *r, int wait_ms);
+/* Call after each report of Corosync. */
+void ovnha_sync_quorum_changed(struct resident *r);
 /* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
  * can be slow, so call it only if the node may be promoted or waits. */
 void ovnha_sync_check_completeness(struct resident *r);

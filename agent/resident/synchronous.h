@@ -27,6 +27,9 @@ bool ovnha_synchronous_has_failed(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
+/* A new object {NODE: NUMBER} of the listed replicas that have not returned to a gate.
+ * The number changes when a gate is replaced. */
+json_t *ovnha_synchronous_missing_to_json(const struct resident *r);
 /* The age of the oldest reply that a gate holds, or 0. */
 int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute

@@ -60,8 +60,13 @@ static void print_row(FILE *out, const char *table, const char *subject,
     }
 }
 
-void ovnha_print_decision(FILE *out, const struct ovnha_overview_decision *decision)
+void ovnha_print_decision(FILE *out, const struct ovnha_overview_node *node)
 {
+    const struct ovnha_overview_decision *decision = &node->decision;
+
+    if (node->standing[0]) {
+        fprintf(out, "  %-11s %s\n", "standing", node->standing);
+    }
     print_row(out, "verdict", "", &decision->verdict);
     print_row(out, "score", decision->score_value, &decision->score);
     print_row(out, "publication", "", &decision->publication);

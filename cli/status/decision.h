@@ -12,6 +12,6 @@
 void ovnha_print_lowered_scores(FILE *out, const struct ovnha_overview *overview);
 
 /* An indented line for each table. */
-void ovnha_print_decision(FILE *out, const struct ovnha_overview_decision *decision);
+void ovnha_print_decision(FILE *out, const struct ovnha_overview_node *node);
 
 #endif

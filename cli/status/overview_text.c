@@ -155,7 +155,7 @@ static void print_dbs(struct page *page, const struct ovnha_overview *o)
         for (size_t d = 0; d < o->node[i].n_dbs; d++) {
             print_db(page, &o->node[i].db[d]);
         }
-        ovnha_print_decision(page->out, &o->node[i].decision);
+        ovnha_print_decision(page->out, &o->node[i]);
     }
 }
 

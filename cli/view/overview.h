@@ -194,6 +194,7 @@ struct ovnha_overview_node {
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
+    char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
     struct ovnha_overview_decision decision;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     int64_t in_doubt;  /* those of them whose loss is not certain */

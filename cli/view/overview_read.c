@@ -425,6 +425,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "candidacy", node->candidacy);
     WORD(from, "reason", node->reason);
     node->reason_code = reason_code(from, node->reason);
+    WORD(from, "standing", node->standing);
     take_decision(&node->decision, json_object_get(from, "decision"));
     WORD(northd, "status", node->northd);
     WORD(northd, "version", node->northd_version);

@@ -8,6 +8,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/drain.h \
 	libovnha/protocol/duty.c \
 	libovnha/protocol/duty.h \
+	libovnha/protocol/gate_standing.c \
+	libovnha/protocol/gate_standing.h \
 	libovnha/protocol/lag.c \
 	libovnha/protocol/lag.h \
 	libovnha/protocol/liveness.c \

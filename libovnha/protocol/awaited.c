@@ -52,9 +52,7 @@ bool ovnha_awaited_select(const struct ovnha_awaited *awaited,
                           bool strict, struct ovnha_gate_replica *replicas, size_t n)
 {
     const struct ovnha_members *sets[] = {&record->in_sync, &record->leaving};
-    /* A lagging replica does not count: after a power loss, this node would outrank it.
-     */
-    bool hold = strict && !ovnha_repl_has_current_replica(record, self);
+    bool hold = strict && record->in_sync.n < 2;
 
     for (size_t i = 0; i < n; i++) {
         replicas[i].awaited = replicas[i].joins ||

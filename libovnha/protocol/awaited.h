@@ -35,7 +35,7 @@ struct ovnha_gate_replica {
 };
 
 /* Chooses the sessions to await.  Returns true if the gate must hold all output as well:
- * a required replica has no session, or `strict` is set and no replica is in sync. */
+ * a required replica has no session, or `strict` is set and no replica is listed. */
 bool ovnha_awaited_select(const struct ovnha_awaited *awaited,
                           const struct ovnha_repl_state *record, const char *self,
                           bool strict, struct ovnha_gate_replica *replicas, size_t n);

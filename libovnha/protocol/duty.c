@@ -75,6 +75,34 @@ static bool stores(const struct ovnha_partner *partner,
             ovnha_repl_supersedes(&partner->kept, record, false));
 }
 
+/* Like a node that has rebooted, it cannot be promoted without the reports of others. */
+static bool has_heard_removal(const struct ovnha_partner *partner,
+                              const struct ovnha_repl_state *record)
+{
+    if (ovnha_members_find(&record->in_sync, partner->node)) {
+        return false;
+    }
+    return partner->removal.generation[0] &&
+           partner->removal.revision == record->revision &&
+           strcmp(partner->removal.generation, record->generation.uuid) == 0;
+}
+
+/* Without fencing, a node that has no quorum is the one that counts as off. */
+static bool counts_as_off(const struct ovnha_duty_facts *facts,
+                          const struct ovnha_partner *partner, bool final)
+{
+    const bool is_off = ovnha_partner_is_off(partner);
+
+    if (is_off && ovnha_evidence_is_final(partner->evidence)) {
+        return true;
+    }
+    if (final) {
+        return false;
+    }
+    return (is_off && facts->quorate != OVNHA_NO) ||
+           has_heard_removal(partner, &facts->record);
+}
+
 static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
                                 const struct ovnha_voters *voters, bool final)
 {
@@ -88,10 +116,7 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
             (partner && stores(partner, &facts->record))) {
             tally.with++;
         } else if (partner) {
-            const bool is_off = ovnha_partner_is_off(partner) &&
-                                (!final || ovnha_evidence_is_final(partner->evidence));
-
-            tally.off += partner->blank || is_off;
+            tally.off += partner->blank || counts_as_off(facts, partner, final);
         } else {
             /* The host has a new ID, so the voter's disk and its record are gone. */
             const struct ovnha_partner *host = find_partner(facts, voter->node);
@@ -184,9 +209,10 @@ static bool has_current_replica(const struct ovnha_duty_facts *facts)
 
 /* Its attachment has ended, but it lacks less than max_lag.
  *
- * In synchronous mode, clients wait for such a replica.  In strict mode they would wait
- * without it too, so it stays until another replica can release them.  It has every write
- * that a gate acknowledged only if it has kept its power. */
+ * In synchronous mode, clients wait for such a replica, until the gates give it up.  In
+ * strict mode they would wait without it too, so it stays until another replica can
+ * release them.  It has every write that a gate acknowledged only if it has kept its
+ * power. */
 static bool may_lag(const struct ovnha_duty_facts *facts,
                     const struct ovnha_partner *partner)
 {
@@ -196,9 +222,13 @@ static bool may_lag(const struct ovnha_duty_facts *facts,
     if (!member || !partner->present || !partner->within_lag || partner->leaves) {
         return false;
     }
-    return facts->synchronous
-               ? facts->strict && partner->unbroken && !is_current(facts, partner)
-               : strcmp(partner->attachment, member->attachment) != 0;
+    if (!facts->synchronous) {
+        return strcmp(partner->attachment, member->attachment) != 0;
+    }
+    const bool is_awaited =
+        facts->strict || standing(facts, partner) != OVNHA_GATE_STALLED;
+
+    return is_awaited && partner->unbroken && !is_current(facts, partner);
 }
 
 static bool is_provisional(const struct ovnha_duty_facts *facts,

@@ -27,6 +27,10 @@ struct ovnha_partner {
     bool unbroken;                    /* its host has kept its power */
     bool provisional; /* it is lagging only in case this node's promotion fails */
     struct ovnha_repl_state kept; /* its record, as last reported */
+    struct {
+        char generation[OVNHA_UUID_SIZE];
+        uint64_t revision;
+    } removal; /* a record without it, for which it has given up its standing */
 };
 
 /* A daemon that outlives its instance still votes. */

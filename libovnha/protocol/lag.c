@@ -24,14 +24,6 @@ bool ovnha_lag_same_id(const char *a, const char *b)
     return a[0] && strncmp(without_prefix(a), without_prefix(b), ID_LENGTH) == 0;
 }
 
-bool ovnha_repl_is_rival(const struct ovnha_repl_state *record, const char *self,
-                         const char *node)
-{
-    return strcmp(node, self) != 0 &&
-           (ovnha_repl_is_current(record, node) ||
-            (ovnha_repl_is_lagging(record, node) && ovnha_repl_is_lagging(record, self)));
-}
-
 bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
                                     const char *self)
 {
@@ -80,6 +72,9 @@ void ovnha_repl_carry(struct ovnha_repl_state *opened, const struct ovnha_member
 
 void ovnha_attachments_add(struct ovnha_attachments *own, const char *id)
 {
+    if (own->n > 0 && strcmp(own->id[own->n - 1], id) == 0) {
+        return;
+    }
     if (own->n == OVNHA_ATTACHMENTS_MAX) {
         own->n--;
         memmove(own->id, own->id + 1, own->n * sizeof own->id[0]);
@@ -169,6 +164,11 @@ ovnha_msec ovnha_backlog_age(const struct ovnha_backlog *backlog)
 void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp)
 {
     *lag = (struct ovnha_lag){.held = stamp, .marked = stamp, .seen = stamp};
+}
+
+void ovnha_lag_continue(struct ovnha_lag *lag, ovnha_msec ms, uint64_t unread)
+{
+    *lag = (struct ovnha_lag){.ms = ms, .mark = unread};
 }
 
 /* A server writes to its file before it sends, so a position covers only the stamp of the

@@ -50,11 +50,6 @@ static inline bool ovnha_repl_is_lagging(const struct ovnha_repl_state *record,
     return entry && ovnha_entry_lags(entry);
 }
 
-/* Whether `self` waits for `node` after a power loss.  A lagging node may lack more than
- * a power loss takes, so only another lagging node waits for it. */
-bool ovnha_repl_is_rival(const struct ovnha_repl_state *record, const char *self,
-                         const char *node);
-
 /* Whether a node other than `self` is in the in-sync set and not lagging. */
 bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
                                     const char *self);
@@ -145,6 +140,8 @@ struct ovnha_lag_sample {
 
 /* Start with a replica that has every write up to `stamp`. */
 void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp);
+/* Start with one that has lacked a write for `ms`, until it has read up to `unread`. */
+void ovnha_lag_continue(struct ovnha_lag *lag, ovnha_msec ms, uint64_t unread);
 void ovnha_lag_step(struct ovnha_lag *lag, const struct ovnha_lag_sample *sample,
                     ovnha_msec passed);
 

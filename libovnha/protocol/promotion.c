@@ -483,13 +483,31 @@ static int integrity(const struct ovnha_node_report *report)
     return !report ? 0 : report->unbroken ? 2 : report->kept_power;
 }
 
+bool ovnha_promotion_is_rival(const struct ovnha_promotion_facts *facts,
+                              const struct ovnha_repl_state *record, const char *node)
+{
+    if (strcmp(node, facts->self) == 0 || !ovnha_members_find(&record->in_sync, node)) {
+        return false;
+    }
+    return facts->is_synchronous || ovnha_repl_is_current(record, node) ||
+           ovnha_repl_is_lagging(record, facts->self);
+}
+
+bool ovnha_promotion_outranks(const struct ovnha_promotion_facts *facts, const char *node)
+{
+    const struct ovnha_node_report *other = find_report(facts, node);
+
+    return facts->is_synchronous && other &&
+           integrity(find_report(facts, facts->self)) > integrity(other);
+}
+
 /* Whether `node` may have writes that a power loss took from this node, and may become
  * promotable.  Without a report, both are unknown. */
 static bool may_have_more(const struct evaluation *e, const char *node)
 {
     const struct ovnha_node_report *report = find_report(e->facts, node);
 
-    if (!ovnha_repl_is_rival(e->newest, e->facts->self, node) ||
+    if (!ovnha_promotion_is_rival(e->facts, e->newest, node) ||
         !ovnha_voters_find(&e->facts->online, node)) {
         return false;
     }
@@ -836,18 +854,19 @@ static bool adjust_marks(const struct ovnha_repl_state *newest,
     return is_behind;
 }
 
-/* Even a node that lost power lacks less than a lagging one. */
+/* In asynchronous mode, even a node that lost power lacks less than a lagging one. */
 static void rank_lagging_last(const struct ovnha_repl_state *newest,
                               struct ovnha_promotion_facts *facts)
 {
-    const bool is_current = ovnha_repl_is_current(newest, facts->self);
+    const bool ranks_higher =
+        !facts->is_synchronous && ovnha_repl_is_current(newest, facts->self);
 
     for (size_t i = 0; i < facts->n_reports; i++) {
         struct ovnha_node_report *report = &facts->report[i];
 
         if (ovnha_repl_is_lagging(newest, report->node)) {
             report->candidate = false;
-            report->unbroken = report->unbroken && !is_current;
+            report->unbroken = report->unbroken && !ranks_higher;
         }
     }
 }

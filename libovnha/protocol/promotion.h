@@ -50,6 +50,8 @@ struct ovnha_promotion_facts {
     bool lagging_is_offered; /* Pacemaker may promote another node that is lagging */
     bool reports_overdue;    /* online nodes without a report are no longer awaited */
 
+    bool is_synchronous; /* so a lagging node has every write that a gate released */
+
     /* This node. */
     bool lived_through;              /* in sync and quorate without interruption */
     bool complete;                   /* it provably has every write of its generation */
@@ -65,6 +67,17 @@ struct ovnha_promotion_facts {
 /* Returns the code of verdict->reason. */
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                                          struct ovnha_candidacy_verdict *verdict);
+
+/* Whether this node waits for `node` after a power loss.  In asynchronous mode, a lagging
+ * node may lack more than a power loss takes, so only another lagging node waits for it.
+ */
+bool ovnha_promotion_is_rival(const struct ovnha_promotion_facts *facts,
+                              const struct ovnha_repl_state *record, const char *node);
+
+/* Whether `node` has reported a loss for which it waits for this node, even if this node
+ * is lagging. */
+bool ovnha_promotion_outranks(const struct ovnha_promotion_facts *facts,
+                              const char *node);
 
 /* Whether no report of another node can make this one promotable.  The verdict of such a
  * node may still be to wait, so that it names the nodes that the cluster needs. */

@@ -452,7 +452,7 @@ static bool awaits_report(const struct ovnha_role_facts *f)
         const char *node = online->voter[i].node;
         const struct ovnha_peer_facts *peer = find_peer(f, node);
 
-        lacks_one |= ovnha_repl_is_rival(f->record, f->replication->self, node) &&
+        lacks_one |= ovnha_promotion_is_rival(f->replication, f->record, node) &&
                      !(peer->is_present && peer->has_reported && !peer->is_legacy);
     }
     return lacks_one && !f->is_unbroken && !f->is_synchronous &&
@@ -516,6 +516,9 @@ static void find_better_node(struct turn *t, bool is_promotable)
     for (size_t i = 0; i < online->n && may_lack_writes && !is_candidate; i++) {
         const struct ovnha_peer_facts *peer = find_peer(f, online->voter[i].node);
 
+        if (ovnha_promotion_outranks(f->replication, online->voter[i].node)) {
+            continue;
+        }
         if (ovnha_repl_is_current(&newest, online->voter[i].node) &&
             !(peer->is_present && peer->is_ineligible) && !peer->contender.failed_turn) {
             t->better_node = online->voter[i].node;

@@ -1,165 +1,94 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides which replicas keep clients waiting, and which ones may be awaited. */
+/* The state machine of a node's standing. */
 #include "standing.h"
 
-#include <string.h>
+#include <assert.h>
 
-/* A replica that answers within this time keeps up. */
-#define PROMPT_MS 250
+#define UNPROVEN  OVNHA_STANDING_UNPROVEN
+#define TORN      OVNHA_STANDING_TORN
+#define INTACT    OVNHA_STANDING_INTACT
+#define UNWATCHED OVNHA_STANDING_UNWATCHED
+#define BEHIND    OVNHA_STANDING_BEHIND
+#define CURRENT   OVNHA_STANDING_CURRENT
 
-/* A replica that is never late can still slow every write down.  The time beyond
- * PROMPT_MS adds up to this limit, and half of all other time is subtracted. */
-#define DEBT_MAX_MS 3000
+#define LOST_NOTHING (OVNHA_CLAIM_POWER | OVNHA_CLAIM_FILES)
+#define ALL_CLAIMS   (LOST_NOTHING | OVNHA_CLAIM_LISTING)
 
-/* A replica that is late again and again is awaited less and less often. */
-#define PAUSE_MIN_MS 500
-#define PAUSE_MAX_MS 16000
-#define FORGIVEN_MS  60000
+/* clang-format off */
 
-static bool a_replica_keeps_up(const struct ovnha_standing_facts *facts,
-                               const struct ovnha_gate_facts *gate,
-                               const struct ovnha_replica_standing *replicas)
+/* Each column is the state before the event, in the order of the first row. */
+static const enum ovnha_standing transitions[OVNHA_N_STANDING_EVENTS][OVNHA_N_STANDINGS] = {
+    /*                          UNPROVEN  TORN      INTACT    UNWATCHED  BEHIND    CURRENT */
+    [OVNHA_ON_RESYNC]        = {UNPROVEN, UNPROVEN, UNPROVEN, UNPROVEN,  UNPROVEN, UNPROVEN},
+    [OVNHA_ON_TOKEN_READ]    = {INTACT,   INTACT,   INTACT,   UNWATCHED, BEHIND,   CURRENT},
+    [OVNHA_ON_LISTED]        = {CURRENT,  CURRENT,  CURRENT,  UNWATCHED, BEHIND,   CURRENT},
+    [OVNHA_ON_SERVING]       = {CURRENT,  CURRENT,  CURRENT,  CURRENT,   CURRENT,  CURRENT},
+    [OVNHA_ON_LAG_EXCEEDED]  = {UNPROVEN, TORN,     INTACT,   UNWATCHED, BEHIND,   BEHIND},
+    [OVNHA_ON_LAG_ENDED]     = {UNPROVEN, TORN,     INTACT,   UNWATCHED, CURRENT,  CURRENT},
+    [OVNHA_ON_REMOVAL_HEARD] = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
+    [OVNHA_ON_QUORUM_LOST]   = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
+    [OVNHA_ON_STOP]          = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
+    [OVNHA_ON_GAP_HARMLESS]  = {UNPROVEN, TORN,     INTACT,   CURRENT,   BEHIND,   CURRENT},
+    [OVNHA_ON_GAP_DOUBTFUL]  = {UNPROVEN, TORN,     INTACT,   INTACT,    BEHIND,   CURRENT},
+};
+
+static const struct {
+    const char *name;
+    unsigned claims;
+} states[OVNHA_N_STANDINGS] = {
+    [UNPROVEN]  = {"unproven",  0},
+    [TORN]      = {"torn",      OVNHA_CLAIM_POWER},
+    [INTACT]    = {"intact",    LOST_NOTHING},
+    [UNWATCHED] = {"unwatched", ALL_CLAIMS},
+    [BEHIND]    = {"behind",    ALL_CLAIMS},
+    [CURRENT]   = {"current",   ALL_CLAIMS},
+};
+
+/* clang-format on */
+
+enum ovnha_standing ovnha_standing_next(enum ovnha_standing standing,
+                                        enum ovnha_standing_event event)
 {
-    for (size_t p = 0; p < facts->n_replicas; p++) {
-        if (gate->session[p].is_open && gate->session[p].late_ms < PROMPT_MS &&
-            facts->in_sync[p] && replicas[p].standing != OVNHA_GATE_STALLED) {
-            return true;
-        }
-    }
-    return false;
+    assert(standing < OVNHA_N_STANDINGS && event < OVNHA_N_STANDING_EVENTS);
+    return transitions[event][standing];
 }
 
-/* Without the last replica, no failover is possible, so clients wait up to max_lag for
- * it.  In strict mode, excluding it would release no client. */
-static bool is_late(const struct ovnha_standing_facts *facts,
-                    const struct ovnha_gate_facts *gate,
-                    const struct ovnha_replica_standing *replicas, size_t p)
+unsigned ovnha_standing_stored(enum ovnha_standing standing)
 {
-    const struct ovnha_session_facts *session = &gate->session[p];
-
-    if (!session->awaited || session->late_ms < OVNHA_STANDING_LATE_MS ||
-        !gate->is_holding) {
-        return false;
-    }
-    return !facts->in_sync[p] || a_replica_keeps_up(facts, gate, replicas) ||
-           (session->late_ms >= facts->max_lag_ms && !facts->strict);
+    assert(standing < OVNHA_N_STANDINGS);
+    return states[standing].claims;
 }
 
-static bool delays_clients(const struct ovnha_standing_facts *facts,
-                           const struct ovnha_replica_standing *replicas, size_t p)
+const char *ovnha_standing_name(enum ovnha_standing standing)
 {
-    for (size_t g = 0; g < facts->n_gates; g++) {
-        const struct ovnha_gate_facts *gate = &facts->gate[g];
-
-        if (gate->session[p].late_ms >= PROMPT_MS &&
-            (replicas[p].is_slow || (gate->session[p].awaited && gate->is_holding &&
-                                     a_replica_keeps_up(facts, gate, replicas)))) {
-            return true;
-        }
-    }
-    return false;
+    assert(standing < OVNHA_N_STANDINGS);
+    return states[standing].name;
 }
 
-/* Strict mode keeps the last replica although it has failed. */
-static bool has_working_replica(const struct ovnha_standing_facts *facts)
+/* The agent removes OVNHA_CLAIM_FILES when it finds a torn file.  Early versions stored
+ * only that claim. */
+enum ovnha_standing ovnha_standing_recall(unsigned claims)
 {
-    for (size_t p = 0; p < facts->n_replicas; p++) {
-        bool works = facts->in_sync[p];
-
-        for (size_t g = 0; g < facts->n_gates; g++) {
-            const struct ovnha_session_facts *session = &facts->gate[g].session[p];
-
-            works = works && session->is_open && session->late_ms < DEBT_MAX_MS;
-        }
-        if (works) {
-            return true;
-        }
+    if (!(claims & OVNHA_CLAIM_FILES)) {
+        return claims & OVNHA_CLAIM_POWER ? TORN : UNPROVEN;
     }
-    return false;
+    return claims & OVNHA_CLAIM_LISTING ? UNWATCHED : INTACT;
 }
 
-static void update_slowness(const struct ovnha_standing_facts *facts,
-                            struct ovnha_replica_standing *replicas, size_t p)
+/* The other nodes remove a voter without its vote only if it is off (liveness.h).  That
+ * takes the end of all its servers, or its absence from their membership.
+ *
+ * During a replacement, the membership may change as it would under a running daemon:
+ * Pacemaker has run here throughout, so this node has not left the cluster. */
+enum ovnha_standing_event ovnha_standing_judge_gap(const struct ovnha_standing_gap *gap)
 {
-    struct ovnha_replica_standing *replica = &replicas[p];
-    const ovnha_msec elapsed = facts->now - facts->assessed_at;
-    const ovnha_msec passed = elapsed < PROMPT_MS ? elapsed : PROMPT_MS;
+    const bool has_stayed = gap->has_same_ring || gap->is_replacement;
 
-    replica->debt_ms += delays_clients(facts, replicas, p) ? passed : -(passed + 1) / 2;
-    if (facts->n_in_sync < 2 || (facts->strict && !has_working_replica(facts))) {
-        /* A slow replica is better than none. */
-        replica->debt_ms = 0;
-    }
-    if (replica->debt_ms >= DEBT_MAX_MS || replica->debt_ms <= 0) {
-        replica->is_slow = replica->debt_ms > 0;
-        replica->debt_ms = replica->is_slow ? DEBT_MAX_MS : 0;
-    }
+    return gap->is_quorate && gap->has_same_server && has_stayed ? OVNHA_ON_GAP_HARMLESS
+                                                                 : OVNHA_ON_GAP_DOUBTFUL;
 }
 
-static void update_lateness(const struct ovnha_standing_facts *facts,
-                            struct ovnha_replica_standing *replicas, size_t p)
+bool ovnha_standing_knows_newest(enum ovnha_standing standing)
 {
-    struct ovnha_replica_standing *replica = &replicas[p];
-    size_t g = 0;
-
-    while (g < facts->n_gates && !is_late(facts, &facts->gate[g], replicas, p)) {
-        g++;
-    }
-    if (g < facts->n_gates && !replica->is_late) {
-        const bool is_repeated =
-            replica->late_at &&
-            !ovnha_deadline_passed(replica->late_at + FORGIVEN_MS, facts->now);
-        const int pause_ms = is_repeated ? 2 * replica->pause_ms : PAUSE_MIN_MS;
-
-        replica->pause_ms = pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
-        replica->late_at = facts->now;
-        replica->late_gate = g;
-    }
-    replica->is_late = g < facts->n_gates;
-}
-
-/* Sessions also end when a server of this node crashes.  The replicas then have every
- * acknowledged write, and must stay promotable. */
-static bool has_lost_session(const struct ovnha_standing_facts *facts,
-                             const struct ovnha_gate_facts *gate, size_t p)
-{
-    return gate->has_status && !gate->session[p].is_bound && facts->in_sync[p] &&
-           facts->is_serving;
-}
-
-/* The status is older than the last gate/await, so both must have the session. */
-static bool is_covered(const struct ovnha_session_facts *session)
-{
-    return session->awaited && session->caught_up && session->is_ordered;
-}
-
-void ovnha_standing_update(const struct ovnha_standing_facts *facts,
-                           struct ovnha_replica_standing *replicas, size_t p)
-{
-    update_slowness(facts, replicas, p);
-    update_lateness(facts, replicas, p);
-
-    bool stalled = replicas[p].is_late || replicas[p].is_slow, covered = true;
-
-    for (size_t g = 0; g < facts->n_gates; g++) {
-        stalled = stalled || has_lost_session(facts, &facts->gate[g], p);
-        covered = covered && is_covered(&facts->gate[g].session[p]);
-    }
-    replicas[p].standing = stalled   ? OVNHA_GATE_STALLED
-                           : covered ? OVNHA_GATE_COVERED
-                                     : OVNHA_GATE_UNCOVERED;
-}
-
-/* A replica has read back its token only when it has loaded every database.  One that
- * cannot write could not store its next removal, for which clients would wait. */
-bool ovnha_standing_joins(const struct ovnha_replica_standing *replica,
-                          const struct ovnha_session_facts *session,
-                          const struct ovnha_partner *peer, bool is_unwritable,
-                          ovnha_msec now)
-{
-    return peer->present && !peer->late && !peer->leaves && peer->attachment[0] &&
-           strcmp(peer->attachment, peer->confirmed) == 0 && !replica->is_late &&
-           !replica->is_slow && !is_unwritable &&
-           ovnha_deadline_passed(replica->late_at + replica->pause_ms, now) &&
-           (session->awaited || (session->has_confirmed && session->late_ms < PROMPT_MS));
+    return standing == CURRENT || standing == BEHIND;
 }

@@ -2,60 +2,74 @@
 #ifndef OVNHA_PROTOCOL_STANDING_H
 #define OVNHA_PROTOCOL_STANDING_H
 
-#include <ovnha/deadline.h>
+#include <stdbool.h>
 
-#include "duty.h"
+/* A node's standing: what it knows about whether it has every write.
+ *
+ * The replication state names the nodes that may be promoted.  The standing adds what
+ * only the node itself can know: whether it has lost writes since then, and whether the
+ * other nodes can have removed it without its vote.
+ *
+ * Each state holds until the host loses power, so it is stored in the runtime directory.
+ * The daemon stores ovnha_standing_stored() before it sends any report.  A claim is given
+ * up by removing a file there, which needs neither a disk nor space. */
 
-/* Which replicas keep the clients of a synchronous database waiting, and which may be
- * awaited.  Replicas are numbered like the daemon's peers. */
-
-/* How long clients wait for a replica while another one keeps up. */
-#define OVNHA_STANDING_LATE_MS 1000
-
-/* A replica's session at one gate. */
-struct ovnha_session_facts {
-    bool is_bound; /* the daemon has tied a session to the replica */
-    bool is_open;  /* the gate reports it; otherwise the next four are zero */
-    bool awaited, caught_up, has_confirmed;
-    int64_t late_ms;
-    bool is_ordered; /* the last gate/await names it */
+enum ovnha_standing {
+    OVNHA_STANDING_UNPROVEN,  /* its host has booted, or its databases are being replaced
+                               */
+    OVNHA_STANDING_TORN,      /* it has kept its power, but a file had a torn end */
+    OVNHA_STANDING_INTACT,    /* it has lost nothing, but may have been removed */
+    OVNHA_STANDING_UNWATCHED, /* it was current when its last daemon ended */
+    OVNHA_STANDING_BEHIND,    /* it is listed, but may lack more than max_lag */
+    OVNHA_STANDING_CURRENT,   /* it is listed, and would have heard of a removal */
+    OVNHA_N_STANDINGS
 };
 
-struct ovnha_standing_facts {
-    ovnha_msec now;
-    ovnha_msec assessed_at; /* when the standings were last updated */
-    int max_lag_ms;
-    bool strict;
-    bool is_serving;
-    size_t n_in_sync; /* including this node */
-    size_t n_replicas;
-    bool in_sync[OVNHA_NODES_MAX];
-    size_t n_gates;
-    struct ovnha_gate_facts {
-        bool has_status, is_holding;
-        struct ovnha_session_facts session[OVNHA_NODES_MAX];
-    } gate[OVNHA_DB_MAX];
+enum ovnha_standing_event {
+    OVNHA_ON_RESYNC,     /* it has connected while it is not listed */
+    OVNHA_ON_TOKEN_READ, /* from every database */
+    OVNHA_ON_LISTED,     /* with that token, in the active node's latest report */
+    OVNHA_ON_SERVING,
+    OVNHA_ON_LAG_EXCEEDED,
+    OVNHA_ON_LAG_ENDED,
+    OVNHA_ON_REMOVAL_HEARD, /* whether or not it could save that revision */
+    OVNHA_ON_QUORUM_LOST,
+    OVNHA_ON_STOP, /* of its instance */
+    /* The result of ovnha_standing_judge_gap(). */
+    OVNHA_ON_GAP_HARMLESS,
+    OVNHA_ON_GAP_DOUBTFUL,
+    OVNHA_N_STANDING_EVENTS
 };
 
-/* What is remembered about a replica, across all gates.  It starts as zeros. */
-struct ovnha_replica_standing {
-    enum ovnha_gate_standing standing;
-    bool is_late;       /* it keeps clients waiting */
-    size_t late_gate;   /* where it last began to */
-    ovnha_msec late_at; /* and when */
-    int pause_ms;       /* for how long it is not awaited after that */
-    ovnha_msec debt_ms; /* how long clients have recently waited for it alone */
-    bool is_slow;       /* from when that reaches its limit until it is 0 again */
+enum ovnha_standing ovnha_standing_next(enum ovnha_standing standing,
+                                        enum ovnha_standing_event event);
+
+/* What a state claims.  Each claim is one file. */
+enum ovnha_standing_claim {
+    OVNHA_CLAIM_POWER = 1U << 0U,   /* the host has kept its power since it was in sync */
+    OVNHA_CLAIM_FILES = 1U << 1U,   /* its files have lost no write since then */
+    OVNHA_CLAIM_LISTING = 1U << 2U, /* it has heard of no removal */
 };
 
-/* Updates replicas[p].  The standings of the others are an input. */
-void ovnha_standing_update(const struct ovnha_standing_facts *facts,
-                           struct ovnha_replica_standing *replicas, size_t p);
+/* The claims that must be stored, and no others, before the node reports anything. */
+unsigned ovnha_standing_stored(enum ovnha_standing standing);
 
-/* Whether a replica can be awaited without delaying clients. */
-bool ovnha_standing_joins(const struct ovnha_replica_standing *replica,
-                          const struct ovnha_session_facts *session,
-                          const struct ovnha_partner *peer, bool is_unwritable,
-                          ovnha_msec now);
+/* The state of a daemon that starts, and finds these claims. */
+enum ovnha_standing ovnha_standing_recall(unsigned claims);
+
+/* The time from the end of one daemon to the first membership that the next one sees. */
+struct ovnha_standing_gap {
+    bool is_quorate;
+    bool has_same_server; /* at least one server process has run throughout */
+    bool has_same_ring;   /* so Corosync's membership has not changed */
+    bool is_replacement;  /* one Pacemaker operation ended that daemon and started this */
+};
+
+enum ovnha_standing_event ovnha_standing_judge_gap(const struct ovnha_standing_gap *gap);
+
+/* Whether the node needs no other node's report to know the newest replication state. */
+bool ovnha_standing_knows_newest(enum ovnha_standing standing);
+
+const char *ovnha_standing_name(enum ovnha_standing standing);
 
 #endif

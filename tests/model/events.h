@@ -66,6 +66,13 @@ void power_off(const struct config *config, struct world *world, unsigned h);
 /* The immediate effects of a step on quorum and connections. */
 void update_hosts(const struct config *config, struct world *world);
 
+/* daemons.c */
+event_fn on_kill, on_revive, on_hear, on_shut_out;
+void change_standing(struct host *host, enum ovnha_standing_event event);
+bool is_unbroken(const struct host *host);
+void update_gaps(const struct config *config, const struct world *before,
+                 struct world *world);
+
 /* replication.c: the databases. */
 event_fn on_write, on_replicate, on_attach, on_load, on_confirm, on_notice, on_sync;
 bool write_token(const struct config *config, struct world *world, unsigned a,

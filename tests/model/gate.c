@@ -147,7 +147,7 @@ bool on_daemon_restart(const struct config *config, struct world *world, struct 
 {
     struct host *host = &world->host[step.a];
 
-    host->lived_through = host->gate.stalled = 0;
+    host->gate.stalled = 0;
     host->gate.released =
         config->mutation == RESTART_RELEASES ? protocol_record(host->file)->leaving : 0;
     return true;

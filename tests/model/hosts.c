@@ -19,15 +19,15 @@ uint8_t present(const struct config *config, const struct world *world, unsigned
 {
     uint8_t set = 0;
 
-    for (unsigned i = 0; i < config->n && world->host[h].daemon != STOPPED; i++) {
-        set |= connected(world, h, i) && world->host[i].daemon != STOPPED ? bit(i) : 0;
+    for (unsigned i = 0; i < config->n && world->host[h].daemon < STOPPED; i++) {
+        set |= connected(world, h, i) && world->host[i].daemon < STOPPED ? bit(i) : 0;
     }
     return set;
 }
 
 bool quorate(const struct config *config, const struct world *world, unsigned h)
 {
-    if (!world->host[h].on) {
+    if (!world->host[h].on || world->host[h].is_shut_out) {
         return false;
     }
     if (config->options & WITNESS) {
@@ -63,7 +63,7 @@ void make_backup(struct host *host)
 static void end_daemon(struct host *host)
 {
     make_backup(host);
-    host->lived_through = host->leavers = host->confirmed = 0;
+    host->leavers = host->confirmed = host->gap = 0;
     memset(host->recent, 0, sizeof host->recent);
 }
 
@@ -74,7 +74,8 @@ void power_off(const struct config *config, struct world *world, unsigned h)
 
     end_daemon(host);
     host->daemon = RUNNING;
-    host->on = host->met_all = host->unbroken = host->unclean = 0;
+    host->on = host->met_all = host->unclean = 0;
+    host->standing = (uint8_t)ovnha_standing_recall(0);
     host->late = host->late_seen = 0;
     host->memory = host->disk;
     host->excused = config->options & SYNCHRONOUS && world->written;
@@ -96,7 +97,9 @@ static void update_quorum(const struct config *config, struct world *world, unsi
         host->met_all |= reachable(config, world, h) == configured(config, world);
     }
     if (!quorate(config, world, h)) {
-        host->lived_through = 0;
+        if (host->daemon != DEAD) {
+            change_standing(host, OVNHA_ON_QUORUM_LOST);
+        }
         host->stale = host->role == ACTIVE;
     } else if (host->stale) {
         make_backup(host);
@@ -108,7 +111,7 @@ static void update_peers(const struct config *config, struct world *world, unsig
     struct host *host = &world->host[h];
     const unsigned peers = present(config, world, h) & ~(unsigned)bit(h);
 
-    if (host->source && (!has(peers, host->source - 1U) ||
+    if (host->source && (!connected(world, h, host->source - 1U) ||
                          world->host[host->source - 1].role != ACTIVE)) {
         detach(host);
     }
@@ -219,7 +222,7 @@ bool on_heal(const struct config *config, struct world *world, struct step step)
     world->cib[1] = 0;
     world->isolated = 0;
     for (unsigned h = 0; h < config->n; h++) {
-        world->host[h].unclean = 0;
+        world->host[h].unclean = world->host[h].is_shut_out = 0;
     }
     return true;
 }
@@ -239,6 +242,7 @@ bool on_stop(const struct config *config, struct world *world, struct step step)
 {
     (void)config;
     detach(&world->host[step.a]);
+    change_standing(&world->host[step.a], OVNHA_ON_STOP);
     world->host[step.a].daemon = STOPPING;
     return true;
 }

@@ -5,7 +5,7 @@
 static bool all_receive(const struct config *config, struct world *world)
 {
     for (unsigned h = 0; h < config->n; h++) {
-        if (world->host[h].on) {
+        if (world->host[h].on && world->host[h].daemon != DEAD) {
             (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
         }
     }
@@ -44,16 +44,20 @@ static bool has_two_active_hosts(const struct config *config, const struct world
 
 /* Whether `h` can be promoted as soon as its instance runs, and outranks `rival`.  By the
  * rules in doc/development/protocol.md, a lagging replica outranks only another lagging
- * one. */
+ * one, unless the mode is synchronous. */
 static bool can_take_over(const struct config *config, struct world world, unsigned h,
                           unsigned rival)
 {
     world.host[h].daemon = RUNNING;
-    const struct judgement own = judge(config, &world, h);
+    const struct config sound = {
+        config->n, config->options, config->faults,
+        config->mutation == LAGGING_RANKS_LAST ? NO_MUTATION : config->mutation};
+    const struct judgement own = judge(&sound, &world, h);
     const uint8_t *entry = protocol_record(own.newest)->in_sync_entry;
+    const bool may_outrank = entry[rival] > ID_MAX || config->options & SYNCHRONOUS;
 
     return own.may &&
-           (entry[h] <= ID_MAX || (entry[rival] > ID_MAX && !world.host[rival].unbroken));
+           (entry[h] <= ID_MAX || (may_outrank && !is_unbroken(&world.host[rival])));
 }
 
 /* A host that kept power does not wait for `h`, and neither does version 0.1.0.  Only the
@@ -67,7 +71,7 @@ static bool may_overlook(const struct config *config, const struct world *world,
     for (unsigned i = 0; i < config->n; i++) {
         stopping |= connected(world, begin.a, i) && world->host[i].daemon == STOPPING;
     }
-    return (world->host[begin.a].unbroken || world->host[begin.a].old) &&
+    return (is_unbroken(&world->host[begin.a]) || world->host[begin.a].old) &&
            (world->host[h].daemon != RUNNING || (stopping && has(begin.c, h)));
 }
 
@@ -78,7 +82,7 @@ static bool has_better_candidate(const struct config *config, const struct world
     for (unsigned h = 0; h < config->n; h++) {
         const struct host *host = &world->host[h];
 
-        if (connected(world, begin.a, h) && host->memory.write && host->unbroken &&
+        if (connected(world, begin.a, h) && host->memory.write && is_unbroken(host) &&
             !may_overlook(config, world, begin, h) &&
             can_take_over(config, *world, h, begin.a)) {
             return true;
@@ -99,7 +103,7 @@ static bool overtakes_current_host(const struct config *config, const struct wor
         const struct host *host = &world->host[h];
 
         if (has(present(config, world, begin.a) & ~begin.c, h) && entry[h] <= ID_MAX &&
-            host->file == own->file && host->role == BACKUP && host->unbroken &&
+            host->file == own->file && host->role == BACKUP && is_unbroken(host) &&
             judge(config, world, h).may) {
             return true;
         }
@@ -121,6 +125,10 @@ static bool failover_loses_write(const struct config *config, struct world world
     update_hosts(config, &world);
     for (unsigned h = 0; h < config->n; h++) {
         const struct host *host = &world.host[h];
+
+        if (host->daemon == DEAD) {
+            (void)on_revive(config, &world, (struct step){.a = (uint8_t)h});
+        }
         const bool lacks_write =
             host->on && host->role == BACKUP && !host->memory.write && !host->excused;
 
@@ -188,7 +196,7 @@ static bool disqualifies(const struct config *config, const struct world *before
         const struct host *host = &before->host[h];
 
         if (h != step.a && connected(before, step.a, h) && host->daemon == RUNNING &&
-            host->unbroken && !host->old && !can_succeed(config, *after, step.a, h) &&
+            is_unbroken(host) && !host->old && !can_succeed(config, *after, step.a, h) &&
             can_succeed(config, *before, step.a, h)) {
             return true;
         }
@@ -227,15 +235,18 @@ static bool is_undisturbed(const struct config *config, const struct world *befo
 }
 
 /* `step.b` stands for a daemon that knows the versions of the replicas, and that they
- * lack less than max_lag of the asynchronous databases.  A strict gate acknowledges
- * nothing until a replica is in sync. */
+ * lack less than max_lag of the asynchronous databases.  A gate acknowledges nothing
+ * without the last replica until that has stalled, and a strict one not even then. */
 static const char *check_availability(const struct config *config,
                                       const struct world *before, struct step step,
                                       const struct world *after)
 {
     const bool promotes =
         step.event == MARK || step.event == LISTEN || (step.event == OPEN && step.b);
-    const bool holds = step.event == DUTY && step.b && config->options & STRICT &&
+    const bool is_patient =
+        config->options & STRICT ||
+        (config->options & SYNCHRONOUS && !before->host[step.a].gate.stalled);
+    const bool holds = step.event == DUTY && step.b && is_patient &&
                        !has_current_replica(protocol_record(after->host[step.a].file));
 
     if (!(config->options & LAG) || !(promotes || holds) ||
@@ -243,8 +254,20 @@ static const char *check_availability(const struct config *config,
         !disqualifies(config, before, step, after)) {
         return NULL;
     }
-    return promotes ? "a promotion that has not served leaves a replica unpromotable"
-                    : "strict mode gives up a replica that has every acknowledged write";
+    return promotes
+               ? "a promotion that has not served leaves a replica unpromotable"
+               : "the active host gives up a replica that has every acknowledged write";
+}
+
+/* A replica's daemon has returned to the membership that it left. */
+static bool restart_disqualifies(const struct config *config, const struct world *before,
+                                 struct step step, const struct world *after)
+{
+    const struct host *dead = &before->host[step.a];
+
+    return step.event == REVIVE && !dead->gap && quorate(config, after, step.a) &&
+           dead->standing == OVNHA_STANDING_UNWATCHED &&
+           !ovnha_standing_knows_newest(after->host[step.a].standing);
 }
 
 const char *world_violation(const struct config *config, const struct world *before,
@@ -256,6 +279,9 @@ const char *world_violation(const struct config *config, const struct world *bef
 
     if (lost || unavailable) {
         return lost ? lost : unavailable;
+    }
+    if (restart_disqualifies(config, before, step, after)) {
+        return "a restart of its daemon makes a replica unpromotable";
     }
     if (step.event == LISTEN && before->protected_ && lacks_write) {
         return "a host serves without the protected write";
@@ -296,7 +322,8 @@ static void bring_all_up(const struct config *config, struct world *world, recor
 
         host->on = !has(world->removed, h);
         host->daemon = RUNNING;
-        host->unclean = 0;
+        host->unclean = host->is_shut_out = 0;
+        change_standing(host, OVNHA_ON_GAP_DOUBTFUL);
         make_backup(host);
     }
     update_hosts(config, world);

@@ -20,7 +20,7 @@ static uint8_t find_online(const struct config *config, const struct world *worl
 {
     uint8_t set = 0;
 
-    if (world->host[a].old || (world->host[a].unbroken && !lags(world, a)) ||
+    if (world->host[a].old || (is_unbroken(&world->host[a]) && !lags(world, a)) ||
         config->mutation == POWER_IS_NO_RANK ||
         config->mutation == AWAIT_ONLY_CANDIDATES) {
         return 0;
@@ -46,7 +46,10 @@ static struct judgement_query describe(const struct config *config,
         .quorate = quorate(config, world, a),
         .online = find_online(config, world, a, reported),
         .shared = world->cib[side(world, a)],
-        .lived_through = host->lived_through || config->mutation == NO_WAITING,
+        .is_synchronous =
+            config->options & SYNCHRONOUS && config->mutation != LAGGING_RANKS_LAST,
+        .lived_through =
+            ovnha_standing_knows_newest(host->standing) || config->mutation == NO_WAITING,
         .skips_lagging_wait = config->mutation == LAGGING_WAITS_FOR_NONE,
         .marker = host->memory.marker,
         .parent = config->mutation == NO_PARENT ? 0 : host->memory.parent,
@@ -62,7 +65,7 @@ static struct judgement_query describe(const struct config *config,
             query.file[h] = peer->file;
             query.id[h] = host->old ? 0 : reported_id(peer);
             query.populated |= peer->memory.write ? bit(h) : 0;
-            query.unbroken |= peer->unbroken ? bit(h) : 0;
+            query.unbroken |= is_unbroken(peer) ? bit(h) : 0;
             if (peer->final && peer->final == protocol_record(peer->file)->counter &&
                 config->mutation != NO_FINAL_BARRIER) {
                 query.final |= bit(h);
@@ -126,7 +129,7 @@ static bool resumes(const struct world *world, unsigned h)
 {
     const struct host *host = &world->host[h];
 
-    return host->unbroken && protocol_record(host->file)->active == h + 1;
+    return is_unbroken(host) && protocol_record(host->file)->active == h + 1;
 }
 
 static struct eligibility find_eligibility(const struct config *config,
@@ -138,7 +141,7 @@ static struct eligibility find_eligibility(const struct config *config,
     for (unsigned h = 0; h < config->n && config->mutation != POWER_IS_NO_RANK; h++) {
         const struct host *host = &world->host[h];
 
-        if (has(reported, h) && host->unbroken &&
+        if (has(reported, h) && is_unbroken(host) &&
             (host->role == BACKUP || (resumes(world, h) && host->role < ACTIVE))) {
             const struct judgement own =
                 judge_with(config, world, h, present(config, world, h), unknown);
@@ -154,7 +157,8 @@ static struct judgement judge_among(const struct config *config,
                                     const struct world *world, unsigned a,
                                     unsigned reported)
 {
-    const unsigned relevant = world->host[a].unbroken && !lags(world, a) ? 0 : reported;
+    const unsigned relevant =
+        is_unbroken(&world->host[a]) && !lags(world, a) ? 0 : reported;
 
     return judge_with(config, world, a, reported,
                       find_eligibility(config, world, relevant));
@@ -321,7 +325,6 @@ bool on_listen(const struct config *config, struct world *world, struct step ste
     }
     host->role = ACTIVE;
     host->base = 0;
-    host->lived_through = quorate(config, world, step.a);
-    host->unbroken = 1;
+    change_standing(host, OVNHA_ON_SERVING);
     return true;
 }

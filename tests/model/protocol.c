@@ -361,6 +361,7 @@ static void expand_judgement(const struct judgement_query *query,
             name(facts->attachments.id[facts->attachments.n++], 't', query->recent[i]);
         }
     }
+    facts->is_synchronous = query->is_synchronous;
     facts->lived_through = query->lived_through;
     facts->lag_unsupported = !query->id[query->self];
     facts->marks_known = true;
@@ -464,6 +465,8 @@ static void expand_partner(const struct duty_query *query, unsigned h,
     name(partner->attachment, 't', query->attachment[h]);
     name(partner->token, 't', query->token[h]);
     name(partner->confirmed, 't', query->confirmed[h]);
+    name(partner->removal.generation, 'g', records[query->heard[h]].generation);
+    partner->removal.revision = records[query->heard[h]].revision;
     expand(query->file[h], &partner->kept);
 }
 
@@ -474,7 +477,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
     name_host(facts->self, query->self);
     name_id(facts->id, query->self, query->id[query->self]);
     facts->serving = facts->may_write = true;
-    facts->quorate = OVNHA_YES;
+    facts->quorate = query->is_quorate ? OVNHA_YES : OVNHA_NO;
     facts->synchronous = query->synchronous;
     facts->strict = query->strict;
     expand_voters(query->configured, query->id, &facts->configured);

@@ -56,7 +56,7 @@ struct judgement_query {
     uint8_t lived_through, marker, parent, token;
     uint8_t recent[RECENT_MAX];
     uint8_t final; /* the hosts that have the final barrier of their generation */
-    uint16_t skips_lagging_wait; /* wide, so that the structure has no padding */
+    uint8_t skips_lagging_wait, is_synchronous;
 };
 
 struct judgement {
@@ -71,8 +71,8 @@ struct judgement protocol_judge(const struct judgement_query *query);
 
 /* The facts from which the active host chooses its next duty. */
 struct duty_query {
-    record_id file[HOSTS_MAX];
-    uint16_t failed_disk; /* wider than a set, so that the structure has no padding */
+    record_id file[HOSTS_MAX], heard[HOSTS_MAX];
+    uint8_t failed_disk, is_quorate;
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self;
     uint8_t present, leaves, removed, within_lag;

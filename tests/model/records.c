@@ -164,12 +164,18 @@ bool on_receive(const struct config *config, struct world *world, struct step st
     if (host->role == ACTIVE && record->active != a + 1) {
         make_backup(host);
     }
+    if (!is_newer(host->heard, host->file)) {
+        host->heard = 0;
+    }
     if (!has(record->in_sync, a)) {
-        host->lived_through = 0;
-    } else if (host->role == ACTIVE ||
-               (host->attachment && record->in_sync_entry[a] == host->attachment)) {
-        host->lived_through = quorate(config, world, a);
-        host->unbroken = 1;
+        change_standing(host, OVNHA_ON_REMOVAL_HEARD);
+    } else if (host->role == ACTIVE) {
+        change_standing(host, OVNHA_ON_SERVING);
+    } else if (host->attachment && record->in_sync_entry[a] == host->attachment) {
+        change_standing(host, OVNHA_ON_LISTED);
+    }
+    if (!quorate(config, world, a)) {
+        change_standing(host, OVNHA_ON_QUORUM_LOST);
     }
     return memcmp(&before, host, sizeof before) != 0;
 }
@@ -210,6 +216,7 @@ static struct duty_query describe_peers(const struct config *config,
         .self = (uint8_t)a,
         .configured = configured(config, world),
         .removed = world->removed,
+        .is_quorate = quorate(config, world, a),
         .present = present(config, world, a),
         .leaves = world->host[a].leavers,
         .has_fencing = config->options & FENCING && config->mutation != ABSENT_IS_OFF,
@@ -217,6 +224,7 @@ static struct duty_query describe_peers(const struct config *config,
 
     for (unsigned h = 0; h < config->n; h++) {
         query.file[h] = world->host[h].file;
+        query.heard[h] = world->host[h].heard;
         if (has(query.present, h)) {
             query.id[h] = reported_id(&world->host[h]);
         } else {
@@ -281,7 +289,7 @@ struct duty next_duty(const struct config *config, const struct world *world,
         query.attachment[h] = host->session[h];
         query.token[h] = host->memory.token[h];
         query.confirmed[h] = world->host[h].confirmed;
-        if (config->options & STRICT && world->host[h].unbroken) {
+        if (config->options & SYNCHRONOUS && is_unbroken(&world->host[h])) {
             query.unbroken |= bit(h);
         }
         if (config->mutation == JOIN_LATE && !host->session[h] &&
@@ -291,7 +299,8 @@ struct duty next_duty(const struct config *config, const struct world *world,
     }
     if (config->options & SYNCHRONOUS) {
         query.synchronous = 1;
-        query.strict = config->options & STRICT && config->mutation != STRICT_REMOVES;
+        query.strict = config->options & STRICT;
+        query.unbroken = config->mutation == STRICT_REMOVES ? 0 : query.unbroken;
         query.covered = find_covered(config, world, step.a);
         query.stalled = host->gate.stalled;
     }

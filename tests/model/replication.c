@@ -55,6 +55,7 @@ static struct used find_used(const struct config *config, const struct world *wo
         use_record(&used, host->file);
         use_record(&used, host->base);
         use_record(&used, host->seen);
+        use_record(&used, host->heard);
         use_record(&used, host->late);
         use_record(&used, host->late_seen);
         use_database(&used, &host->memory);
@@ -149,7 +150,9 @@ bool on_attach(const struct config *config, struct world *world, struct step ste
     }
     host->attachment = lowest_unused(find_used(config, world).tokens);
     host->memory = (struct database){0};
-    host->unbroken = 0;
+    if (!has(protocol_record(host->file)->in_sync, step.a) || host->old) {
+        change_standing(host, OVNHA_ON_RESYNC);
+    }
     host->source = step.b + 1;
     world->host[step.b].session[step.a] = host->attachment;
     if (config->options & LAG) {
@@ -199,7 +202,7 @@ bool on_confirm(const struct config *config, struct world *world, struct step st
         return false;
     }
     host->confirmed = host->attachment;
-    host->unbroken = 1;
+    change_standing(host, OVNHA_ON_TOKEN_READ);
     return true;
 }
 

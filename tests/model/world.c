@@ -15,7 +15,8 @@ enum condition {
     IS_ACTIVE = 1U << ACTIVE,
     IS_STOPPING = IS_ACTIVE << 1U,
     IS_STOPPED = IS_ACTIVE << 2U,
-    IS_OFF = IS_ACTIVE << 3U,
+    IS_DEAD = IS_ACTIVE << 3U,
+    IS_OFF = IS_ACTIVE << 4U,
     IS_RUNNING = IS_STOPPING - 1,
     IS_ON = IS_OFF - 1,
     IS_ANY = IS_ON | IS_OFF,
@@ -31,7 +32,8 @@ enum arguments {
     HEAL_CIB,
     READ_CIB,
     DELAYED,
-    JOINERS
+    JOINERS,
+    REPLACEMENT
 };
 
 static const struct {
@@ -44,7 +46,7 @@ static const struct {
     const char *text;
 } events[N_EVENTS] = {
     [WRITE] = {"write", on_write, IS_ACTIVE, PLAIN, 0, false, "commits the write"},
-    [REPLICATE] = {"replicate", on_replicate, IS_BACKUP, PLAIN, 0, false,
+    [REPLICATE] = {"replicate", on_replicate, IS_BACKUP | IS_DEAD, PLAIN, 0, false,
                    "applies one transaction"},
     [ATTACH] = {"attach", on_attach, IS_BACKUP, PEER, 0, false,
                 "connects and empties its database"},
@@ -103,6 +105,13 @@ static const struct {
                         true, "restarts its daemon, which adopts the gate"},
     [LATE_SWAP] = {"late-swap", on_late_swap, IS_ON, PLAIN, SLOW_CIB, false,
                    "has its swap processed after the timeout"},
+    [KILL] = {"kill", on_kill, IS_BACKUP, PLAIN, DAEMONS, true, "loses its daemon"},
+    [REVIVE] = {"revive", on_revive, IS_DEAD, REPLACEMENT, DAEMONS, false,
+                "has a daemon again"},
+    [HEAR] = {"hear", on_hear, IS_BACKUP, PEER, DAEMONS, false,
+              "reports a removal that it has not saved"},
+    [SHUT_OUT] = {"shut-out", on_shut_out, IS_ON, PLAIN, DAEMONS | FENCING | PARTITIONS,
+                  false, "is fenced, and keeps its power"},
 };
 
 /* Scenes and traces name a duty by its kind. */
@@ -144,10 +153,10 @@ static unsigned count_c(const struct config *config, enum arguments arguments)
     if (arguments == RECORD || arguments == LAG_RECORD) {
         return config->options & SLOW_CIB ? 4 : 3;
     }
-    return arguments == PLAIN || arguments == PEER         ? 1
-           : arguments == HEAL_CIB || arguments == JOINERS ? 2
-           : arguments == DELAYED                          ? 1U << config->n
-                                                           : 3;
+    return arguments == PLAIN || arguments == PEER                                     ? 1
+           : arguments == HEAL_CIB || arguments == JOINERS || arguments == REPLACEMENT ? 2
+           : arguments == DELAYED ? 1U << config->n
+                                  : 3;
 }
 
 static size_t list_steps(const struct config *config, struct step *steps)
@@ -191,7 +200,7 @@ static bool times_out(struct step step)
 
 bool world_step_is_fault(struct step step)
 {
-    if (times_out(step)) {
+    if (times_out(step) || step.event == REVIVE) {
         return false;
     }
     return events[step.event].fault ||
@@ -203,6 +212,7 @@ static unsigned condition_of(const struct host *host)
     return !host->on                  ? IS_OFF
            : host->daemon == STOPPING ? IS_STOPPING
            : host->daemon == STOPPED  ? IS_STOPPED
+           : host->daemon == DEAD     ? IS_DEAD
                                       : 1U << host->role;
 }
 
@@ -221,6 +231,7 @@ bool world_step(const struct config *config, const struct world *world, struct s
         return false;
     }
     update_hosts(config, next);
+    update_gaps(config, world, next);
     update_protection(config, next);
     update_gates(config, next);
     return true;
@@ -245,7 +256,7 @@ static void start_serving(struct world *world, uint8_t n, bool format_1)
         record.in_sync_entry[h] = database.token[h] = world->host[0].session[h] = h;
         host->attachment = host->confirmed = h;
         host->source = host->loaded = h > 0;
-        host->lived_through = host->unbroken = 1;
+        host->standing = OVNHA_STANDING_CURRENT;
     }
     world->cib[0] = protocol_intern(&record);
     for (unsigned h = 0; h < n; h++) {
@@ -364,6 +375,9 @@ static const char *describe_disturbance(struct step step)
     if (step.event == AWAIT) {
         return " without the replicas that are joining";
     }
+    if (step.event == REVIVE) {
+        return ", which replaces the previous one";
+    }
     if (step.event == BEGIN) {
         return " while reports are delayed";
     }
@@ -432,12 +446,11 @@ static void print_host(const struct host *host, unsigned h)
 {
     static const char *const roles[] = {"backup", "judged", "attempted",
                                         "marked", "opened", "ACTIVE"};
-    static const char *const daemons[] = {"", " stopping", " stopped"};
+    static const char *const daemons[] = {"", " stopping", " stopped", " dead"};
 
-    printf("#      %c:%u %s%s%s%s%s", 'A' + h, reported_id(host),
+    printf("#      %c:%u %s%s %s%s", 'A' + h, reported_id(host),
            host->on ? roles[host->role] : "off", daemons[host->daemon],
-           host->lived_through ? " lived-through" : "", host->unbroken ? " unbroken" : "",
-           host->unclean ? " peer-unclean" : "");
+           ovnha_standing_name(host->standing), host->unclean ? " peer-unclean" : "");
     print_database("memory", &host->memory, h);
     print_database("disk", &host->disk, h);
     if (host->source) {

@@ -2,6 +2,7 @@
 #ifndef OVNHA_TESTS_MODEL_WORLD_H
 #define OVNHA_TESTS_MODEL_WORLD_H
 
+#include "libovnha/protocol/standing.h"
 #include "protocol.h"
 
 /* The state of the model: up to five hosts, the CIB, and a network that can isolate one
@@ -21,8 +22,11 @@ enum role { BACKUP, JUDGED, ATTEMPTED, MARKED, OPENED, ACTIVE };
 
 /* During a clean stop, the daemon still exchanges records after its servers have stopped.
  * STOPPING therefore also stands for a host whose server is dead or hung, and STOPPED for
- * one whose daemon is. */
-enum daemon { RUNNING, STOPPING, STOPPED };
+ * one whose daemon is too.  The servers of a DEAD daemon continue to replicate. */
+enum daemon { RUNNING, STOPPING, STOPPED, DEAD };
+
+/* What has happened since a daemon died. */
+enum gap { GAP_NEW_RING = 1U << 0U, GAP_NO_QUORUM = 1U << 1U };
 
 #define QUEUE_MAX 3
 
@@ -48,13 +52,16 @@ struct host {
     record_id file;
     record_id base, seen; /* in a promotion: its record, and the CIB's at the judgement */
     record_id late, late_seen; /* a swap that a slow CIB has yet to process */
-    uint8_t counter;           /* the highest counter at the judgement */
+    record_id heard; /* a record without it, which it has reported but not saved */
+    uint8_t counter; /* the highest counter at the judgement */
     uint8_t on, role, daemon;
-    uint8_t id;                 /* voter ID */
-    uint8_t old;                /* runs 0.1.0: reports no ID and reads only format 1 */
-    uint8_t met_all;            /* has seen every host since it booted (wait_for_all) */
-    uint8_t lived_through;      /* has kept quorum since it was confirmed */
-    uint8_t unbroken;           /* has kept power since it was confirmed */
+    uint8_t id;       /* voter ID */
+    uint8_t old;      /* runs 0.1.0: reports no ID and reads only format 1 */
+    uint8_t met_all;  /* has seen every host since it booted (wait_for_all) */
+    uint8_t standing; /* enum ovnha_standing */
+    uint8_t gap;
+    uint8_t is_shut_out; /* fenced, with its power on */
+    uint8_t unused;
     uint8_t stale;              /* is active, and has lost quorum */
     uint8_t unclean;            /* hosts that it cannot reach and that were not fenced */
     uint8_t leavers;            /* hosts whose last message announced a clean stop */
@@ -131,6 +138,10 @@ enum mutation {
     LAGGING_WAITS_FOR_NONE,
     OBEY_FOREIGN,
     NO_FINAL_BARRIER,
+    RING_IGNORED,
+    HEARING_KEEPS_STANDING,
+    REPORT_BEFORE_STORING,
+    LAGGING_RANKS_LAST,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -152,6 +163,7 @@ enum option {
         1U << 13U, /* the last host reports one, even if it still stores records */
     OLD_STATE = 1U << 14U, /* a foreign record in the CIB, and reverted disks */
     SLOW_CIB = 1U << 15U,  /* a host can continue without an answer from the CIB */
+    DAEMONS = 1U << 16U,   /* the events of daemons.c */
 };
 
 struct config {
@@ -200,6 +212,10 @@ enum event {
     GATE_RESTART,
     DAEMON_RESTART,
     LATE_SWAP,
+    KILL,
+    REVIVE,
+    HEAR,
+    SHUT_OUT,
     N_EVENTS
 };
 

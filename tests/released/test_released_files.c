@@ -218,8 +218,9 @@ static void test_identity_and_withdrawal(void **state)
     install(r, DURABLE "/member", OVNHA_STATE_VOTER_ID);
     install(r, DURABLE "/machine", OVNHA_STATE_MACHINE);
     install(r, DURABLE "/withdrawn", OVNHA_STATE_WITHDRAWN);
-    ovnha_resident_load_withdrawal(r);
-    assert_string_equal(r->peers->beat.withdrawn, "ff4c955f-39df-4cb8-a30a-626d762484c7");
+    ovnha_sync_load_withdrawal(r);
+    assert_string_equal(r->sync->standing.withdrawn,
+                        "ff4c955f-39df-4cb8-a30a-626d762484c7");
 
     r->membership->configured.n = 1;
     strcpy(r->membership->configured.node[0].name, "node3");
@@ -686,34 +687,28 @@ static void test_inherited_generations(void **state)
     free(written);
 }
 
-/* The file expires after seconds, so its time must be replaced by the present one. */
 static void test_attachment(void **state)
 {
     struct resident *r = ovnha_resident_allocate(NULL);
     json_t *released = json_load_file(path_of(RUNTIME "/attachment.json"), 0, NULL);
-    json_t *at = json_object_get(released, "at");
     struct ovnha_context *context = &r->core->context;
 
     (void)state;
     serve_both(&r->instance->facts.settings);
     ovnha_text_copy(context->paths.state_dir, OVNHA_PATH_SIZE, directory);
-    assert_int_equal(json_integer_set(at, ovnha_now()), 0);
+    ovnha_text_copy(context->paths.durable_dir, OVNHA_PATH_SIZE, directory);
+    ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, true);
     assert_int_equal(ovnha_context_store(context, OVNHA_STATE_ATTACHMENT,
                                          json_incref(released), JSON_COMPACT, NULL),
                      OVNHA_OK);
-    assert_true(ovnha_peers_load_attachment(r));
+    ovnha_sync_load_standing(r);
+    assert_int_equal(ovnha_sync_standing(r), OVNHA_STANDING_UNWATCHED);
+    assert_null(ovnha_context_load(context, OVNHA_STATE_ATTACHMENT));
 
-    /* It is written only with quorum and Pacemaker, and while the active node is present.
-     */
-    r->viewer->view.is_known = true;
-    r->membership->quorate = OVNHA_YES;
-    ovnha_text_copy(r->sync->record.active, OVNHA_NODE_SIZE, "node1");
-    assert_non_null(ovnha_resident_add_peer(r, "node1"));
-    ovnha_peers_save_attachment(r);
-    json_t *written = ovnha_context_load(context, OVNHA_STATE_ATTACHMENT);
+    r->sync->standing.state = OVNHA_STANDING_CURRENT;
+    ovnha_sync_store_standing(r);
+    json_t *written = ovnha_context_load(context, OVNHA_STATE_STANDING);
 
-    assert_true(json_integer_value(json_object_get(written, "at")) >=
-                json_integer_value(at));
     assert_int_equal(json_object_del(released, "at"), 0);
     assert_has_all(released, written, "attachment.json");
     json_decref(written);
@@ -722,7 +717,9 @@ static void test_attachment(void **state)
 }
 
 #define TEST(version, path, name)                                                        \
-    {version ": " #name, name, set_up, tear_down, (void *)(path)}
+    {                                                                                    \
+        version ": " #name, name, set_up, tear_down, (void *)(path)                      \
+    }
 
 int main(void)
 {

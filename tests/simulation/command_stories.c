@@ -357,7 +357,7 @@ static void disconnected_replicas_do_not_replace_a_busy_untracked_node(void **st
     kill_server(others[0], 0);
     kill_server(others[1], 0);
     pass(20000);
-    assert_true(others[0]->helper->peers->beat.withdrawn[0]);
+    assert_true(others[0]->helper->sync->standing.withdrawn[0]);
     power_off(active);
     pass(SETTLE_MS);
     assert_false(somebody_serves());

@@ -93,13 +93,18 @@ static unsigned find_confirmed(const struct modelled_gate *gate, json_int_t id)
     return 0;
 }
 
-static void release(struct modelled_gate *gate, unsigned epoch)
+static unsigned find_safe(const struct modelled_gate *gate, unsigned epoch)
 {
     for (size_t k = 0; k < HOSTS_MAX; k++) {
         if (gate->awaited[k] && find_confirmed(gate, gate->awaited[k]) < epoch) {
             epoch = find_confirmed(gate, gate->awaited[k]);
         }
     }
+    return epoch;
+}
+
+static void release(struct modelled_gate *gate, unsigned epoch)
+{
     gate->released = epoch > gate->released ? epoch : gate->released;
     for (int n = 0; n < WRITES_MAX && gate->n_held > 0; n++) {
         if (gate->held[n] && gate->held[n] <= epoch) {
@@ -130,8 +135,9 @@ void run_gate(struct host *host)
         close_clients(&host->gate);
     }
     if (host->gate.is_open) {
-        release(&host->gate, host->copy[0].version);
+        release(&host->gate, find_safe(&host->gate, host->copy[0].version));
     }
+    release(&host->gate, host->gate.exempt);
 }
 
 void hold_reply(struct host *host, int n)
@@ -168,8 +174,9 @@ static json_t *session_to_json(const struct modelled_gate *gate, size_t h)
         (json_int_t)(session->owed_since ? ovnha_now() - session->owed_since : 0));
 }
 
-static char *format_status(const struct modelled_gate *gate)
+static char *format_status(const struct host *host)
 {
+    const struct modelled_gate *gate = &host->gate;
     json_t *sessions = json_array();
 
     for (size_t h = 0; h < n_hosts; h++) {
@@ -178,7 +185,8 @@ static char *format_status(const struct modelled_gate *gate)
         }
     }
     json_t *status =
-        json_pack("{s:i,s:b,s:b,s:o}", "pid", gate->pid, "hold", !gate->is_open,
+        json_pack("{s:i,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid, "epoch",
+                  (int)host->copy[0].version, "releases", true, "hold", !gate->is_open,
                   "holding", gate->n_held > 0, "replicas", sessions);
     char *text = json_dumps(status, JSON_COMPACT);
 
@@ -257,8 +265,10 @@ bool ovnha_gate_link_send(struct gate_link *link,
         parse_ids(command->args[hold], gate->awaited);
     } else if (strcmp(command->method, "gate/track") == 0) {
         parse_ids(command->args[0], gate->tracked);
+    } else if (strcmp(command->method, "gate/release") == 0) {
+        gate->exempt = (unsigned)strtoul(command->args[0], NULL, 10);
     }
-    link->reply = format_status(gate);
+    link->reply = format_status(link->host);
     deliver_later(link);
     return true;
 }

@@ -90,6 +90,7 @@ struct modelled_gate {
     json_int_t awaited[HOSTS_MAX], tracked[HOSTS_MAX];
     struct modelled_session session[HOSTS_MAX];
     unsigned released;
+    unsigned exempt;           /* by gate/release */
     unsigned held[WRITES_MAX]; /* the epoch of each write whose reply is held, or 0 */
     int n_held;
     struct gate_link *link;
@@ -177,6 +178,7 @@ struct host {
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
+    uint64_t ring;
     struct ovnha_repl_state shared; /* in its CIB, ... */
     struct ovnha_repl_state before; /* ... there before the last change, and ... */
     uint64_t epoch;                 /* ... how often it was changed */

@@ -247,13 +247,16 @@ static void watch_knowledge(const struct host *active)
     }
 }
 
-/* The gate waits until the removal of a replica can be recorded.  In strict mode, it
- * waits for the last replica. */
+/* The gate waits until the removal of a replica can be recorded, or for the last replica:
+ * in strict mode without a limit, and otherwise while that replica is returning. */
 static bool is_holding(const struct host *host)
 {
+    const bool is_patient =
+        synchronous_mode == STRICTLY_SYNCHRONOUS ||
+        !ovnha_repl_has_current_replica(&host->helper->sync->record, host->name);
+
     return host->gate.pid &&
-           (!host->gate.is_open ||
-            (synchronous_mode == STRICTLY_SYNCHRONOUS && host->gate.n_held > 0));
+           (!host->gate.is_open || (is_patient && host->gate.n_held > 0));
 }
 
 /* In synchronous mode, a replica whose Southbound stalls stays in sync until another one
@@ -275,6 +278,34 @@ static bool has_only_stalled_southbounds(const struct host *active)
     return has_one;
 }
 
+/* It has every write of a client, or the gate acknowledges none without it. */
+static bool lacks_nothing(const struct host *active, const struct host *replica)
+{
+    const json_int_t session = active->gate.session[replica - hosts].id;
+
+    for (size_t k = 0; k < HOSTS_MAX && session; k++) {
+        if (active->gate.awaited[k] == session) {
+            return ovnha_repl_is_lagging(&active->helper->sync->record, replica->name);
+        }
+    }
+    return age_of_loss(replica, ovnha_now()) == 0;
+}
+
+static bool replicas_may_stay(const struct host *active)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct host *replica = &hosts[i];
+
+        if (replica == active || !is_in_sync(active, replica)) {
+            continue;
+        }
+        if (!lacks_nothing(active, replica)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void watch_writes(const struct host *host, size_t *n_writable)
 {
     const ovnha_msec now = ovnha_now();
@@ -290,10 +321,11 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
-        recorded_at =
-            is_recorded(host) || is_holding(host) || has_only_stalled_southbounds(host)
-                ? now
-                : recorded_at;
+        recorded_at = is_recorded(host) || is_holding(host) ||
+                              has_only_stalled_southbounds(host) ||
+                              replicas_may_stay(host)
+                          ? now
+                          : recorded_at;
         watch_knowledge(host);
         (*n_writable)++;
     }

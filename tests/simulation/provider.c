@@ -230,7 +230,7 @@ static void tell_quorum(void *aux)
     const uint32_t n = list_members(here, members);
 
     (void)aux;
-    here->quorum_changed(is_quorate(here), members, n, here->quorum_aux);
+    here->quorum_changed(is_quorate(here), here->ring, members, n, here->quorum_aux);
 }
 
 static enum ovnha_result quorum_track(const struct ovnha_provider *p,
@@ -572,6 +572,7 @@ void regroup(void)
         uint32_t members[HOSTS_MAX];
 
         share(&hosts[i]);
+        hosts[i].ring++;
         hosts[i].has_met_all |= list_members(&hosts[i], members) == count_configured();
     }
     update_bookkeeping();

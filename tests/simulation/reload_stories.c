@@ -33,6 +33,21 @@ static void ask_to_exit(struct host *host)
     }
 }
 
+/* One operation ends the daemon and starts the next, so no other runs in between. */
+static void end_for_replacement(struct host *host)
+{
+    host->managed.is_left_alone = true;
+    ask_to_exit(host);
+}
+
+static void begin_replacement(struct host *host)
+{
+    host->invocation.replaces_daemon = true;
+    begin_helper(host);
+    pass(10);
+    host->invocation.replaces_daemon = host->managed.is_left_alone = false;
+}
+
 /* When the daemons exit, and when the active host is lost, if that is not -1. */
 struct order {
     int active_ms, replicas_ms, loss_ms;
@@ -45,9 +60,9 @@ static void reload(const struct order *order)
             const int at = &hosts[i] == active ? order->active_ms : order->replicas_ms;
 
             if (hosts[i].is_on && ms == at) {
-                ask_to_exit(&hosts[i]);
+                end_for_replacement(&hosts[i]);
             } else if (hosts[i].is_on && !hosts[i].helper && ms == at + GAP_MS) {
-                begin_helper(&hosts[i]);
+                begin_replacement(&hosts[i]);
             }
         }
         if (ms == order->loss_ms) {
@@ -146,18 +161,6 @@ static void reload_notices_a_new_connection(void **state)
     assert_attaches_anew(reconnect);
 }
 
-static void start_and_crash(struct host *host)
-{
-    begin_helper(host);
-    kill_helper(host);
-}
-
-static void reload_passes_the_attachment_on_only_once(void **state)
-{
-    (void)state;
-    assert_attaches_anew(start_and_crash);
-}
-
 static void assert_waits_for_the_active(void)
 {
     power_off(active);
@@ -165,17 +168,41 @@ static void assert_waits_for_the_active(void)
     assert_false(somebody_serves());
 }
 
-static void reload_that_takes_long_passes_nothing_on(void **state)
+static void reload_may_take_long_in_synchronous_mode(void **state)
 {
     (void)state;
-    start_in(ASYNCHRONOUS, 2);
-    ask_to_exit(others[0]);
-    pass(2000);
-    begin_helper(others[0]);
-    assert_waits_for_the_active();
+    start_in(SYNCHRONOUS, 2);
+    end_for_replacement(others[0]);
+    pass(10000);
+    power_off(active);
+    pass(10000);
+    begin_replacement(others[0]);
+    pass(SETTLE_MS);
+    assert_true(somebody_serves());
 }
 
-/* The new daemons would measure its lag from zero. */
+/* The replica may have been stalled since its daemon ended. */
+static void reload_counts_as_lag_until_the_active_is_heard(void **state)
+{
+    (void)state;
+    for (int is_heard = 0; is_heard < 2; is_heard++) {
+        start_in(ASYNCHRONOUS, 2);
+        end_for_replacement(others[0]);
+        pass(MAX_LOSS_MS);
+        if (!is_heard) {
+            power_off(active);
+        }
+        begin_replacement(others[0]);
+        pass(3000);
+        if (is_heard) {
+            power_off(active);
+        }
+        pass(SETTLE_MS);
+        assert_int_equal(somebody_serves(), is_heard);
+    }
+}
+
+/* The new daemons continue the measurement of its lag. */
 static void reload_removes_a_stalled_replica(void **state)
 {
     (void)state;
@@ -225,8 +252,8 @@ static const struct CMUnitTest stories[] = {
     STORY(reload_makes_no_revision),
     STORY(reload_leaves_a_replica_its_whole_allowance),
     STORY(reload_notices_a_new_connection),
-    STORY(reload_passes_the_attachment_on_only_once),
-    STORY(reload_that_takes_long_passes_nothing_on),
+    STORY(reload_may_take_long_in_synchronous_mode),
+    STORY(reload_counts_as_lag_until_the_active_is_heard),
     STORY(reload_removes_a_stalled_replica),
     STORY(reload_does_not_keep_a_replica_from_withdrawing),
     STORY(reload_keeps_the_last_replica_only_within_max_lag),

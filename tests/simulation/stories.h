@@ -32,7 +32,7 @@ struct stories {
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
     northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
     power_stories, promotion_stories, client_stories, move_stories, command_stories,
-    slow_disk_stories, reload_stories, evidence_stories, busy_stories;
+    slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories;
 
 void power_on_all(void);
 /* Stops or starts the resource on all hosts at once. */

@@ -239,6 +239,7 @@ static const struct {
     {"slow_disk", &slow_disk_stories},
     {"reload", &reload_stories},
     {"evidence", &evidence_stories},
+    {"survivor", &survivor_stories},
 };
 
 #define STORIES_MAX 500

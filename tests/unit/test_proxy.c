@@ -283,7 +283,8 @@ static void on_joined(void *aux)
     NOTE("joined, ");
 }
 
-static void on_quorum(bool quorate, const uint32_t *members, size_t n, void *aux)
+static void on_quorum(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
+                      void *aux)
 {
     (void)aux;
     NOTE("quorate %d with %zu, last %u", quorate, n, members[n - 1]);

@@ -102,7 +102,8 @@ cs_error_t quorum_dispatch(quorum_handle_t handle, cs_dispatch_flags_t types)
     return corosync.dispatching;
 }
 
-static void changed(bool quorate, const uint32_t *members, size_t n, void *aux)
+static void changed(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
+                    void *aux)
 {
     assert_int_equal(n, 2);
     *(struct report *)aux = (struct report){quorate, n, {members[0], members[1]}};

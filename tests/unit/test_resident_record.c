@@ -421,7 +421,7 @@ static void test_what_supersedes_is_obeyed(void **state)
     struct ovnha_repl_state theirs = r->sync->record;
 
     (void)state;
-    r->sync->lived_through = true;
+    r->sync->standing.state = OVNHA_STANDING_CURRENT;
     ovnha_resident_obey_record(r, &theirs, true);
     ovnha_sync_await_storing(r);
     assert_int_equal(told, 0);
@@ -430,13 +430,13 @@ static void test_what_supersedes_is_obeyed(void **state)
     ovnha_sync_await_storing(r);
     assert_only_here(&theirs);
     assert_int_equal(told, 1);
-    assert_true(r->sync->lived_through);
+    assert_int_equal(r->sync->standing.state, OVNHA_STANDING_CURRENT);
     ovnha_repl_attempt(&theirs, "b", "g2");
     ovnha_repl_open(&theirs);
     ovnha_resident_obey_record(r, &theirs, false);
     ovnha_sync_await_storing(r);
     assert_only_here(&theirs);
-    assert_false(r->sync->lived_through);
+    assert_int_equal(r->sync->standing.state, OVNHA_STANDING_INTACT);
 }
 
 static void test_a_promise_is_not_broken_by_what_is_told(void **state)

@@ -20,7 +20,7 @@ static int set_up(void **state)
     ovnha_repl_open(&r->sync->record);
     r->instance->marks_known = true;
     r->instance->marks[0] = (struct ovnha_copy_marks){.generation = "g1"};
-    r->sync->unbroken = true;
+    r->sync->standing.state = OVNHA_STANDING_INTACT;
     return 0;
 }
 

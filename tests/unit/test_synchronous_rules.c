@@ -7,11 +7,11 @@
 
 #include <cmocka.h>
 
-#include "libovnha/protocol/standing.h"
+#include "libovnha/protocol/gate_standing.h"
 #include "libovnha/rules/default_socket.h"
 #include "libovnha/rules/gate_tasks.h"
 
-static struct ovnha_standing_facts facts;
+static struct ovnha_gate_standing_facts facts;
 static struct ovnha_replica_standing replicas[2];
 static struct ovnha_session_facts *const first = &facts.gate[0].session[0];
 static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
@@ -20,17 +20,17 @@ static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
 static int set_up(void **state)
 {
     (void)state;
-    facts =
-        (struct ovnha_standing_facts){.now = 100000,
-                                      .max_lag_ms = 5000,
-                                      .is_serving = true,
-                                      .n_in_sync = 3,
-                                      .n_replicas = 2,
-                                      .in_sync = {true, true},
-                                      .n_gates = 1,
-                                      .gate = {{.has_status = true, .is_holding = true}}};
-    *first = *second = (struct ovnha_session_facts){.is_bound = true,
-                                                    .is_open = true,
+    facts = (struct ovnha_gate_standing_facts){
+        .now = 100000,
+        .max_lag_ms = 5000,
+        .is_serving = true,
+        .n_in_sync = 3,
+        .n_replicas = 2,
+        .in_sync = {true, true},
+        .is_returning = {true, true},
+        .n_gates = 1,
+        .gate = {{.has_status = true, .is_holding = true}}};
+    *first = *second = (struct ovnha_session_facts){.is_open = true,
                                                     .awaited = true,
                                                     .caught_up = true,
                                                     .has_confirmed = true,
@@ -44,8 +44,8 @@ static enum ovnha_gate_standing after(int ms)
 {
     facts.assessed_at = facts.now;
     facts.now += ms;
-    ovnha_standing_update(&facts, replicas, 0);
-    ovnha_standing_update(&facts, replicas, 1);
+    ovnha_gate_standing_update(&facts, replicas, 0);
+    ovnha_gate_standing_update(&facts, replicas, 1);
     return replicas[0].standing;
 }
 
@@ -54,7 +54,8 @@ static bool joins(bool is_unwritable)
     static const struct ovnha_partner peer = {
         .present = true, .attachment = "token", .confirmed = "token"};
 
-    return ovnha_standing_joins(&replicas[0], first, &peer, is_unwritable, facts.now);
+    return ovnha_gate_standing_joins(&replicas[0], first, &peer, is_unwritable,
+                                     facts.now);
 }
 
 static void covered_needs_the_status_and_the_orders(void **state)
@@ -89,10 +90,45 @@ static void the_last_replica_has_max_lag_and_stays_in_strict_mode(void **state)
 static void a_lost_session_counts_only_while_this_node_serves(void **state)
 {
     (void)state;
-    *first = (struct ovnha_session_facts){.is_bound = false};
+    *first = (struct ovnha_session_facts){.is_open = false};
     assert_int_equal(after(10), OVNHA_GATE_STALLED);
     facts.is_serving = false;
     assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+}
+
+static void lose_last_session(void)
+{
+    facts.in_sync[1] = false;
+    *first = (struct ovnha_session_facts){.is_open = false};
+}
+
+/* The first client gives up before max_lag. */
+static void clients_wait_max_lag_in_all_for_the_last_session(void **state)
+{
+    (void)state;
+    lose_last_session();
+    facts.gate[0].is_holding = false;
+    assert_int_equal(after(60000), OVNHA_GATE_UNCOVERED);
+    facts.gate[0].is_holding = true;
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+    facts.gate[0].is_holding = false;
+    assert_int_equal(after(3000), OVNHA_GATE_UNCOVERED);
+    facts.gate[0].is_holding = true;
+    assert_int_equal(after(1999), OVNHA_GATE_UNCOVERED);
+    assert_int_equal(after(1), OVNHA_GATE_STALLED);
+    facts.strict = true;
+    assert_int_equal(after(1), OVNHA_GATE_UNCOVERED);
+}
+
+static void a_replica_that_lacks_nothing_stays_even_if_it_does_not_return(void **state)
+{
+    (void)state;
+    lose_last_session();
+    facts.is_returning[0] = false;
+    first->lacks_nothing = true;
+    assert_int_equal(after(60000), OVNHA_GATE_UNCOVERED);
+    first->lacks_nothing = false;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
 }
 
 static void a_slow_replica_is_excluded_unless_none_would_remain(void **state)
@@ -184,6 +220,9 @@ int main(void)
         cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode,
                                set_up),
         cmocka_unit_test_setup(a_lost_session_counts_only_while_this_node_serves, set_up),
+        cmocka_unit_test_setup(clients_wait_max_lag_in_all_for_the_last_session, set_up),
+        cmocka_unit_test_setup(
+            a_replica_that_lacks_nothing_stays_even_if_it_does_not_return, set_up),
         cmocka_unit_test_setup(a_slow_replica_is_excluded_unless_none_would_remain,
                                set_up),
         cmocka_unit_test_setup(the_pause_doubles_until_it_is_forgiven, set_up),

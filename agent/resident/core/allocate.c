@@ -122,6 +122,7 @@ void ovnha_resident_deallocate(struct resident *r)
     ovnha_takeover_destroy(r->takeover);
     ovnha_reachability_destroy(r->reachability);
     ovnha_roles_destroy(r->roles);
+    ovnha_sync_destroy(r->sync);
     ovnha_storage_destroy(r->storage);
     ovnha_instance_destroy(r->instance);
     ovnha_peers_destroy(r->peers);

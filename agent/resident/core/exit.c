@@ -73,6 +73,7 @@ static void say_goodbye(struct resident *r)
 {
     r->core->exit.stopped = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
     if (r->core->exit.stopped) {
+        ovnha_sync_standing_event(r, OVNHA_ON_STOP);
         ovnha_resident_tell(r);
     }
 }
@@ -137,11 +138,10 @@ void ovnha_resident_check_exit(struct resident *r)
             ovnha_sync_await_storing(r);
         }
         withdraw_if_unrecorded(r);
-        ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
+        ovnha_sync_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
         if (!ovnha_sync_is_unsaved(r)) {
             ovnha_final_state_save(r);
         }
-        ovnha_peers_save_attachment(r);
         say_goodbye(r);
         if (votes) {
             qb_log(LOG_NOTICE, "the instance has stopped; the daemon stays to vote on "
@@ -170,6 +170,9 @@ void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request
     r->core->exit.request = request;
     ovnha_resident_look(r);
     r->core->exit.leaving = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
+    if (r->core->exit.leaving) {
+        ovnha_sync_standing_event(r, OVNHA_ON_STOP);
+    }
     ovnha_resident_tell(r);
     ovnha_resident_beat(r);
     ovnha_resident_check_exit(r);

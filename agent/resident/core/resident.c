@@ -66,11 +66,11 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
     }
     if (result == OVNHA_OK) {
         ovnha_resident_join_clients(r);
-        ovnha_resident_load_unbroken(r);
+        ovnha_sync_load_standing(r);
         ovnha_resident_load_record(r);
         ovnha_peers_recall_evidence(r);
         ovnha_resident_check_replaced_files(r);
-        ovnha_resident_load_withdrawal(r);
+        ovnha_peers_load_lags(r);
         ovnha_divergence_load(r);
         ovnha_ports_load(r);
         ovnha_resident_load_change(r);
@@ -84,7 +84,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
 
 static void tear_down(struct resident *r)
 {
-    ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
+    ovnha_sync_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
     ovnha_role_history_destroy(r);
     ovnha_pacemaker_stop_attributes(r);
     ovnha_resident_release_job(r);

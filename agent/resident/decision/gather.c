@@ -109,7 +109,8 @@ static void gather_instance(const struct resident *r, struct ovnha_role_facts *f
         (ovnha_repl_exists(promotion) && ovnha_repl_same(promotion, facts->record));
     facts->is_recovering = ovnha_resident_is_dying(r) ||
                            ovnha_roles_recovery_postponed(r) ||
-                           ovnha_resident_is_restarting(r);
+                           ovnha_resident_is_restarting(r) ||
+                           ovnha_sync_standing(r) == OVNHA_STANDING_UNWATCHED;
     facts->is_stopping = ovnha_resident_phase(r) == RESIDENT_LEAVING;
     facts->awaits_quorum = ovnha_roles_awaits_quorum(r);
     facts->awaits_handover = ovnha_resident_awaits_handover(r);

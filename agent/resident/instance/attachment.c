@@ -6,6 +6,11 @@
 
 #include <ovnha/text.h>
 
+void ovnha_instance_recall_attachment(struct resident *r, const char *uuid)
+{
+    ovnha_attachments_add(&r->instance->attachment.recent, uuid);
+}
+
 void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
                                      const char *source)
 {

@@ -95,12 +95,21 @@ static ovnha_msec wait_for_others_ms(const struct resident *r)
     return ms;
 }
 
-/* It was held, is remembered whom it is to follow, and has waited for those before it. */
+static bool follows_recorded_active(const struct resident *r)
+{
+    const struct ovnha_memory *memory = &r->instance->facts.memory;
+
+    return memory->role == OVNHA_ROLE_BACKUP &&
+           strcmp(memory->promoted, ovnha_sync_record(r)->active) == 0;
+}
+
+/* The clients come first, unless they are waiting for this replica. */
 static bool is_its_turn(const struct resident *r, ovnha_msec since)
 {
-    return strcmp(r->instance->facts.memory.promoted, ovnha_sync_record(r)->active) ==
-               0 &&
-           ovnha_deadline_passed(since + CLIENTS_MS + wait_for_others_ms(r), ovnha_now());
+    const ovnha_msec clients_ms = ovnha_peers_waiting_gate(r) ? 0 : CLIENTS_MS;
+
+    return follows_recorded_active(r) &&
+           ovnha_deadline_passed(since + clients_ms + wait_for_others_ms(r), ovnha_now());
 }
 
 bool ovnha_resident_load_later(struct resident *r)
@@ -169,10 +178,47 @@ static void skip_backoff(struct resident *r)
     }
 }
 
+/* Clients wait for this replica, so its synchronous databases do not wait for their turn.
+ */
+static void return_to_gate(struct resident *r)
+{
+    const int64_t gate = ovnha_peers_waiting_gate(r);
+    const struct ovnha_facts *facts = &r->instance->facts;
+
+    if (!gate || gate == r->instance->reconnected_to_gate) {
+        return;
+    }
+    if (ovnha_pacemaker_job(r) != RESIDENT_IDLE || !follows_recorded_active(r)) {
+        return;
+    }
+    if (ovnha_view_await(r) == OVNHA_UNKNOWN) {
+        return;
+    }
+    r->instance->reconnected_to_gate = gate;
+    for (size_t i = 0; i < facts->settings.n_dbs && ovnha_resident_is_managed(r); i++) {
+        if (ovnha_params_is_synchronous(&r->context->params, i) &&
+            facts->server[i].answered) {
+            reconnect(r, i);
+        }
+    }
+}
+
+bool ovnha_instance_can_replicate(const struct resident *r)
+{
+    const enum ovnha_condition condition = ovnha_instance_condition(r);
+    const bool lacks_server =
+        condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL;
+    const bool restarts = r->instance->replica_restart.was_running ||
+                          ovnha_pacemaker_job(r) == RESIDENT_RESTART_REPLICA;
+
+    return !r->instance->hung_disk[0] && (!lacks_server || restarts);
+}
+
 void ovnha_resident_keep_load_order(struct resident *r)
 {
     const enum resident_phase phase = ovnha_resident_phase(r);
 
+    return_to_gate(r);
     if (!r->instance->loads_since) {
         skip_backoff(r);
         return;

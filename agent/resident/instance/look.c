@@ -189,7 +189,7 @@ static void follow_attachment(struct resident *r)
         char uuid[OVNHA_UUID_SIZE];
 
         if (!ovnha_sync_own_entry(r)) {
-            ovnha_resident_set_unbroken(r, false); /* its copy was thrown away */
+            ovnha_sync_standing_event(r, OVNHA_ON_RESYNC);
         }
         ovnha_resident_make_uuid(uuid);
         ovnha_instance_attachment_began(r, uuid, r->instance->facts.memory.promoted);

@@ -174,10 +174,11 @@ struct resident_instance {
     } log_check[OVNHA_DB_MAX];
 
     /* follow.c */
-    ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
-    ovnha_msec reconnected_for; /* when the last handled generation was first seen */
-    bool is_ahead_of_disk;      /* it has rows that the active node could not flush */
-    ovnha_msec lacking_since;   /* nothing arrives from a present active node; or 0 */
+    ovnha_msec loads_since;      /* this replica waits for its turn to load; or 0 */
+    ovnha_msec reconnected_for;  /* when the last handled generation was first seen */
+    int64_t reconnected_to_gate; /* the last ovnha_peers_waiting_gate() */
+    bool is_ahead_of_disk;       /* it has rows that the active node could not flush */
+    ovnha_msec lacking_since;    /* nothing arrives from a present active node; or 0 */
 
     struct ovnha_announced tried; /* last, since this replica fell out of sync */
 

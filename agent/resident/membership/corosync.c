@@ -18,10 +18,12 @@ static void set_quorate(struct resident *r, bool quorate)
     ovnha_resident_wake(r);
 }
 
-static void quorum_changed(bool quorate, const uint32_t *members, size_t n, void *aux)
+static void quorum_changed(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
+                           void *aux)
 {
     struct resident *r = aux;
 
+    r->membership->ring = ring;
     r->membership->n_members = n < OVNHA_NODES_MAX ? n : OVNHA_NODES_MAX;
     memcpy(r->membership->member, members, r->membership->n_members * sizeof *members);
     r->membership->events->members_changed(r);

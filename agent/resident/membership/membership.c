@@ -27,6 +27,11 @@ ovnha_msec ovnha_membership_changed_at(const struct resident *r)
     return r->membership->changed_at;
 }
 
+uint64_t ovnha_membership_ring(const struct resident *r)
+{
+    return r->membership->ring;
+}
+
 bool ovnha_membership_is_known(const struct resident *r)
 {
     return r->membership->n_members > 0;

@@ -16,6 +16,7 @@ struct resident_membership {
     enum ovnha_tristate quorate;
     ovnha_msec changed_at;
     bool without_corosync;
+    uint64_t ring;
     size_t n_members; /* of the Corosync membership */
     uint32_t member[OVNHA_NODES_MAX];
     char id[OVNHA_UUID_SIZE];

@@ -77,10 +77,7 @@ static void joined(void *aux)
 
     ovnha_peers_expect_reports(r, GROUP_SETTLES_MS);
     ovnha_resident_tell(r);
-    if (ovnha_synchronous_is_on(r)) {
-        ovnha_resident_tell_beat(
-            r); /* a new daemon needs the streams to adopt its gates */
-    }
+    ovnha_resident_tell_beat(r); /* a new daemon needs the lag and the streams */
     ovnha_view_refresh(r);
 }
 
@@ -116,14 +113,6 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
                                       "group of the ovnha daemons");
 }
 
-/* Quorum may be back before the next turn. */
-static void quorum_changed(struct resident *r)
-{
-    if (ovnha_resident_quorum(r) != OVNHA_YES) {
-        ovnha_sync_continuity_lost(r);
-    }
-}
-
 static void members_changed(struct resident *r)
 {
     ovnha_peers_membership_changed(r);
@@ -133,8 +122,8 @@ static void members_changed(struct resident *r)
 
 enum ovnha_result ovnha_messages_watch_cluster(struct resident *r, struct ovnha_err *err)
 {
-    static const struct resident_cluster_events events = {quorum_changed, members_changed,
-                                                          ovnha_resident_lose_corosync};
+    static const struct resident_cluster_events events = {
+        ovnha_sync_quorum_changed, members_changed, ovnha_resident_lose_corosync};
 
     return ovnha_resident_watch_quorum(r, &events, err);
 }

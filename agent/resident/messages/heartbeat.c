@@ -8,8 +8,15 @@
 #include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 #include "libovnha/base/json_member.h"
+
+/* Whether the clients of a gate would wait for this replica in vain. */
+static bool stays_away(const struct resident *r)
+{
+    return ovnha_sync_has_withdrawn(r) || !ovnha_instance_can_replicate(r);
+}
 
 /* The members of a heartbeat that cannot wait for the next one. */
 static json_t *make_urgent(const struct resident *r)
@@ -19,6 +26,8 @@ static json_t *make_urgent(const struct resident *r)
         {"failed", json_integer(ovnha_sync_failed_turn(r))},
         {"changes-ports", json_boolean(ovnha_pacemaker_changes_ports(r))},
         {"forgotten-role", json_boolean(ovnha_pacemaker_holds_role(r))},
+        {"missing", ovnha_synchronous_missing_to_json(r)},
+        {"stays-away", json_boolean(stays_away(r))},
         {"claim", json_integer((json_int_t)ovnha_pacemaker_claim(r))},
         {NULL, NULL}});
 }

@@ -17,6 +17,7 @@
 
 void ovnha_resident_tell(struct resident *r)
 {
+    ovnha_sync_store_standing(r);
     char *record = ovnha_repl_format(ovnha_sync_record(r));
     const char *attachment = ovnha_instance_attachment(r);
     json_t *message = ovnha_json_object((const struct ovnha_json_member[]){
@@ -25,6 +26,7 @@ void ovnha_resident_tell(struct resident *r)
         {"node", json_string(ovnha_instance_node(r))},
         {"member", json_string(ovnha_membership_voter_id(r))},
         {"record", json_string(record)},
+        {"removal", ovnha_sync_removal_to_json(r)},
         {"unreadable", json_string(ovnha_sync_unreadable(r))},
         {"serving", json_boolean(ovnha_resident_is_serving(r))},
         {"stopped", json_boolean(r->base->exit->stopped)},

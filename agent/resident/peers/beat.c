@@ -22,7 +22,6 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/view.h"
-#include "agent/state/writer.h"
 
 /*
  * The own streams, as a replica.
@@ -55,6 +54,9 @@ static enum ovnha_result sample_stream(const struct resident *r, size_t i,
 
 bool ovnha_peers_owes_streams(const struct resident *r)
 {
+    if (ovnha_peers_waiting_gate(r)) {
+        return true;
+    }
     if (!ovnha_synchronous_is_on(r) || !ovnha_instance_attachment(r)[0] ||
         ovnha_deadline_passed(ovnha_instance_attached_at(r) + BEAT_MS, ovnha_now())) {
         return false;
@@ -173,25 +175,6 @@ static bool take_sample(struct resident *r)
  * Withdrawing.
  */
 
-/* On disk, too: what the copy lacks, it lacks after a restart as well. */
-static void withdraw(struct resident *r, const char *attachment, const char *why)
-{
-    if (!attachment[0] || strcmp(r->peers->beat.withdrawn, attachment) == 0) {
-        return;
-    }
-    qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
-    ovnha_text_copy(r->peers->beat.withdrawn, sizeof r->peers->beat.withdrawn,
-                    attachment);
-    ovnha_peers_save_withdrawal(r, OVNHA_STATE_BRIEFLY_MS);
-}
-
-void ovnha_resident_withdraw(struct resident *r, const char *why)
-{
-    const struct ovnha_member *member = ovnha_sync_own_entry(r);
-
-    withdraw(r, member ? member->attachment : "", why);
-}
-
 /* A daemon that has lost its cluster proxy cannot report that its servers have stopped
  * accepting writes, so its node uses an attribute. */
 static void check_absent_active(struct resident *r)
@@ -230,9 +213,9 @@ static void count_own_beat(struct resident *r)
         (active ? active->beat.lag_ms : 0) - unproven >=
             ovnha_resident_stall_limit(r) -
                 (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
-        withdraw(r, r->peers->beat.withdrawal.attachment,
-                 "replication has stopped, but the active node still lists this replica "
-                 "as in sync");
+        ovnha_sync_withdraw(r, r->peers->beat.withdrawal.attachment,
+                            "replication has stopped, but the active node still lists "
+                            "this replica as in sync");
     }
 }
 
@@ -331,10 +314,10 @@ static bool a_replica_keeps_up(const struct resident *r)
 }
 
 /* A large max_lag must not let Pacemaker choose a stalled replica over a better one.  In
- * strict mode, the unread part of a gated stream contains no acknowledged write. */
+ * synchronous mode, the unread part of a gated stream contains no acknowledged write. */
 static void note_lateness(const struct resident *r, struct resident_peer *peer)
 {
-    const bool is_held = ovnha_peers_is_strict(r) && peer->state.within_lag;
+    const bool is_held = ovnha_synchronous_is_on(r) && peer->state.within_lag;
     const bool late =
         (behind_ms(r, peer, false) >= ovnha_resident_stall_limit(r) && !is_held) ||
         (behind_ms(r, peer, true) >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
@@ -387,8 +370,9 @@ void ovnha_resident_beat(struct resident *r)
         take_sample(r);
         watch_peers(r);
         ovnha_resident_tell_beat(r);
-        ovnha_peers_save_withdrawal(r, 0);
-    } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
+        ovnha_peers_save_lags(r);
+    } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled &&
+               ovnha_peers_streams_differ(r)) {
         take_sample(r);
         ovnha_resident_tell_beat(r);
     } else if (owes_positions(r) && take_sample(r)) {
@@ -428,8 +412,9 @@ static void take_lateness(struct resident *r, json_t *late)
     if (attachment && ovnha_instance_is_confirmed(r) &&
         strcmp(attachment, ovnha_instance_attachment(r)) == 0) {
         /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
-        withdraw(r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
-                 "this replica lags too far behind the active node");
+        ovnha_sync_withdraw(
+            r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
+            "this replica lags too far behind the active node");
         end_attachment(r, "this replica lags too far behind the active node");
     }
 }
@@ -492,9 +477,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
-            if (peer->beat.lag_ms >= SLOW_MS) {
-                r->peers->beat.slow_until = ovnha_deadline_after(ovnha_now(), 2 * SLOW_MS);
-            }
+            ovnha_peers_take_missing(r, peer, beat);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             if (json_is_integer(failure)) {

@@ -55,6 +55,12 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->report.candidate = FLAG("candidate");
     peer->state.present = true;
     peer->state.kept = *record;
+    json_t *removal = json_object_get(message, "removal");
+    const char *generation = json_string_value(json_array_get(removal, 0));
+
+    ovnha_text_copy(peer->state.removal.generation, OVNHA_UUID_SIZE,
+                    generation ? generation : "");
+    peer->state.removal.revision = (uint64_t)json_integer_value(json_array_get(removal, 1));
     peer->state.blank = peer->looked && !ovnha_repl_exists(record) && !peer->report.unreadable[0];
     peer->state.leaves = FLAG("leaving") || peer->stopped;
     peer->state.has_failed_disk = FLAG("state-failed");
@@ -144,8 +150,6 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid, bool has_exited)
             r->peers->peer[i].barrier[0] = '\0';
             r->peers->peer[i].beat.ineligible = false;
             r->peers->peer[i].beat.claim = 0;
-            memset(r->peers->peer[i].beat.stream, 0,
-                   sizeof r->peers->peer[i].beat.stream);
             ovnha_resident_tails_clear(&r->peers->peer[i].tails);
             ovnha_peers_note_lost(r, &r->peers->peer[i], has_exited);
         }

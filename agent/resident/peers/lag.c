@@ -2,7 +2,7 @@
 /* Measures on the active how far each replica is behind (libovnha/protocol/lag.h).
  *
  * The measurement starts while a replica is in sync, and survives the end of its
- * attachment and a restart in place.  It is kept in memory only: a replica whose lag is
+ * attachment, a restart in place and a restart of the daemon.  A replica whose lag is
  * unknown leaves the record as soon as its attachment ends.
  *
  * On a lagging replica, makes it the last resort. */
@@ -25,10 +25,6 @@
  * seconds behind. */
 #define STALL_MIN_MS 3000
 
-/* A replica of an idle database lacks nothing, but it is not kept indefinitely: this is
- * several times what a reload takes. */
-#define RELOAD_MS_PER_MB 2000
-
 /* Earlier versions cannot use a lagging entry, and display it as in sync. */
 #define FIRST_VERSION "0.3.0"
 
@@ -43,7 +39,7 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
     return max_lag > STALL_MIN_MS ? max_lag : STALL_MIN_MS;
 }
 
-static uint64_t stamp(const struct resident *r, size_t i)
+uint64_t ovnha_peers_stamp(const struct resident *r, size_t i)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
 
@@ -93,11 +89,6 @@ bool ovnha_peers_lag_never_bars(const struct resident *r)
     return ovnha_synchronous_is_on(r);
 }
 
-bool ovnha_peers_is_strict(const struct resident *r)
-{
-    return ovnha_synchronous_is_on(r) && r->context->params.synchronous_strict;
-}
-
 /* From the opening of a generation until the role is given up, restarts included. */
 static bool is_measuring(const struct resident *r)
 {
@@ -133,16 +124,6 @@ static ovnha_msec largest_lag(const struct resident *r, const struct resident_pe
     return ms > 0 && peer->lag.is_inherited ? ms + ovnha_resident_stall_limit(r) : ms;
 }
 
-static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
-{
-    uint64_t bytes = 0;
-
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        bytes += ovnha_database_file_size(ovnha_storage_file(r, i));
-    }
-    return (ovnha_msec)(bytes * ms_per_mb / 1000000);
-}
-
 bool ovnha_peer_supports_lag(const struct resident_peer *peer)
 {
     return strverscmp(peer->version, FIRST_VERSION) >= 0;
@@ -150,26 +131,38 @@ bool ovnha_peer_supports_lag(const struct resident_peer *peer)
 
 int ovnha_peers_recovery_ms(const struct resident *r)
 {
-    return RECOVERY_MS + (int)time_for_size(r, RECOVERY_MS_PER_MB);
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        bytes += ovnha_database_file_size(ovnha_storage_file(r, i));
+    }
+    return RECOVERY_MS + (int)(bytes * RECOVERY_MS_PER_MB / 1000000);
 }
 
+/* Gates decide for themselves how long clients wait for a replica (gate_standing.h). */
 static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
 {
     const int max_lag = r->context->params.max_lag_ms;
+    const ovnha_msec lag = largest_lag(r, peer);
 
-    if (ovnha_peers_is_strict(r)) {
-        const ovnha_msec lag = largest_lag(r, peer);
-
-        return peer->ranks_lagging && ovnha_resident_is_cluster_member(r, peer->nodeid) &&
-               (ovnha_peers_lag_never_bars(r) ||
-                (peer->lag.entry[0] && (lag == 0 || lag < max_lag)));
+    if (!ovnha_synchronous_is_on(r)) {
+        return peer->lag.entry[0] && ovnha_peer_supports_lag(peer) && lag < max_lag;
     }
-    if (!peer->lag.entry[0] || !ovnha_peer_supports_lag(peer) ||
-        largest_lag(r, peer) >= max_lag) {
+    if (!peer->ranks_lagging || !ovnha_resident_is_cluster_member(r, peer->nodeid)) {
         return false;
     }
-    return peer->lag.detached_ms < max_lag ||
-           peer->lag.detached_ms < max_lag + time_for_size(r, RELOAD_MS_PER_MB);
+    return ovnha_peers_lag_never_bars(r) ||
+           (peer->lag.entry[0] && (lag == 0 || lag < max_lag));
+}
+
+void ovnha_peers_note_confirmed(struct resident *r, size_t p, size_t i, uint64_t stamp)
+{
+    r->peers->peer[p].lag.db[i].held = stamp;
+}
+
+bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t stamp)
+{
+    return peer->lag.entry[0] && peer->lag.db[i].held == stamp;
 }
 
 /* `complete`: the replica is known to have every write so far. */
@@ -180,7 +173,7 @@ static void begin(const struct resident *r, struct resident_peer *peer, const ch
     ovnha_text_copy(peer->lag.entry, sizeof peer->lag.entry, entry);
     peer->lag.stepped_at = ovnha_now();
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ovnha_lag_begin(&peer->lag.db[i], complete ? stamp(r, i) : 0);
+        ovnha_lag_begin(&peer->lag.db[i], complete ? ovnha_peers_stamp(r, i) : 0);
     }
 }
 
@@ -191,7 +184,8 @@ static struct ovnha_lag_sample sample(const struct resident *r,
 {
     const struct resident_stream *told = &peer->beat.stream[i];
     char *confirmed = peer->lag.stream[i];
-    struct ovnha_lag_sample sample = {.stamp = stamp(r, i), .read = told->read};
+    struct ovnha_lag_sample sample = {.stamp = ovnha_peers_stamp(r, i),
+                                      .read = told->read};
     struct ovnha_stream_position position = {.found = false};
 
     if (told->name[0] &&
@@ -219,15 +213,12 @@ static void step(const struct resident *r, struct resident_peer *peer, bool atta
 
     peer->lag.stepped_at = now;
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (is_gated(r, i)) {
+            continue; /* a gate may hold data that the stream does not show */
+        }
         const struct ovnha_lag_sample taken = sample(r, peer, i, attached);
 
         ovnha_lag_step(&peer->lag.db[i], &taken, passed);
-    }
-    /* A replica cannot reconnect to a server that does not respond. */
-    if (!attached && ovnha_resident_is_serving(r)) {
-        peer->lag.detached_ms += passed;
-    } else if (attached) {
-        peer->lag.detached_ms = 0; /* only its daemon was missing */
     }
 }
 
@@ -245,7 +236,8 @@ static void measure(const struct resident *r, struct resident_peer *peer, bool i
     }
     const bool attached = strcmp(entry->attachment, peer->state.attachment) == 0;
 
-    if (!ovnha_lag_same_id(peer->lag.entry, entry->attachment)) {
+    if (!ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
+        !ovnha_peers_recall_lag(r, peer, entry->attachment)) {
         peer->lag.entry[0] = '\0';
         if (!attached || !ovnha_resident_may_acknowledge(r)) {
             return;
@@ -254,7 +246,7 @@ static void measure(const struct resident *r, struct resident_peer *peer, bool i
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         if (ovnha_instance_facts(r)->server[i].presence == OVNHA_PRESENCE_ABSENT) {
-            ovnha_lag_pause(&peer->lag.db[i], stamp(r, i));
+            ovnha_lag_pause(&peer->lag.db[i], ovnha_peers_stamp(r, i));
         }
     }
     if (is_beat) {
@@ -304,7 +296,7 @@ static bool survives_restart(const struct resident *r, struct resident_peer *pee
         struct ovnha_lag *lag = &peer->lag.db[i];
 
         if (lag->paused) {
-            ovnha_lag_resume(lag, stamp(r, i));
+            ovnha_lag_resume(lag, ovnha_peers_stamp(r, i));
         }
     }
     return ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
@@ -338,7 +330,7 @@ static bool acknowledges_without_gate(const struct resident *r)
 }
 
 /* Until this node serves, every node that could be promoted before still can.  Those
- * whose lag is unknown, or for which clients would wait needlessly, are provisional.
+ * that may lack an acknowledged write, or are not running, are provisional.
  *
  * Earlier versions would let a lagging node that lost power win over one that did not, so
  * they stay only under the rules that they know. */
@@ -353,8 +345,7 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
         entry && is_running && ovnha_peer_supports_lag(peer) &&
         (continues ? survives_restart(r, peer, entry) : completed_switchover(r, peer));
     const bool stays = ovnha_synchronous_is_on(r)
-                           ? ovnha_peers_is_strict(r) && peer->ranks_lagging &&
-                                 is_running && peer->state.unbroken
+                           ? peer->ranks_lagging && is_running && peer->state.unbroken
                            : is_known && r->context->params.max_lag_ms > 0;
 
     peer->state.provisional = false;
@@ -370,13 +361,19 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
               true);
         peer->lag.is_inherited = !is_known;
     }
+    /* It may lack writes that the previous gate had not released. */
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs && !is_known; i++) {
+        if (is_gated(r, i)) {
+            ovnha_lag_begin(&peer->lag.db[i], 0);
+        }
+    }
 }
 
 void ovnha_resident_carry_replicas(struct resident *r, bool continues,
                                    struct ovnha_repl_state *opened)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        r->peers->opened_stamp[i] = stamp(r, i);
+        r->peers->opened_stamp[i] = ovnha_peers_stamp(r, i);
     }
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         carry(r, &r->peers->peer[i], continues, opened);
@@ -403,7 +400,7 @@ bool ovnha_peers_has_acknowledged(const struct resident *r)
         return false;
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (!is_gated(r, i) && stamp(r, i) != r->peers->opened_stamp[i]) {
+        if (!is_gated(r, i) && ovnha_peers_stamp(r, i) != r->peers->opened_stamp[i]) {
             return true;
         }
     }

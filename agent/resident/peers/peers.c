@@ -18,6 +18,7 @@ void ovnha_peers_destroy(struct resident_peers *peers)
     json_decref(peers->beat.told);
     ovnha_task_kill(&peers->fencer.task);
     json_decref(peers->saved_knowledge);
+    json_decref(peers->earlier_lags);
 }
 
 size_t ovnha_peers_count(const struct resident *r)
@@ -82,11 +83,6 @@ const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, s
 bool ovnha_peers_lacks_stream(const struct resident *r)
 {
     return r->peers->beat.sessionless;
-}
-
-const char *ovnha_peers_withdrawn(const struct resident *r)
-{
-    return r->peers->beat.withdrawn;
 }
 
 bool ovnha_peer_was_heard_lately(const struct resident_peer *peer)

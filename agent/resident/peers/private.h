@@ -6,7 +6,6 @@
 
 #include "agent/loop/task.h"
 #include "agent/resident/peers.h"
-#include "agent/state/bounded_io.h"
 #include "client_stamp.h"
 #include "periods.h"
 
@@ -14,12 +13,6 @@
 
 /* A replica that keeps up can appear to be one beat behind. */
 #define SLOW_MS ((ovnha_msec)2 * BEAT_MS)
-
-struct resident_withdrawal_file {
-    struct ovnha_io_job job;
-    char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */
-    bool has_failed;
-};
 
 struct resident_beat {
     ovnha_msec due;   /* of the next heartbeat */
@@ -30,10 +23,7 @@ struct resident_beat {
     struct resident_stream sample[OVNHA_DB_MAX];
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
-    ovnha_msec slow_until; /* by then, a new active daemon has measured the lag again */
     struct ovnha_withdrawal withdrawal;
-    char withdrawn[OVNHA_UUID_SIZE];
-    struct resident_withdrawal_file file;
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 
@@ -69,6 +59,7 @@ struct resident_peers {
     struct resident_peer peer[OVNHA_NODES_MAX];
     struct resident_fencer fencer;
     json_t *saved_knowledge;
+    json_t *earlier_lags; /* of the previous daemon, or NULL */
     struct resident_placement placement;
     struct resident_beat beat;
     struct resident_periods periods;
@@ -78,10 +69,6 @@ struct resident_peers {
 
 /* Finds or adds an entry.  Returns NULL if the table is full. */
 struct resident_peer *ovnha_resident_add_peer(struct resident *r, const char *node);
-/* max_lag, or the smallest lag that heartbeats can measure. */
-ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
-/* Whether the gates hold their clients while no replica is in sync. */
-bool ovnha_peers_is_strict(const struct resident *r);
 /* Call on every turn.  Sets each peer's `within_lag`. */
 void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* Adds "late": {NODE: ATTACHMENT}, "lag": {NODE: MS} for the replicas that are measured,
@@ -90,6 +77,18 @@ void ovnha_peers_report_lags(const struct resident *r, json_t *beat);
 enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);
+
+/* lag_file.c */
+void ovnha_peers_save_lags(const struct resident *r);
+/* Returns false if the previous daemon has not measured that entry. */
+bool ovnha_peers_recall_lag(const struct resident *r, struct resident_peer *peer,
+                            const char *entry);
+
+/* returning.c */
+void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
+                              const json_t *beat);
+/* Whether the last sample has other connections than the last heartbeat. */
+bool ovnha_peers_streams_differ(const struct resident *r);
 
 /* evidence.c.  Call them after the peer's state has been updated. */
 void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer);

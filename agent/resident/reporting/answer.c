@@ -268,6 +268,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"last-backup", json_integer(ovnha_last_backup_read(r->context->paths.record))},
         {"change", json_incref(r->reporting->change)},
         {"role-change", ovnha_role_history_to_json(r)},
+        {"standing", json_string(ovnha_standing_name(ovnha_sync_standing(r)))},
         {"decision", ovnha_reporting_deciding_rows(r)},
         {"score", score->is_known ? json_integer(score->score) : NULL},
         {NULL, NULL}});

@@ -87,6 +87,7 @@ void ovnha_resident_lose_corosync(struct resident *r)
  * says nothing now may be writable when it does again. */
 void ovnha_resident_stop_without_corosync(struct resident *r)
 {
+    ovnha_sync_standing_event(r, OVNHA_ON_QUORUM_LOST);
     ovnha_resident_look(r);
     ovnha_view_read_saved(r);
     if (!ovnha_resident_may_write(r)) {

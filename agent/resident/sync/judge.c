@@ -44,23 +44,12 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
 
 void ovnha_resident_live_through(struct resident *r)
 {
-    const struct ovnha_member *member = ovnha_sync_own_entry(r);
-
     ovnha_sync_watch_promotion(r);
-    /* The active node may list this replica as in sync before this daemon learns that. */
-    if (ovnha_instance_is_confirmed(r)) {
-        ovnha_resident_set_unbroken(r, true);
-    }
-    if (ovnha_resident_quorum(r) != OVNHA_YES || !member) {
-        ovnha_sync_continuity_lost(r);
-    } else if (ovnha_resident_is_serving(r) ||
-               (ovnha_instance_is_confirmed(r) &&
-                strcmp(member->attachment, ovnha_instance_attachment(r)) == 0)) {
-        r->sync->lived_through = true;
-        ovnha_resident_set_unbroken(r, true);
+    ovnha_sync_update_standing(r);
+    if (ovnha_resident_quorum(r) == OVNHA_YES && ovnha_sync_own_entry(r)) {
         if (ovnha_resident_is_serving(r)) {
             ovnha_resident_accept_served_files(r);
-        } else {
+        } else if (ovnha_sync_is_confirmed_in_record(r)) {
             ovnha_resident_accept_files(r);
         }
     }

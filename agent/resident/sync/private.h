@@ -29,6 +29,31 @@ struct resident_store {
     ovnha_msec slow_until;            /* a write has timed out lately */
 };
 
+struct resident_withdrawal_file {
+    struct ovnha_io_job job;
+    char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */
+    bool has_failed;
+};
+
+/* Written in standing.c and by the files that store it.  The members are grouped by what
+ * they survive. */
+struct resident_standing {
+    /* On disk: the entry of the record under which this node must not be promoted. */
+    char withdrawn[OVNHA_UUID_SIZE];
+
+    /* In the runtime directory, until the host loses power. */
+    enum ovnha_standing state;
+    bool may_lag;      /* the active node may acknowledge writes that this node lacks */
+    ovnha_msec lag_ms; /* the age that the oldest of them may have */
+    uint64_t ring;     /* when the previous daemon ended */
+    pid_t server[OVNHA_DB_MAX]; /* likewise */
+
+    /* Until the daemon ends. */
+    unsigned stored; /* the claims whose files may exist */
+    json_t *listing; /* as last written, or NULL */
+    struct resident_withdrawal_file file;
+};
+
 struct resident_sync {
     struct resident_store store;
     struct ovnha_repl_state record; /* as in the file */
@@ -43,15 +68,8 @@ struct resident_sync {
     ovnha_msec abandoned;  /* too few voters store `awaited` */
     struct ovnha_repl_state awaited;
 
-    /* In sync and quorate without interruption, so a promotion need not wait for the
-     * peers' reports. */
-    bool lived_through;
-
+    struct resident_standing standing;
     struct ovnha_promotion_facts judgement;
-
-    /* unbroken.c */
-    bool unbroken;
-    bool kept_power;
 
     bool had_final_barrier;            /* as the other nodes were last told */
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
@@ -69,6 +87,12 @@ void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
 /* Creates an empty file or removes one, and logs a failure. */
 void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,
                          bool exists);
+
+/* Call after each check of the servers. */
+void ovnha_sync_update_standing(struct resident *r);
+/* Whether this node's record lists it with the token that it has read. */
+bool ovnha_sync_is_confirmed_in_record(const struct resident *r);
+void ovnha_sync_load_withdrawal(struct resident *r);
 
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */

@@ -93,9 +93,6 @@ static void announce_received(struct resident *r)
     qb_log(LOG_NOTICE, OVNHA_LINE_OBEYS, text);
     free(text);
     r->sync->unshared = false;
-    if (!ovnha_sync_own_entry(r)) {
-        ovnha_sync_continuity_lost(r);
-    }
     ovnha_resident_tell(r);
 }
 
@@ -147,8 +144,9 @@ static void ban_if_reverted(const struct resident *r,
     static const char reason[] = "its disk was reverted, for example to a snapshot";
     struct ovnha_err err;
 
-    if (r->sync->unbroken || !ovnha_promotion_shows_rollback(record, &r->sync->record,
-                                                             ovnha_instance_node(r))) {
+    if (ovnha_sync_is_unbroken(r) ||
+        !ovnha_promotion_shows_rollback(record, &r->sync->record,
+                                        ovnha_instance_node(r))) {
         return;
     }
     qb_log(LOG_ERR, "this node will not be promoted: %s", reason);
@@ -164,12 +162,22 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_stat
     const struct ovnha_repl_state *newest =
         store->has_received ? &store->received : &r->sync->record;
 
-    if (!r->sync->unreadable[0] && ovnha_repl_supersedes(record, newest, served)) {
-        ban_if_reverted(r, record);
-        store->received = *record;
-        store->has_received = true;
-        ovnha_sync_continue_storing(
-            r, ovnha_io_job_runs(&store->job) ? 0 : OVNHA_STATE_BRIEFLY_MS);
+    if (r->sync->unreadable[0] || !ovnha_repl_supersedes(record, newest, served)) {
+        return;
+    }
+    const bool is_removal = !ovnha_members_find(&record->in_sync, ovnha_instance_node(r));
+    const bool is_news = !ovnha_repl_same(record, &store->received);
+
+    ban_if_reverted(r, record);
+    if (is_removal) {
+        ovnha_sync_standing_event(r, OVNHA_ON_REMOVAL_HEARD);
+    }
+    store->received = *record;
+    store->has_received = true;
+    ovnha_sync_continue_storing(
+        r, ovnha_io_job_runs(&store->job) ? 0 : OVNHA_STATE_BRIEFLY_MS);
+    if (is_removal && is_news && !ovnha_repl_same(record, &r->sync->record)) {
+        ovnha_resident_tell(r); /* the active node need not wait for this disk */
     }
 }
 

@@ -37,8 +37,8 @@ static bool has_reported(const struct resident_peer *peer)
 static void add_own_report(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
     struct ovnha_node_report own = {.populated = ovnha_instance_is_populated(r),
-                                    .unbroken = r->sync->unbroken,
-                                    .kept_power = r->sync->kept_power};
+                                    .unbroken = ovnha_sync_is_unbroken(r),
+                                    .kept_power = ovnha_sync_has_kept_power(r)};
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
@@ -93,7 +93,7 @@ static void gather_reports(const struct resident *r, struct ovnha_promotion_fact
     name_nodes(r, facts);
     add_reports(r, facts);
     facts->shared = *ovnha_sync_shared(r);
-    facts->lived_through = r->sync->lived_through;
+    facts->lived_through = ovnha_standing_knows_newest(ovnha_sync_standing(r));
 }
 
 bool ovnha_sync_shared_is_foreign(const struct resident *r)
@@ -134,7 +134,9 @@ void ovnha_sync_update_judgement(struct resident *r)
     facts->attachments = *ovnha_instance_attachments(r);
     ovnha_text_copy(facts->former_active, sizeof facts->former_active,
                     ovnha_view_former_active(r));
-    ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, ovnha_peers_withdrawn(r));
+    ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn,
+                    r->sync->standing.withdrawn);
+    facts->is_synchronous = r->context->params.synchronous;
     facts->marks_known = ovnha_instance_marks_known(r);
     facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
     facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
@@ -142,8 +144,10 @@ void ovnha_sync_update_judgement(struct resident *r)
 
     /* The revision that admitted a diverged replica may be known only to other nodes. */
     struct ovnha_repl_state newest;
+    const bool lacks_writes =
+        ovnha_instance_has_diverged(r) || ovnha_sync_standing(r) == OVNHA_STANDING_BEHIND;
 
-    if (ovnha_instance_has_diverged(r) && ovnha_promotion_newest(facts, &newest)) {
+    if (lacks_writes && ovnha_promotion_newest(facts, &newest)) {
         const struct ovnha_member *own = ovnha_members_find(&newest.in_sync, facts->self);
 
         if (own) {
@@ -154,7 +158,7 @@ void ovnha_sync_update_judgement(struct resident *r)
 
 void ovnha_sync_check_completeness(struct resident *r)
 {
-    if (!r->sync->unbroken && ovnha_resident_quorum(r) == OVNHA_YES &&
+    if (!ovnha_sync_is_unbroken(r) && ovnha_resident_quorum(r) == OVNHA_YES &&
         !ovnha_resident_serving_peer(r) && !is_complete(r) &&
         !ovnha_storage_is_replaced(r) && ovnha_final_state_matches(r)) {
         ovnha_text_copy(r->sync->complete_in, sizeof r->sync->complete_in,

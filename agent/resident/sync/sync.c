@@ -28,19 +28,9 @@ const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *
     return &r->sync->judgement;
 }
 
-bool ovnha_sync_has_kept_power(const struct resident *r)
+void ovnha_sync_destroy(struct resident_sync *sync)
 {
-    return r->sync->kept_power;
-}
-
-bool ovnha_sync_is_unbroken(const struct resident *r)
-{
-    return r->sync->unbroken;
-}
-
-void ovnha_sync_continuity_lost(struct resident *r)
-{
-    r->sync->lived_through = false;
+    json_decref(sync->standing.listing);
 }
 
 void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,

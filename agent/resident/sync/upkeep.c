@@ -131,7 +131,7 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 
 /* Before all members had time to speak up, silence means nothing; and a restart records,
  * too, in the place of just what it knows.  Replicas that lost their sessions with a gate
- * stay promotable until it runs again, in case it cannot be started.  So do those of
+ * stay in sync until it runs again, in case one of them must take over.  So do those of
  * servers on a hung disk, which the demote kills; if writes go on, they withdraw by
  * themselves. */
 static bool may_not_record(const struct resident *r, const struct ovnha_duty *task)
@@ -153,16 +153,20 @@ void ovnha_resident_update_gates(struct resident *r)
     }
 }
 
-/* A lagging replica does not count, because this node outranks it after a power loss. */
+/* A lagging replica has every write too, but earlier versions rank it below this node
+ * after a power loss. */
 static bool removes_last_replica(const struct ovnha_duty_facts *facts,
                                  const struct ovnha_duty *task)
 {
     struct ovnha_repl_state fresh;
 
-    return facts->synchronous &&
-           ovnha_repl_has_current_replica(&facts->record, facts->self) &&
-           ovnha_duty_fulfil(facts, task, &fresh) &&
-           !ovnha_repl_has_current_replica(&fresh, facts->self);
+    if (!facts->synchronous || !ovnha_duty_fulfil(facts, task, &fresh)) {
+        return false;
+    }
+    if (ovnha_repl_has_current_replica(&facts->record, facts->self)) {
+        return !ovnha_repl_has_current_replica(&fresh, facts->self);
+    }
+    return facts->record.in_sync.n > 1 && fresh.in_sync.n == 1 && !task->is_urgent;
 }
 
 bool ovnha_resident_keep_up(struct resident *r)

@@ -10,6 +10,7 @@
 
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/resident/peers.h"
 #include "agent/state/record_file.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
@@ -43,6 +44,7 @@ static void send_command(struct resident_gate *gate,
         return;
     }
     gate->connection.pending = command->method;
+    gate->connection.asked_at_stamp = ovnha_peers_stamp(gate->r, gate->i);
     if (!ovnha_gate_link_send(gate->connection.link, command)) {
         lose_link(gate);
     }
@@ -109,6 +111,18 @@ static bool same_sessions(const struct gate_sessions *a, const struct gate_sessi
     return memcmp(a, b, sizeof *a) == 0;
 }
 
+static void send_release(struct resident_gate *gate)
+{
+    const json_int_t epoch = ovnha_gate_find_release(gate);
+    char text[24];
+
+    if (epoch) {
+        gate->connection.released = epoch;
+        snprintf(text, sizeof text, "%lld", (long long)epoch);
+        send_command(gate, &(struct ovnha_unixctl_command){"gate/release", {text}});
+    }
+}
+
 static void send_orders(struct resident_gate *gate)
 {
     struct gate_connection *connection = &gate->connection;
@@ -127,6 +141,8 @@ static void send_orders(struct resident_gate *gate)
     } else if (!same_sessions(&orders.tracked, &sent->tracked)) {
         sent->tracked = orders.tracked;
         send_sessions(gate, "gate/track", false, &orders.tracked);
+    } else {
+        send_release(gate);
     }
 }
 
@@ -161,6 +177,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     if (json_is_array(json_object_get(status, "replicas"))) {
         json_decref(connection->status);
         connection->status = json_incref(status);
+        ovnha_gate_take_confirmations(gate);
     } else if (strcmp(connection->pending, "gate/load-tls") != 0) {
         qb_log(LOG_ERR, "invalid reply from the gate of %s to %s: %.200s",
                ovnha_gate_name(gate), connection->pending, text);

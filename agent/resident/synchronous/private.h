@@ -8,7 +8,7 @@
 #include "gate_status.h"
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
-#include "libovnha/protocol/standing.h"
+#include "libovnha/protocol/gate_standing.h"
 #include "libovnha/rules/slow_replica.h"
 
 /* A gate that fails more often than this within a minute is not restarted again. */
@@ -34,6 +34,9 @@ struct gate_connection {
     struct gate_orders sent;
     bool has_awaited;           /* gate/await was sent */
     struct gate_sessions bound; /* the open session of each peer */
+    uint64_t asked_at_stamp;    /* ovnha_peers_stamp() before the last command */
+    uint64_t stamp;             /* the same after the last status */
+    json_int_t released;        /* the epoch of the last gate/release */
     uint64_t tls_stamp;         /* of the TLS files that were sent, or 0 */
     bool tls_rejected;
 };
@@ -104,6 +107,11 @@ bool ovnha_gate_hangs(const struct resident_gate *gate);
 void ovnha_gate_disconnect(struct resident_gate *gate);
 
 /* replicas.c */
+/* Call when a status has arrived. */
+void ovnha_gate_take_confirmations(struct resident_gate *gate);
+/* The epoch that may be released although a replica has not confirmed it, because every
+ * required replica has the clients' writes in it; or 0. */
+json_int_t ovnha_gate_find_release(const struct resident_gate *gate);
 /* Updates the standings from the gates' status.  Returns true if one has changed. */
 bool ovnha_synchronous_assess(struct resident *r);
 /* Returns false if the gate must keep the orders of an earlier daemon for now. */

@@ -33,38 +33,71 @@ static void bind_sessions(struct resident_gate *gate)
     }
 }
 
+/* Without gate/release, clients wait for the replica all the same. */
+static bool lacks_nothing(const struct resident_gate *gate, size_t p)
+{
+    return ovnha_gate_status_flag(gate->connection.status, "releases") &&
+           ovnha_peer_has_stamp(ovnha_peers_at(gate->r, p), gate->i,
+                                gate->connection.stamp);
+}
+
+/* The epoch in a status covers every write up to the stamp from before the command, and
+ * no write beyond the stamp from after the reply. */
+void ovnha_gate_take_confirmations(struct resident_gate *gate)
+{
+    struct gate_connection *connection = &gate->connection;
+    const json_int_t epoch = ovnha_gate_status_number(connection->status, "epoch");
+
+    connection->stamp = ovnha_peers_stamp(gate->r, gate->i);
+    if (!ovnha_gate_status_flag(connection->status, "releases")) {
+        return;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(gate->r); p++) {
+        if (session_of(gate, p).confirmed == epoch) {
+            ovnha_peers_note_confirmed(gate->r, p, gate->i, connection->asked_at_stamp);
+        }
+    }
+}
+
+/* A daemon that is absent may be restarting. */
+static bool is_returning(const struct resident_peer *peer)
+{
+    return !peer->beat.stays_away && !(peer->impediments & OVNHA_IS_UNWRITABLE);
+}
+
 static struct ovnha_session_facts gather_session(const struct resident_gate *gate,
                                                  size_t p)
 {
     const struct gate_session session = session_of(gate, p);
 
     return (struct ovnha_session_facts){
-        .is_bound = gate->connection.bound.id[p] != 0,
         .is_open = session.id != 0,
         .awaited = session.awaited,
         .caught_up = session.caught_up,
         .has_confirmed = session.confirmed > 0,
         .late_ms = session.late_ms,
-        .is_ordered = gate->connection.sent.awaited.id[p] == session.id};
+        .is_ordered = gate->connection.sent.awaited.id[p] == session.id,
+        .lacks_nothing = lacks_nothing(gate, p)};
 }
 
 /*
  * Standings.
  */
 
-static void gather(const struct resident *r, struct ovnha_standing_facts *facts)
+static void gather(const struct resident *r, struct ovnha_gate_standing_facts *facts)
 {
-    *facts =
-        (struct ovnha_standing_facts){.now = ovnha_now(),
-                                      .assessed_at = r->synchronous->assessed_at,
-                                      .max_lag_ms = r->context->params.max_lag_ms,
-                                      .strict = r->context->params.synchronous_strict,
-                                      .is_serving = ovnha_resident_is_serving(r),
-                                      .n_in_sync = ovnha_sync_record(r)->in_sync.n,
-                                      .n_replicas = ovnha_peers_count(r),
-                                      .n_gates = r->synchronous->n_gates};
+    *facts = (struct ovnha_gate_standing_facts){
+        .now = ovnha_now(),
+        .assessed_at = r->synchronous->assessed_at,
+        .max_lag_ms = r->context->params.max_lag_ms,
+        .strict = r->context->params.synchronous_strict,
+        .is_serving = ovnha_resident_may_acknowledge(r),
+        .n_in_sync = ovnha_sync_record(r)->in_sync.n,
+        .n_replicas = ovnha_peers_count(r),
+        .n_gates = r->synchronous->n_gates};
     for (size_t p = 0; p < facts->n_replicas; p++) {
         facts->in_sync[p] = is_in_sync(r, p);
+        facts->is_returning[p] = is_returning(ovnha_peers_at(r, p));
     }
     for (size_t g = 0; g < facts->n_gates; g++) {
         const struct resident_gate *gate = &r->synchronous->gate[g];
@@ -90,6 +123,12 @@ static void report_exclusion(struct resident *r, size_t p,
                "%s keeps confirming writes later than the other replicas: excluding it "
                "until it is faster",
                node);
+    }
+    if (replica->is_overdue && !before->is_overdue) {
+        qb_log(
+            LOG_NOTICE,
+            "clients have waited %lld ms for %s to reconnect: excluding it until it has caught up",
+            (long long)(ovnha_now() - replica->missed_since), node);
     }
     if (replica->is_late && !before->is_late) {
         const struct resident_gate *gate = &r->synchronous->gate[replica->late_gate];
@@ -120,7 +159,7 @@ static void find_slow_replicas(struct resident_gate *gate)
 bool ovnha_synchronous_assess(struct resident *r)
 {
     struct ovnha_replica_standing *replicas = r->synchronous->replica;
-    struct ovnha_standing_facts facts;
+    struct ovnha_gate_standing_facts facts;
     bool changed = false;
 
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
@@ -132,22 +171,66 @@ bool ovnha_synchronous_assess(struct resident *r)
     for (size_t p = 0; p < facts.n_replicas; p++) {
         const struct ovnha_replica_standing before = replicas[p];
 
-        ovnha_standing_update(&facts, replicas, p);
+        ovnha_gate_standing_update(&facts, replicas, p);
         report_exclusion(r, p, &before);
-        changed = changed || replicas[p].standing != before.standing;
+        changed = changed || replicas[p].standing != before.standing ||
+                  replicas[p].is_missing != before.is_missing;
     }
     return changed;
+}
+
+json_t *ovnha_synchronous_missing_to_json(const struct resident *r)
+{
+    json_t *nodes = json_object();
+    json_int_t pids = 0;
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        pids +=
+            ovnha_gate_status_number(r->synchronous->gate[g].connection.status, "pid");
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (r->synchronous->replica[p].is_missing) {
+            json_object_set_new(nodes, ovnha_peers_at(r, p)->state.node,
+                                json_integer(pids));
+        }
+    }
+    return nodes;
 }
 
 /*
  * Orders.
  */
 
+json_int_t ovnha_gate_find_release(const struct resident_gate *gate)
+{
+    const struct resident *r = gate->r;
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const json_int_t epoch = ovnha_gate_status_number(gate->connection.status, "epoch");
+    size_t n_complete = 0;
+    bool is_needed = false;
+
+    if (!ovnha_resident_may_acknowledge(r) || epoch <= gate->connection.released) {
+        return 0;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (is_in_sync(r, p) && lacks_nothing(gate, p)) {
+            n_complete++;
+            is_needed |= session_of(gate, p).confirmed < epoch;
+        }
+    }
+    const bool has_pending_removal =
+        record->leaving.n > r->synchronous->awaited.released.n;
+
+    return is_needed && n_complete + 1 == record->in_sync.n && !has_pending_removal
+               ? epoch
+               : 0;
+}
+
 static bool joins(const struct resident_gate *gate, size_t p)
 {
     const struct ovnha_session_facts session = gather_session(gate, p);
 
-    return ovnha_standing_joins(
+    return ovnha_gate_standing_joins(
         &gate->r->synchronous->replica[p], &session, &ovnha_peers_at(gate->r, p)->state,
         ovnha_peers_at(gate->r, p)->impediments & OVNHA_IS_UNWRITABLE, ovnha_now());
 }

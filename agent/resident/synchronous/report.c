@@ -67,7 +67,7 @@ static const char *find_obstacle(const struct resident *r, size_t p)
         if (!session.id || !ovnha_members_find(&record->in_sync, node)) {
             return "removal";
         }
-        if (session.late_ms >= OVNHA_STANDING_LATE_MS) {
+        if (session.late_ms >= OVNHA_GATE_LATE_MS) {
             return "replica";
         }
     }

@@ -10,8 +10,7 @@
 /* A gate answers within milliseconds, also under load. */
 #define HUNG_MS 3000
 
-/* Enough for all restarts if each fails at once.  Waiting longer would not help: replicas
- * that have lost their sessions stop offering themselves for promotion. */
+/* Enough for all restarts if each fails at once. */
 #define RECOVERY_MS 5000
 
 enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p)

@@ -13,18 +13,18 @@
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 
-void ovnha_resident_load_withdrawal(struct resident *r)
+void ovnha_sync_load_withdrawal(struct resident *r)
 {
-    struct resident_beat *beat = &r->peers->beat;
+    struct resident_standing *standing = &r->sync->standing;
     char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
     ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
-    if (ovnha_text_file_read(path, beat->withdrawn, sizeof beat->withdrawn, &err) !=
+    if (ovnha_text_file_read(path, standing->withdrawn, OVNHA_UUID_SIZE, &err) !=
         OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
-    ovnha_text_copy(beat->file.written, sizeof beat->file.written, beat->withdrawn);
+    ovnha_text_copy(standing->file.written, OVNHA_UUID_SIZE, standing->withdrawn);
 }
 
 static int write_file(const void *aux)
@@ -35,13 +35,13 @@ static int write_file(const void *aux)
     return ovnha_state_replace(
         OVNHA_STATE_WITHDRAWN,
         ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path),
-        r->peers->beat.file.written, OVNHA_SYNC_ALL);
+        r->sync->standing.file.written, OVNHA_SYNC_ALL);
 }
 
 /* Returns whether the write has succeeded.  Only the first failure is logged. */
 static bool continue_write(struct resident *r, int wait_ms)
 {
-    struct resident_withdrawal_file *file = &r->peers->beat.file;
+    struct resident_withdrawal_file *file = &r->sync->standing.file;
     const int errnum = ovnha_io_job_run(&file->job, write_file, r, wait_ms,
                                         ovnha_storage_write_limit_ms(r));
     char path[OVNHA_PATH_SIZE];
@@ -58,10 +58,10 @@ static bool continue_write(struct resident *r, int wait_ms)
     return errnum == 0;
 }
 
-void ovnha_peers_save_withdrawal(struct resident *r, int wait_ms)
+void ovnha_sync_save_withdrawal(struct resident *r, int wait_ms)
 {
-    struct resident_withdrawal_file *file = &r->peers->beat.file;
-    const char *withdrawn = r->peers->beat.withdrawn;
+    struct resident_withdrawal_file *file = &r->sync->standing.file;
+    const char *withdrawn = r->sync->standing.withdrawn;
 
     if (ovnha_io_job_runs(&file->job) && !continue_write(r, wait_ms)) {
         return;

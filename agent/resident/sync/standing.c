@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Passes this node's events to protocol/standing, and answers from its state. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/view.h"
+#include "agent/state/writer.h"
+
+/*
+ * Questions.
+ */
+
+static bool claims(const struct resident *r, enum ovnha_standing_claim claim)
+{
+    return ovnha_standing_stored(r->sync->standing.state) & claim;
+}
+
+enum ovnha_standing ovnha_sync_standing(const struct resident *r)
+{
+    return r->sync->standing.state;
+}
+
+bool ovnha_sync_has_kept_power(const struct resident *r)
+{
+    return claims(r, OVNHA_CLAIM_POWER);
+}
+
+bool ovnha_sync_is_unbroken(const struct resident *r)
+{
+    return claims(r, OVNHA_CLAIM_FILES);
+}
+
+bool ovnha_sync_has_withdrawn(const struct resident *r)
+{
+    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
+
+    return entry && ovnha_lag_same_id(entry->attachment, r->sync->standing.withdrawn);
+}
+
+/* A node that is active or being promoted by its own file could go on all the same. */
+json_t *ovnha_sync_removal_to_json(const struct resident *r)
+{
+    const struct ovnha_repl_state *heard = &r->sync->store.received;
+    const char *self = ovnha_instance_node(r);
+
+    if (!ovnha_repl_exists(heard) || ovnha_members_find(&heard->in_sync, self)) {
+        return NULL;
+    }
+    if (r->sync->standing.stored & OVNHA_CLAIM_LISTING) {
+        return NULL;
+    }
+    if (ovnha_resident_is_recorded(r) ||
+        strcmp(r->sync->record.attempt_node, self) == 0) {
+        return NULL;
+    }
+    return json_pack("[s,I]", heard->generation.uuid, (json_int_t)heard->revision);
+}
+
+/*
+ * Events.
+ */
+
+void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event event)
+{
+    const enum ovnha_standing before = r->sync->standing.state;
+    const enum ovnha_standing after = ovnha_standing_next(before, event);
+
+    if (after == before) {
+        return;
+    }
+    qb_log(LOG_INFO, "standing changed to '%s' (was '%s')", ovnha_standing_name(after),
+           ovnha_standing_name(before));
+    r->sync->standing.state = after;
+    ovnha_sync_store_standing(r);
+    if ((ovnha_standing_stored(before) ^ ovnha_standing_stored(after)) &
+        ~(unsigned)OVNHA_CLAIM_LISTING) {
+        ovnha_resident_tell(r);
+    }
+}
+
+/* What the databases lack, they also lack after a reboot, so this goes to the disk. */
+void ovnha_sync_withdraw(struct resident *r, const char *attachment, const char *why)
+{
+    char *withdrawn = r->sync->standing.withdrawn;
+
+    if (!attachment[0] || strcmp(withdrawn, attachment) == 0) {
+        return;
+    }
+    qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
+    ovnha_text_copy(withdrawn, OVNHA_UUID_SIZE, attachment);
+    ovnha_sync_save_withdrawal(r, OVNHA_STATE_BRIEFLY_MS);
+}
+
+void ovnha_resident_withdraw(struct resident *r, const char *why)
+{
+    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
+
+    ovnha_sync_withdraw(r, entry ? entry->attachment : "", why);
+}
+
+static bool has_same_server(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
+
+        if (server->presence != OVNHA_PRESENCE_RUNNING) {
+            continue;
+        }
+        if (server->pid > 0 && server->pid == r->sync->standing.server[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The attachment ends with the standing, because the node would otherwise find itself
+ * listed again by what it knew before. */
+static void judge_gap(struct resident *r)
+{
+    const uint64_t ring = r->sync->standing.ring;
+    const struct ovnha_standing_gap gap = {
+        .is_quorate = ovnha_resident_quorum(r) == OVNHA_YES,
+        .has_same_server = has_same_server(r),
+        .has_same_ring = ring && ring == ovnha_membership_ring(r),
+        .is_replacement = r->context->invocation->replaces_daemon};
+    const enum ovnha_standing_event event = ovnha_standing_judge_gap(&gap);
+
+    if (event == OVNHA_ON_GAP_DOUBTFUL) {
+        ovnha_instance_attachment_ended(r);
+        ovnha_resident_forget_streams(r);
+    }
+    ovnha_sync_standing_event(r, event);
+}
+
+/* The active node measures the lag.  A new daemon also counts the time without one. */
+static void watch_lag(struct resident *r)
+{
+    struct resident_standing *standing = &r->sync->standing;
+    const struct resident_peer *active = ovnha_peers_active(r);
+    const char *generation = r->sync->record.generation.uuid;
+    const bool is_complete = strcmp(ovnha_roles_completed_in(r), generation) == 0;
+
+    if (active && active->beat.at) {
+        standing->may_lag =
+            !active->beat.gated && (active->beat.serves || active->beat.measures);
+    }
+    if (is_complete || ovnha_resident_is_recorded(r)) {
+        standing->may_lag = false;
+        standing->lag_ms = 0;
+    } else if (active && (active->beat.measures || active->beat.gated)) {
+        standing->lag_ms = active->beat.lag_ms;
+    }
+    ovnha_sync_standing_event(r, standing->lag_ms < ovnha_resident_stall_limit(r)
+                                     ? OVNHA_ON_LAG_ENDED
+                                     : OVNHA_ON_LAG_EXCEEDED);
+}
+
+/* Quorum may be back before the next turn. */
+void ovnha_sync_quorum_changed(struct resident *r)
+{
+    if (r->sync->standing.state == OVNHA_STANDING_UNWATCHED) {
+        judge_gap(r);
+        watch_lag(r);
+    }
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        ovnha_sync_standing_event(r, OVNHA_ON_QUORUM_LOST);
+    }
+    ovnha_sync_store_standing(r);
+}
+
+static bool lists_attachment(const struct resident *r,
+                             const struct ovnha_repl_state *record)
+{
+    const struct ovnha_member *entry =
+        ovnha_members_find(&record->in_sync, ovnha_instance_node(r));
+
+    return entry && strcmp(entry->attachment, ovnha_instance_attachment(r)) == 0;
+}
+
+bool ovnha_sync_is_confirmed_in_record(const struct resident *r)
+{
+    return ovnha_instance_is_confirmed(r) && lists_attachment(r, &r->sync->record);
+}
+
+/* This node's file may be older than a removal that it has heard of. */
+static bool is_listed_by_active(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    if (!active || !active->state.present) {
+        return false;
+    }
+    return lists_attachment(r, &active->state.kept) &&
+           ovnha_repl_compare(&active->state.kept, &r->sync->store.received) >= 0;
+}
+
+void ovnha_sync_update_standing(struct resident *r)
+{
+    if (ovnha_instance_is_confirmed(r)) {
+        ovnha_sync_standing_event(r, OVNHA_ON_TOKEN_READ);
+    }
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        ovnha_sync_standing_event(r, OVNHA_ON_QUORUM_LOST);
+    } else if (!ovnha_sync_own_entry(r)) {
+        ovnha_sync_standing_event(r, OVNHA_ON_REMOVAL_HEARD);
+    } else if (ovnha_resident_is_serving(r)) {
+        ovnha_sync_standing_event(r, OVNHA_ON_SERVING);
+    } else if (ovnha_sync_is_confirmed_in_record(r) && is_listed_by_active(r)) {
+        ovnha_sync_standing_event(r, OVNHA_ON_LISTED);
+    }
+    watch_lag(r);
+    ovnha_sync_store_standing(r);
+    ovnha_sync_save_withdrawal(r, 0);
+}

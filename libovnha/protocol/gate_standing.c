@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which replicas keep clients waiting, and which ones may be awaited. */
+#include "gate_standing.h"
+
+#include <string.h>
+
+/* A replica that answers within this time keeps up. */
+#define PROMPT_MS 250
+
+/* A replica that is never late can still slow every write down.  The time beyond
+ * PROMPT_MS adds up to this limit, and half of all other time is subtracted. */
+#define DEBT_MAX_MS 3000
+
+/* A replica that is late again and again is awaited less and less often. */
+#define PAUSE_MIN_MS 500
+#define PAUSE_MAX_MS 16000
+#define FORGIVEN_MS  60000
+
+static bool a_replica_keeps_up(const struct ovnha_gate_standing_facts *facts,
+                               const struct ovnha_gate_facts *gate,
+                               const struct ovnha_replica_standing *replicas)
+{
+    for (size_t p = 0; p < facts->n_replicas; p++) {
+        if (gate->session[p].has_confirmed && gate->session[p].late_ms < PROMPT_MS &&
+            facts->in_sync[p] && replicas[p].standing != OVNHA_GATE_STALLED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Without the last replica, no failover is possible, so clients wait up to max_lag for
+ * it.  In strict mode, excluding it would release no client. */
+static bool is_late(const struct ovnha_gate_standing_facts *facts,
+                    const struct ovnha_gate_facts *gate,
+                    const struct ovnha_replica_standing *replicas, size_t p)
+{
+    const struct ovnha_session_facts *session = &gate->session[p];
+
+    if (!session->awaited || session->late_ms < OVNHA_GATE_LATE_MS) {
+        return false;
+    }
+    if (!gate->is_holding || session->lacks_nothing) {
+        return false;
+    }
+    return !facts->in_sync[p] || a_replica_keeps_up(facts, gate, replicas) ||
+           (session->late_ms >= facts->max_lag_ms && !facts->strict);
+}
+
+static bool delays_clients(const struct ovnha_gate_standing_facts *facts,
+                           const struct ovnha_replica_standing *replicas, size_t p)
+{
+    for (size_t g = 0; g < facts->n_gates; g++) {
+        const struct ovnha_gate_facts *gate = &facts->gate[g];
+
+        if (gate->session[p].late_ms >= PROMPT_MS &&
+            (replicas[p].is_slow || (gate->session[p].awaited && gate->is_holding &&
+                                     a_replica_keeps_up(facts, gate, replicas)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Strict mode keeps the last replica although it has failed. */
+static bool has_working_replica(const struct ovnha_gate_standing_facts *facts)
+{
+    for (size_t p = 0; p < facts->n_replicas; p++) {
+        bool works = facts->in_sync[p];
+
+        for (size_t g = 0; g < facts->n_gates; g++) {
+            const struct ovnha_session_facts *session = &facts->gate[g].session[p];
+
+            works = works && session->is_open && session->late_ms < DEBT_MAX_MS;
+        }
+        if (works) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void update_slowness(const struct ovnha_gate_standing_facts *facts,
+                            struct ovnha_replica_standing *replicas, size_t p)
+{
+    struct ovnha_replica_standing *replica = &replicas[p];
+    const ovnha_msec elapsed = facts->now - facts->assessed_at;
+    const ovnha_msec passed = elapsed < PROMPT_MS ? elapsed : PROMPT_MS;
+
+    replica->debt_ms += delays_clients(facts, replicas, p) ? passed : -(passed + 1) / 2;
+    if (facts->n_in_sync < 2 || (facts->strict && !has_working_replica(facts))) {
+        /* A slow replica is better than none. */
+        replica->debt_ms = 0;
+    }
+    if (replica->debt_ms >= DEBT_MAX_MS || replica->debt_ms <= 0) {
+        replica->is_slow = replica->debt_ms > 0;
+        replica->debt_ms = replica->is_slow ? DEBT_MAX_MS : 0;
+    }
+}
+
+static void update_lateness(const struct ovnha_gate_standing_facts *facts,
+                            struct ovnha_replica_standing *replicas, size_t p)
+{
+    struct ovnha_replica_standing *replica = &replicas[p];
+    size_t g = 0;
+
+    while (g < facts->n_gates && !is_late(facts, &facts->gate[g], replicas, p)) {
+        g++;
+    }
+    if (g < facts->n_gates && !replica->is_late) {
+        const bool is_repeated =
+            replica->late_at &&
+            !ovnha_deadline_passed(replica->late_at + FORGIVEN_MS, facts->now);
+        const int pause_ms = is_repeated ? 2 * replica->pause_ms : PAUSE_MIN_MS;
+
+        replica->pause_ms = pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
+        replica->late_at = facts->now;
+        replica->late_gate = g;
+    }
+    replica->is_late = g < facts->n_gates;
+}
+
+/* Whether clients should no longer wait for a replica that has not returned to `gate`. */
+static bool is_overdue(const struct ovnha_gate_standing_facts *facts,
+                       const struct ovnha_gate_facts *gate,
+                       const struct ovnha_replica_standing *replicas, size_t p)
+{
+    const int limit_ms =
+        facts->max_lag_ms > OVNHA_GATE_LATE_MS ? facts->max_lag_ms : OVNHA_GATE_LATE_MS;
+
+    if (a_replica_keeps_up(facts, gate, replicas)) {
+        return true;
+    }
+    if (facts->strict) {
+        return false;
+    }
+    return !facts->is_returning[p] ||
+           ovnha_deadline_passed(replicas[p].missed_since + limit_ms, facts->now);
+}
+
+/* A replica without a session keeps its place until a client waits for a write that it
+ * lacks.  The time continues if that client gives up, or the next one would wait anew. */
+static void update_absence(const struct ovnha_gate_standing_facts *facts,
+                           struct ovnha_replica_standing *replicas, size_t p)
+{
+    struct ovnha_replica_standing *replica = &replicas[p];
+    bool lacks_write = false;
+
+    replica->is_missing = replica->is_overdue = false;
+    for (size_t g = 0; g < facts->n_gates && facts->in_sync[p]; g++) {
+        const struct ovnha_gate_facts *gate = &facts->gate[g];
+
+        if (!gate->has_status || gate->session[p].has_confirmed) {
+            continue;
+        }
+        replica->is_missing = true;
+        if (gate->session[p].lacks_nothing || !facts->is_serving) {
+            continue;
+        }
+        lacks_write = true;
+        if (gate->is_holding) {
+            replica->missed_since =
+                replica->missed_since ? replica->missed_since : facts->now;
+            replica->is_overdue |= is_overdue(facts, gate, replicas, p);
+        }
+    }
+    if (!lacks_write) {
+        replica->missed_since = 0;
+    }
+}
+
+/* The status is older than the last gate/await, so both must have the session. */
+static bool is_covered(const struct ovnha_session_facts *session)
+{
+    return session->awaited && session->caught_up && session->is_ordered;
+}
+
+void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
+                                struct ovnha_replica_standing *replicas, size_t p)
+{
+    update_slowness(facts, replicas, p);
+    update_lateness(facts, replicas, p);
+    update_absence(facts, replicas, p);
+
+    const bool stalled =
+        replicas[p].is_late || replicas[p].is_slow || replicas[p].is_overdue;
+    bool covered = true;
+
+    for (size_t g = 0; g < facts->n_gates; g++) {
+        covered = covered && is_covered(&facts->gate[g].session[p]);
+    }
+    replicas[p].standing = stalled   ? OVNHA_GATE_STALLED
+                           : covered ? OVNHA_GATE_COVERED
+                                     : OVNHA_GATE_UNCOVERED;
+}
+
+/* A replica has read back its token only when it has loaded every database.  One that
+ * cannot write could not store its next removal, for which clients would wait. */
+bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,
+                               const struct ovnha_session_facts *session,
+                               const struct ovnha_partner *peer, bool is_unwritable,
+                               ovnha_msec now)
+{
+    return peer->present && !peer->late && !peer->leaves && peer->attachment[0] &&
+           strcmp(peer->attachment, peer->confirmed) == 0 && !replica->is_late &&
+           !replica->is_slow && !is_unwritable &&
+           ovnha_deadline_passed(replica->late_at + replica->pause_ms, now) &&
+           (session->awaited || (session->has_confirmed && session->late_ms < PROMPT_MS));
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_PROTOCOL_GATE_STANDING_H
+#define OVNHA_PROTOCOL_GATE_STANDING_H
+
+#include <ovnha/deadline.h>
+
+#include "duty.h"
+
+/* Which replicas keep the clients of a synchronous database waiting, and which may be
+ * awaited.  Replicas are numbered like the daemon's peers. */
+
+/* How long clients wait for a replica while another one keeps up. */
+#define OVNHA_GATE_LATE_MS 1000
+
+/* A replica's session at one gate. */
+struct ovnha_session_facts {
+    bool is_open; /* the gate reports it; otherwise the next four are zero */
+    bool awaited, caught_up, has_confirmed;
+    int64_t late_ms;
+    bool is_ordered;    /* the last gate/await names it */
+    bool lacks_nothing; /* the replica has every write of a client, even without a session
+                         */
+};
+
+struct ovnha_gate_standing_facts {
+    ovnha_msec now;
+    ovnha_msec assessed_at; /* when the standings were last updated */
+    int max_lag_ms;
+    bool strict;
+    bool is_serving;  /* even if a server is busy */
+    size_t n_in_sync; /* including this node */
+    size_t n_replicas;
+    bool in_sync[OVNHA_NODES_MAX];      /* or lagging */
+    bool is_returning[OVNHA_NODES_MAX]; /* nothing is known to keep it from connecting */
+    size_t n_gates;
+    struct ovnha_gate_facts {
+        bool has_status, is_holding;
+        struct ovnha_session_facts session[OVNHA_NODES_MAX];
+    } gate[OVNHA_DB_MAX];
+};
+
+/* What is remembered about a replica, across all gates.  It starts as zeros. */
+struct ovnha_replica_standing {
+    enum ovnha_gate_standing standing;
+    bool is_late;       /* it keeps clients waiting */
+    size_t late_gate;   /* where it last began to */
+    ovnha_msec late_at; /* and when */
+    int pause_ms;       /* for how long it is not awaited after that */
+    ovnha_msec debt_ms; /* how long clients have recently waited for it alone */
+    bool is_slow;       /* from when that reaches its limit until it is 0 again */
+    bool is_missing; /* it is listed, but a gate has no confirmation from its session */
+    ovnha_msec missed_since; /* when a client first waited for that, or 0 */
+    bool is_overdue;         /* clients have waited for that as long as they should */
+};
+
+/* Updates replicas[p].  The standings of the others are an input. */
+void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
+                                struct ovnha_replica_standing *replicas, size_t p);
+
+/* Whether a replica can be awaited without delaying clients. */
+bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,
+                               const struct ovnha_session_facts *session,
+                               const struct ovnha_partner *peer, bool is_unwritable,
+                               ovnha_msec now);
+
+#endif

@@ -5,15 +5,29 @@
 #
 #   1. A clean reboot loses no write, and neither does any fault in synchronous mode.  Other faults lose only the
 #      writes of that moment, and `ovnha salvage` reports each of them.
-#   2. Clients are served if Pacemaker may promote a node that has every write and can know that.
+#   2. Clients are served if a node has kept its power, has every acknowledged write in its database, and may be promoted
+#      by Pacemaker: it is not in standby, banned, stopped, unmanaged or in maintenance, and quorum and fencing work.  In
+#      asynchronous mode, it may lack the most recent writes.  In synchronous mode, a routine event is no excuse for a
+#      missing write until max_lag has passed.
 #   3. Otherwise the status is critical, and its first next step restores the service.
 #   4. No operation fails, except on a node whose own process was killed.
+#
+# Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
+#
+#   * Its instance was stopped or is new, and it has not yet heard that it joined.  Another node may have served alone.
+#   * It was removed, because another replica was in sync first after a move in synchronous mode.
+#   * It lost quorum, so the other nodes may have served without it.
+#   * Corosync's membership changed while its daemon was not running, so it may have lost quorum unnoticed.
+#   * In asynchronous mode, it may be more than max_lag behind.
 #
 # When clients are served again, a second event may hit the active node: a server crash, or a restart of its daemon or of
 # its Pacemaker.  The same rules apply, and only the crash may lose writes.  A lost row need not be reported if the
 # administrator has discarded a disk that had it.
 
 # shellcheck disable=SC2034,SC2154 # shares variables with round.sh, steps.sh, expected.sh and the test
+
+# shellcheck source=tests/cluster/commands/survivor.sh
+. "$HERE/commands/survivor.sh"
 
 # doc/guarantees.md: max_lag plus 2 s.
 readonly LOSS_MS=7000
@@ -22,10 +36,11 @@ readonly GRACE=3
 
 note_fault() { # STEP: before it runs
 	case ${1%%:*} in
-	power_off | reboot | cut | crash | stop_servers | kill_daemon)
+	power_off | reboot | cut | crash | crash_southbound | stop_servers | kill_daemon | kill_gate)
 		fault=${1%%:*} victim=${node[${1#*:}]} victim_letter=${1#*:} fault_began=$(uptime_ms)
 		boots=$(cat "$SANDBOX_STATE"/hosts/node*/init) second_event='' second_crash=''
-		[[ $fault != @(crash|stop_servers|kill_daemon) ]] || note_killed "$victim"
+		[[ $fault == @(power_off|reboot|cut) ]] || note_killed "$victim"
+		[[ $fault != power_off ]] || start_watchers
 		;;
 	crash_active) second_event=yes second_crash=$(uptime_ms) ;;
 	kill_active_daemon | restart_active_pacemaker) second_event=yes ;;
@@ -48,15 +63,6 @@ check_failures_before() { # STEP
 
 # --- the service ------------------------------------------------------------------------------
 
-letter_is_free() { # A|B|C|D: of commands and of the fault
-	[[ $affected$victim_letter != *$1* ]] && ! was_fenced "${node[$1]}" &&
-		admin crm_attribute --name "ovnha-$RESOURCE-record" --query --quiet | grep -E "\"in-sync\":\{[^}]*\"${node[$1]}\":\"[^~^]"
-}
-
-was_fenced() { # HOST
-	[[ $boots != *"$(cat "$SANDBOX_STATE/hosts/$1/init" 2>&1)"* ]]
-}
-
 # Pacemaker can neither demote a node in maintenance nor move its address, unless that node is fenced or has rebooted.
 is_held_by_node_maintenance() {
 	is_pending end_node_maintenance || return
@@ -64,7 +70,6 @@ is_held_by_node_maintenance() {
 }
 
 must_serve_after_fault() {
-	local letter n_free=0
 	! is_pending 'enable|enable_address|repair_fencing' && has_quorum "$(observer)" >/dev/null || return
 	if is_pending 'manage|manage_address|end_maintenance|end_resource_maintenance' || is_held_by_node_maintenance; then
 		# No replica is needed, and a cut could have had the active node fenced.
@@ -72,10 +77,7 @@ must_serve_after_fault() {
 			! grep -E " (${node[B]}|${node[C]}) " "$round/acks"
 		return
 	fi
-	for letter in A B $( ((nodes == 2)) || echo C) ${node[D]+D}; do
-		if letter_is_free "$letter"; then n_free=$((n_free + 1)); fi
-	done
-	((n_free >= needed))
+	has_survivor
 }
 
 # A host without a cluster has nothing to wait for.
@@ -151,7 +153,8 @@ follow_status() {
 # Corosync needs up to 4 s to notice a lost host.
 step_recover() {
 	[[ $fault != @(power_off|cut) ]] || sleep 4
-	eventually has_calmed_down || return
+	eventually has_calmed_down || { stop_watchers; return 1; }
+	stop_watchers
 	fault_ended=$(uptime_ms)
 	if must_serve_after_fault; then
 		echo "expected to be served"

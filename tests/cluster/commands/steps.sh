@@ -221,6 +221,8 @@ step_cut() { sandbox cut "$1"; }
 step_heal() { sandbox heal; }
 step_power_off() { sandbox poweroff "$1"; }
 step_crash() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnnb_db' || true; }
+step_crash_southbound() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnsb_db' || true; }
+step_kill_gate() { kill_gates "$1" || true; }
 step_kill_daemon() { on "$1" pkill -KILL -x ovnha-helper || true; }
 step_stop_servers() { on "$1" pkill -x ovsdb-server || true; }
 
@@ -295,6 +297,17 @@ step_release() {
 # --- waiting ----------------------------------------------------------------------------------
 
 step_sleep() { sleep "$1"; }
+step_pause_clients() { kill -STOP "${writers[@]}"; }
+step_resume_clients() { kill -CONT "${writers[@]}"; }
+
+# Without the growing pauses of wait_for, because the next step is aimed at this moment.  The move may have been refused.
+step_await_role() {
+	local deadline=$((SECONDS + COMMAND_TIMEOUT))
+	until is_active "$1" >/dev/null 2>&1; do
+		((SECONDS < deadline)) || { echo "$1 has not become active"; return 0; }
+		sleep 0.1
+	done
+}
 
 # Some changes take effect only with the next scheduler run, so this causes one.
 step_settle() {

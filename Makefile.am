@@ -74,6 +74,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/files.md \
 	doc/development/log-messages.md \
 	doc/development/messages.md \
+	doc/development/comparisons.md \
 	doc/development/protocol.md \
 	doc/decision.md \
 	doc/disaster-recovery.md \

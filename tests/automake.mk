@@ -142,6 +142,7 @@ unit_tests = \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \
 	tests/unit/test_undo_periods \
+	tests/unit/test_standing \
 	tests/unit/test_state_files \
 	tests/unit/test_stream \
 	tests/unit/test_spawn \

@@ -229,7 +229,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "in place, which preserves even writes that no replica has received, and is "
             "fast for small databases; after three restarts in a minute or six in an "
             "hour, the role moves instead. With auto, the server is restarted in place "
-            "if its database file is below 9 MB, or if no other node can be promoted; "
+            "if its database file is below 9 MB, if another server was busy, or if no "
+            "other node can be promoted; "
             "otherwise the role moves, which is faster. With guard=no, the action is "
             "always move. If Pacemaker restarts the failed instance before it promotes a "
             "replica, that instance can get the role back, because it has every write.",
@@ -265,10 +266,11 @@ const struct ovnha_param ovnha_params_table[] = {
             "units ms, s, min or h). The lag is the age of the oldest acknowledged write "
             "that the replica lacks; doc/guarantees.md states what a failover can lose. "
             "To keep a replica promotable after a restart in place or a switchover, set "
-            "max_lag above the time that a resync takes. With 0, a replica cannot be "
-            "promoted once its connection ends; a replica with a stalled connection "
-            "still stays promotable for at least 3 s. A switchover loses nothing with "
-            "any value. Requires guard=yes.",
+            "max_lag above the time that a resync takes. With 0, an asynchronous replica "
+            "cannot be promoted once its connection ends; one with a stalled connection "
+            "still stays promotable for at least 3 s. In synchronous mode, it is also "
+            "the longest time for which a write waits for the last replica. A "
+            "switchover loses nothing with any value. Requires guard=yes.",
     },
     {
         .name = "undo_history",
@@ -309,9 +311,9 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(synchronous_strict),
         .shortdesc = "Hold replies while no replica is in sync",
         .longdesc =
-            "Behavior of the synchronous databases while no replica is in sync. If no, "
-            "writes continue, and only the active node can be promoted until a replica "
-            "has caught up. If yes, clients wait until a replica is in sync, so that "
+            "Behavior of the synchronous databases when the last replica fails. If no, "
+            "writes continue after max_lag, and only the active node can be promoted "
+            "until a replica has caught up. If yes, clients wait for a replica, so that "
             "every acknowledged write is on at least two nodes. Has no effect while "
             "synchronous is empty.",
     },

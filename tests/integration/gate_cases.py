@@ -117,6 +117,20 @@ def a_read_waits_only_after_a_change(lab):
 
 
 @case
+def a_release_covers_no_later_write(lab):
+    gate, = lab.start(0)
+    gate.ctl("gate/await", "--hold")
+    lab.active.transact(insert("marker"))
+    epoch = json.loads(gate.ctl("gate/status"))["epoch"]
+    assert "invalid argument" in refusal(gate.ctl, "gate/release", epoch + 1)
+    gate.ctl("gate/release", epoch)
+    same(lab.client().transact(SELECT), [{"rows": [{"name": "marker"}]}])
+    client = lab.write("row")
+    gate.ctl("gate/release", epoch)
+    gate.holds(client)
+
+
+@case
 def a_lost_replica_holds_output_until_it_is_excluded(lab):
     gate, first, second = lab.start(2)
     second.kill()

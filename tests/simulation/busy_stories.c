@@ -56,6 +56,8 @@ static void assert_is_back_in_place(void)
         assert_true(is_in_sync_set(replica));
         pass(1);
     }
+    pass(200);
+    assert_true(is_in_sync_set(replica));
     assert_ptr_equal(the_active(), active);
     assert_role_has_stayed();
 }

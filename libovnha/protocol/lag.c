@@ -166,6 +166,14 @@ void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp)
     *lag = (struct ovnha_lag){.held = stamp, .marked = stamp, .seen = stamp};
 }
 
+ovnha_msec ovnha_lag_add_gap(ovnha_msec ms, ovnha_msec then, ovnha_msec now)
+{
+    const bool is_age = ms >= 0 && ms <= INT32_MAX;
+    const bool is_past = then >= 0 && then <= now;
+
+    return is_age && is_past ? ms + (now - then) : INT32_MAX;
+}
+
 void ovnha_lag_continue(struct ovnha_lag *lag, ovnha_msec ms, uint64_t unread)
 {
     *lag = (struct ovnha_lag){.ms = ms, .mark = unread};

@@ -140,6 +140,9 @@ struct ovnha_lag_sample {
 
 /* Start with a replica that has every write up to `stamp`. */
 void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp);
+/* The age at `now` of a write that was `ms` old at `then`.  Impossible values, as from a
+ * damaged file, give more than any limit. */
+ovnha_msec ovnha_lag_add_gap(ovnha_msec ms, ovnha_msec then, ovnha_msec now);
 /* Start with one that has lacked a write for `ms`, until it has read up to `unread`. */
 void ovnha_lag_continue(struct ovnha_lag *lag, ovnha_msec ms, uint64_t unread);
 void ovnha_lag_step(struct ovnha_lag *lag, const struct ovnha_lag_sample *sample,

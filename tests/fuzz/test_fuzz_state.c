@@ -135,8 +135,29 @@ static bool read_final_state(void)
 
 static bool read_withdrawal(void)
 {
-    ovnha_resident_load_withdrawal(r);
+    ovnha_sync_load_withdrawal(r);
     return true;
+}
+
+/* No file gives a standing before Corosync has reported. */
+static bool read_standing(void)
+{
+    ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, true);
+    ovnha_instance_attachment_ended(r);
+    ovnha_sync_load_standing(r);
+    assert_false(ovnha_standing_knows_newest(ovnha_sync_standing(r)));
+    return ovnha_sync_standing(r) == OVNHA_STANDING_UNWATCHED;
+}
+
+static bool read_lags(void)
+{
+    ovnha_peers_load_lags(r);
+    const bool is_known =
+        ovnha_peers_recall_lag(r, ovnha_resident_add_peer(r, "node2"), "t1");
+
+    json_decref(r->peers->earlier_lags);
+    r->peers->earlier_lags = NULL;
+    return is_known;
 }
 
 /* No file makes a node count as running, or as off by the configuration. */
@@ -445,6 +466,13 @@ static const struct {
     {"relay.loading", read_relay_progress, "[65536,1000,2000]"},
     {"sb-gate.json", read_gate, NULL},
     {"served", read_served, "nb sb\n"},
+    {"standing.json", read_standing,
+     "{\"format\":1,\"ring\":8,\"servers\":[7,9],\"id\":\"t1\",\"source\":\"node1\","
+     "\"streams\":[\"a\",\"b\"],\"recent\":[\"t0\",\"t1\"],\"lag\":5,\"at\":1000}"},
+    {"lag.json", read_lags,
+     "{\"format\":1,\"generation\":\"\",\"at\":1000,\"replicas\":{\"node2\":{\"entry\":\"t1\","
+     "\"inherited\":false,\"databases\":[{\"stream\":\"a\",\"ms\":5,\"unread\":9,\"file\":0},"
+     "{\"stream\":\"b\",\"ms\":0,\"unread\":9,\"file\":3}]}}}"},
     {"withdrawn", read_withdrawal, NULL},
     {PRESERVED ".json", read_preserved_note, NULL},
 };

@@ -118,7 +118,8 @@ static enum ovnha_result fake_quorum_dispatch(const struct ovnha_provider *p,
     if (read(quorum_pipe[0], &what, 1) != 1 || what == 'x') {
         return ovnha_fail(err, OVNHA_ERR_LOST, "Corosync died");
     }
-    quorum_callback(false, (const uint32_t[]){1, UINT32_MAX}, 2, callback_aux);
+    quorum_callback(false, 1ULL << 40U, (const uint32_t[]){1, UINT32_MAX}, 2,
+                    callback_aux);
     return OVNHA_OK;
 }
 
@@ -287,6 +288,7 @@ static void on_quorum(bool quorate, uint64_t ring, const uint32_t *members, size
                       void *aux)
 {
     (void)aux;
+    assert_int_equal(ring, 1ULL << 40U);
     NOTE("quorate %d with %zu, last %u", quorate, n, members[n - 1]);
 }
 

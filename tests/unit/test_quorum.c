@@ -105,6 +105,7 @@ cs_error_t quorum_dispatch(quorum_handle_t handle, cs_dispatch_flags_t types)
 static void changed(bool quorate, uint64_t ring, const uint32_t *members, size_t n,
                     void *aux)
 {
+    assert_int_equal(ring, 1);
     assert_int_equal(n, 2);
     *(struct report *)aux = (struct report){quorate, n, {members[0], members[1]}};
 }

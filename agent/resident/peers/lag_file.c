@@ -67,7 +67,7 @@ void ovnha_peers_load_lags(struct resident *r)
     r->peers->earlier_lags = ovnha_context_load(r->context, OVNHA_STATE_LAG);
 }
 
-static bool recall_database(const struct resident *r, json_t *json, ovnha_msec gap_ms,
+static bool recall_database(const struct resident *r, json_t *json, ovnha_msec at,
                             struct resident_lag *lag, size_t i)
 {
     const uint64_t stamp = ovnha_peers_stamp(r, i);
@@ -82,12 +82,13 @@ static bool recall_database(const struct resident *r, json_t *json, ovnha_msec g
     if (file && (uint64_t)file == ovnha_file_stamp(ovnha_storage_file(r, i))) {
         ovnha_lag_begin(&lag->db[i], stamp);
     } else {
-        ovnha_lag_continue(&lag->db[i], ms + gap_ms, (uint64_t)unread);
+        ovnha_lag_continue(&lag->db[i], ovnha_lag_add_gap(ms, at, ovnha_now()),
+                           (uint64_t)unread);
     }
     return true;
 }
 
-static bool recall_replica(const struct resident *r, json_t *json, ovnha_msec gap_ms,
+static bool recall_replica(const struct resident *r, json_t *json, ovnha_msec at,
                            struct resident_lag *lag)
 {
     const char *entry;
@@ -101,7 +102,7 @@ static bool recall_replica(const struct resident *r, json_t *json, ovnha_msec ga
     ovnha_text_copy(lag->entry, sizeof lag->entry, entry);
     lag->is_inherited = is_inherited;
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (!recall_database(r, json_array_get(databases, i), gap_ms, lag, i)) {
+        if (!recall_database(r, json_array_get(databases, i), at, lag, i)) {
             return false;
         }
     }
@@ -125,8 +126,7 @@ bool ovnha_peers_recall_lag(const struct resident *r, struct resident_peer *peer
         strcmp(generation, ovnha_sync_record(r)->generation.uuid) != 0) {
         return false;
     }
-    if (!recall_replica(r, json_object_get(replicas, peer->state.node),
-                        lag.stepped_at - at, &lag)) {
+    if (!recall_replica(r, json_object_get(replicas, peer->state.node), at, &lag)) {
         return false;
     }
     if (!ovnha_lag_same_id(lag.entry, entry)) {

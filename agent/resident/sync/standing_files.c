@@ -166,7 +166,8 @@ static void recall_listing(struct resident *r, const json_t *listing)
             json_array_get(json_object_get(listing, "servers"), i));
     }
     standing->may_lag = at > 0;
-    standing->lag_ms = number(listing, "lag") + (at > 0 ? ovnha_now() - at : 0);
+    standing->lag_ms =
+        ovnha_lag_add_gap(number(listing, "lag"), at > 0 ? at : ovnha_now(), ovnha_now());
     recall_attachment(r, listing);
 }
 

@@ -161,6 +161,7 @@ static void clients_do_not_wait_for_southbound(void **state)
         assert_in_range(measure_pause(), 0, 500);
         pass(4 * MAX_LAG_MS);
         assert_in_range(measure_pause(), 0, 200);
+        assert_string_equal(ovnha_synchronous_attribute(active->helper), "synchronous");
         assert_true(ovnha_repl_is_lagging(&active->helper->sync->record, replica->name));
         assert_survivor_serves(true);
     }
@@ -206,6 +207,7 @@ static void an_idle_gate_releases_without_its_replica(void **state)
     crash_northbound();
     pass(2000);
     assert_int_equal(active->gate.released, active->copy[NB].version);
+    assert_string_equal(ovnha_synchronous_attribute(active->helper), "synchronous");
     clients_rest = false;
     pass(2000);
     assert_true(active->gate.released < active->copy[NB].version);

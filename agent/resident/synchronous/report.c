@@ -10,10 +10,31 @@
 /* Longer than clients wait for a replica that can be excluded, by default. */
 #define BLOCKED_MS 6000
 
+/* Except in strict mode, the active node ends the wait for such a replica by itself. */
+static bool is_returning(const struct resident *r, size_t p)
+{
+    const struct ovnha_partner *peer = &ovnha_peers_at(r, p)->state;
+
+    return peer->present && ovnha_repl_is_lagging(ovnha_sync_record(r), peer->node);
+}
+
+static bool awaits_return(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (is_returning(r, p) && r->synchronous->replica[p].is_missing) {
+            return !r->context->params.synchronous_strict;
+        }
+    }
+    return false;
+}
+
 static bool holds_too_long(const struct resident_gate *gate)
 {
-    return ovnha_gate_status_flag(gate->connection.status, "hold") ||
-           ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS;
+    if (ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS) {
+        return true;
+    }
+    return ovnha_gate_status_flag(gate->connection.status, "hold") &&
+           !awaits_return(gate->r);
 }
 
 int64_t ovnha_synchronous_held_ms(const struct resident *r)
@@ -46,7 +67,8 @@ static const char *find_state(const struct resident *r)
             return "blocked";
         }
     }
-    return has_replica(r) ? "synchronous" : "degraded";
+    /* A lagging replica is awaited too. */
+    return ovnha_sync_record(r)->in_sync.n > 1 ? "synchronous" : "degraded";
 }
 
 /* Returns why clients wait for the peer with index `p`, or NULL. */
@@ -64,6 +86,9 @@ static const char *find_obstacle(const struct resident *r, size_t p)
         const struct gate_session session =
             ovnha_gate_status_session(gate->status, gate->bound.id[p]);
 
+        if (!session.id && is_returning(r, p)) {
+            return "replica";
+        }
         if (!session.id || !ovnha_members_find(&record->in_sync, node)) {
             return "removal";
         }

@@ -68,6 +68,11 @@ void gate_barrier_release(uint64_t epoch)
     exempt = epoch > exempt ? epoch : exempt;
 }
 
+uint64_t gate_barrier_exempt(void)
+{
+    return exempt;
+}
+
 const struct gate_ids *gate_barrier_awaited(void)
 {
     return &awaited;

@@ -18,6 +18,8 @@ void gate_barrier_await(const struct gate_ids *ids, bool hold);
 /* Releases the output of epochs up to `epoch`, whichever replicas have confirmed them. */
 void gate_barrier_release(uint64_t epoch);
 
+/* The highest such epoch, or 0. */
+uint64_t gate_barrier_exempt(void);
 const struct gate_ids *gate_barrier_awaited(void);
 bool gate_barrier_holds_all(void);
 

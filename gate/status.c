@@ -23,6 +23,8 @@ static json_t *ids_to_json(const struct gate_ids *set)
 char *gate_status_text(const char *database)
 {
     const struct gate_client_totals clients = gate_clients_totals();
+    const uint64_t exempt = gate_barrier_exempt();
+    const uint64_t released = exempt > clients.released ? exempt : clients.released;
     /* clang-format off */
     json_t *status = json_pack(
         "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:b, s:o, s:s, s:s,"
@@ -30,7 +32,7 @@ char *gate_status_text(const char *database)
         "pid", (int)getpid(),
         "database", database,
         "epoch", (json_int_t)gate_epoch(),
-        "released", (json_int_t)clients.released,
+        "released", (json_int_t)released,
         "hold", gate_barrier_holds_all(),
         "holding", clients.held_bytes > 0,
         "held_ms", (json_int_t)clients.held_ms,
@@ -44,7 +46,7 @@ char *gate_status_text(const char *database)
         "tls", gate_tls_source(),
         "last_error", gate_last_warning(),
         "unbound", gate_listeners_unbound(),
-        "replicas", gate_replicas_to_json(clients.released));
+        "replicas", gate_replicas_to_json(released));
     /* clang-format on */
     char *text = gate_check_memory(json_dumps(status, JSON_COMPACT));
 

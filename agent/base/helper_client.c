@@ -22,6 +22,7 @@
 #include "libovnha/base/proc.h"
 #include "log.h"
 #include "memory.h"
+#include "libovnha/protocol/standing.h"
 
 #define LOOK_AGAIN_MS 10
 
@@ -297,7 +298,7 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
     }
     const bool is_wrong = result == OVNHA_OK && !is_right(context, version);
     const bool votes = is_wrong && strcmp(version, OVNHA_DAEMON_VOTES) == 0;
-    const bool keeps_standing = is_wrong && strverscmp(version, "1.3.0") >= 0;
+    const bool keeps_standing = is_wrong && strverscmp(version, OVNHA_STANDING_VERSION) >= 0;
 
     free(version);
     if (votes) {

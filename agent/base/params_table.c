@@ -268,9 +268,9 @@ const struct ovnha_param ovnha_params_table[] = {
             "To keep a replica promotable after a restart in place or a switchover, set "
             "max_lag above the time that a resync takes. With 0, an asynchronous replica "
             "cannot be promoted once its connection ends; one with a stalled connection "
-            "still stays promotable for at least 3 s. In synchronous mode, it is also "
-            "the longest time for which a write waits for the last replica. A "
-            "switchover loses nothing with any value. Requires guard=yes.",
+            "still stays promotable for at least 3 s. In synchronous mode, the last "
+            "replica is excluded when a write has waited this long for it, but at "
+            "least 1 s. A switchover loses nothing with any value. Requires guard=yes.",
     },
     {
         .name = "undo_history",

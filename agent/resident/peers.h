@@ -138,6 +138,8 @@ int64_t ovnha_peers_waiting_gate(const struct resident *r);
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
 /* Whether its last heartbeat is recent. */
 bool ovnha_peer_was_heard_lately(const struct resident_peer *peer);
+/* Whether a switchover has given this replica every write of the generation. */
+bool ovnha_peers_has_completed(const struct resident *r);
 /* Whether this replica's Southbound lags beside a synchronous Northbound. */
 bool ovnha_peers_is_outdated(const struct resident *r);
 /* Whether the peer's version sets `beat.ineligible`. */

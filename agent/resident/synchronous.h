@@ -49,6 +49,8 @@ void ovnha_synchronous_yield(struct resident *r);
 
 /* Parts of a turn. */
 
+/* Call before a check of the servers. */
+void ovnha_synchronous_sample_stamps(struct resident *r);
 /* Restarts gates that have exited or hang.  Call after a check of the servers. */
 void ovnha_synchronous_supervise(struct resident *r);
 /* Looks for listeners that bypass the gates. */

@@ -228,7 +228,7 @@ static bool may_lag(const struct ovnha_duty_facts *facts,
     const bool is_awaited =
         facts->strict || standing(facts, partner) != OVNHA_GATE_STALLED;
 
-    return is_awaited && partner->unbroken && !is_current(facts, partner);
+    return is_awaited && partner->may_be_awaited && !is_current(facts, partner);
 }
 
 static bool is_provisional(const struct ovnha_duty_facts *facts,

@@ -24,7 +24,7 @@ struct ovnha_partner {
     bool late;                        /* it has not read the replication stream in time */
     bool slow;                        /* it is seconds behind, but may not be late yet */
     bool within_lag;                  /* its lag is known, and below max_lag */
-    bool unbroken;                    /* its host has kept its power */
+    bool may_be_awaited;              /* by a gate while it lags: it has kept its power */
     bool provisional; /* it is lagging only in case this node's promotion fails */
     struct ovnha_repl_state kept; /* its record, as last reported */
     struct {

@@ -194,6 +194,28 @@ void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
                                      : OVNHA_GATE_UNCOVERED;
 }
 
+bool ovnha_gate_standing_releases(const struct ovnha_gate_standing_facts *facts,
+                                  const struct ovnha_gate_facts *gate)
+{
+    size_t n_complete = 1; /* this node */
+    bool is_needed = false;
+
+    if (!facts->is_serving || facts->is_removing) {
+        return false;
+    }
+    for (size_t p = 0; p < facts->n_replicas; p++) {
+        const struct ovnha_session_facts *session = &gate->session[p];
+
+        if (facts->in_sync[p]) {
+            n_complete += session->lacks_nothing;
+            is_needed |= !session->has_epoch;
+        } else if (session->awaited && !session->has_epoch) {
+            return false; /* it may be about to join */
+        }
+    }
+    return is_needed && n_complete == facts->n_in_sync;
+}
+
 /* A replica has read back its token only when it has loaded every database.  One that
  * cannot write could not store its next removal, for which clients would wait. */
 bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,

@@ -14,9 +14,10 @@
 
 /* A replica's session at one gate. */
 struct ovnha_session_facts {
-    bool is_open; /* the gate reports it; otherwise the next four are zero */
+    bool is_open; /* the gate reports it; otherwise the next five are zero */
     bool awaited, caught_up, has_confirmed;
     int64_t late_ms;
+    bool has_epoch;     /* it has confirmed the gate's present epoch */
     bool is_ordered;    /* the last gate/await names it */
     bool lacks_nothing; /* the replica has every write of a client, even without a session
                          */
@@ -28,6 +29,7 @@ struct ovnha_gate_standing_facts {
     int max_lag_ms;
     bool strict;
     bool is_serving;  /* even if a server is busy */
+    bool is_removing; /* a replica, and clients must wait for that */
     size_t n_in_sync; /* including this node */
     size_t n_replicas;
     bool in_sync[OVNHA_NODES_MAX];      /* or lagging */
@@ -56,6 +58,11 @@ struct ovnha_replica_standing {
 /* Updates replicas[p].  The standings of the others are an input. */
 void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
                                 struct ovnha_replica_standing *replicas, size_t p);
+
+/* Whether to release the present epoch of `gate`, which a listed replica has not
+ * confirmed. That is safe if it has no write of a client that a promotable node lacks. */
+bool ovnha_gate_standing_releases(const struct ovnha_gate_standing_facts *facts,
+                                  const struct ovnha_gate_facts *gate);
 
 /* Whether a replica can be awaited without delaying clients. */
 bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,

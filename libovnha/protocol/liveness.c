@@ -86,6 +86,16 @@ static void spend_stop(struct ovnha_node_knowledge *node)
     }
 }
 
+/* Any stop before a start is outdated. */
+static void take_status(struct ovnha_node_knowledge *node,
+                        const struct ovnha_node_status *status)
+{
+    node->status = *status;
+    if (status->is_started) {
+        node->spent_time = status->result_time;
+    }
+}
+
 static void spend_fencing(struct ovnha_node_knowledge *node)
 {
     if (node->fencing) {
@@ -185,10 +195,10 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         if (status->entry != OVNHA_NODE_RESET) {
             spend_fencing(node);
         }
-        node->status = *status;
+        take_status(node, status);
         return;
     }
-    node->status = *status;
+    take_status(node, status);
     if (controller_records_success(node, before) || fencer_reports_success(node)) {
         node->evidence = OVNHA_EVIDENCE_FENCED;
         return;

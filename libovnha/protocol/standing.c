@@ -75,8 +75,9 @@ enum ovnha_standing ovnha_standing_recall(unsigned claims)
     return claims & OVNHA_CLAIM_LISTING ? UNWATCHED : INTACT;
 }
 
-/* The other nodes remove a voter without its vote only if it is off (liveness.h).  That
- * takes the end of all its servers, or its absence from their membership.
+/* A removal without this node's vote needs a majority, which it will hear of, or that
+ * it is off (liveness.h).  That takes the end of all its servers, or its absence from
+ * their membership.
  *
  * During a replacement, the membership may change as it would under a running daemon:
  * Pacemaker has run here throughout, so this node has not left the cluster. */

@@ -123,7 +123,7 @@ def a_release_covers_no_later_write(lab):
     lab.active.transact(insert("marker"))
     epoch = json.loads(gate.ctl("gate/status"))["epoch"]
     assert "invalid argument" in refusal(gate.ctl, "gate/release", epoch + 1)
-    gate.ctl("gate/release", epoch)
+    same(json.loads(gate.ctl("gate/release", epoch))["released"], epoch)
     same(lab.client().transact(SELECT), [{"rows": [{"name": "marker"}]}])
     client = lab.write("row")
     gate.ctl("gate/release", epoch)

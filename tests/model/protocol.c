@@ -461,7 +461,7 @@ static void expand_partner(const struct duty_query *query, unsigned h,
     partner->removed = has(query->removed, h);
     partner->has_failed_disk = has(query->failed_disk, h);
     partner->within_lag = has(query->within_lag, h);
-    partner->unbroken = has(query->unbroken, h);
+    partner->may_be_awaited = has(query->unbroken, h);
     name(partner->attachment, 't', query->attachment[h]);
     name(partner->token, 't', query->token[h]);
     name(partner->confirmed, 't', query->confirmed[h]);

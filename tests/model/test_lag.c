@@ -199,7 +199,7 @@ static bool is_attached(const struct world *w)
 static enum ovnha_duty_kind next_duty(const struct world *w)
 {
     static struct ovnha_partner partner = {
-        .node = "B", .present = true, .unbroken = true};
+        .node = "B", .present = true, .may_be_awaited = true};
     static struct ovnha_duty_facts facts = {.self = "A",
                                             .serving = true,
                                             .quorate = OVNHA_YES,
@@ -497,7 +497,7 @@ static struct state {
     struct world world;
     uint8_t event, db;
     uint32_t parent;
-} *states;
+} * states;
 static uint32_t *slots, n_states;
 
 static bool add_state(const struct state *state)

@@ -245,11 +245,29 @@ static void reload_keeps_the_last_replica_only_within_max_lag(void **state)
     assert_true(accepts_writes(active));
 }
 
+/* Its old token would show nothing about the time since its removal. */
+static void a_stalled_replica_that_was_removed_needs_a_new_token(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    others[0]->is_stuck = others[0]->managed.is_left_alone = true;
+    kill_helper(others[0]);
+    pass(10000);
+    begin_helper(others[0]);
+    for (int ms = 0; ms < MAX_LOSS_MS; ms += STEP_MS) {
+        pass(STEP_MS);
+        assert_false(is_in_sync(active, others[0]));
+    }
+    others[0]->is_stuck = others[0]->managed.is_left_alone = false;
+    assert_all_is_well();
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(reload_and_a_host_loss_without_daemons_fail_over),
     STORY(reload_and_a_host_loss_with_new_daemons_fail_over),
     STORY(reload_keeps_the_last_of_two_replicas),
     STORY(reload_makes_no_revision),
+    STORY(a_stalled_replica_that_was_removed_needs_a_new_token),
     STORY(reload_leaves_a_replica_its_whole_allowance),
     STORY(reload_notices_a_new_connection),
     STORY(reload_may_take_long_in_synchronous_mode),

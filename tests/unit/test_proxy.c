@@ -442,7 +442,7 @@ static void test_wire_format(void **state)
         &wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
         "{\"off\":false,\"result\":\"ok\",\"status\":{"
         "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
-        "\"offline\":false,\"started\":false,\"stop\":0},\"unfenced\":false,\"went\":false}");
+        "\"offline\":false,\"started\":false,\"stop\":0,\"time\":0},\"unfenced\":false,\"went\":false}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",

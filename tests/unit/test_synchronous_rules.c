@@ -131,6 +131,30 @@ static void a_replica_that_lacks_nothing_stays_even_if_it_does_not_return(void *
     assert_int_equal(after(10), OVNHA_GATE_STALLED);
 }
 
+static bool releases(void)
+{
+    return ovnha_gate_standing_releases(&facts, &facts.gate[0]);
+}
+
+static void a_release_needs_every_replica_that_may_be_promoted(void **state)
+{
+    (void)state;
+    first->lacks_nothing = true;
+    assert_false(releases());
+    second->lacks_nothing = true;
+    assert_true(releases());
+    facts.is_removing = true;
+    assert_false(releases());
+    facts.is_removing = facts.in_sync[1] = false;
+    assert_false(releases()); /* a listed node has no entry here */
+    facts.n_in_sync = 2;
+    assert_false(releases()); /* the second one is joining */
+    second->has_epoch = true;
+    assert_true(releases());
+    first->has_epoch = true;
+    assert_false(releases());
+}
+
 static void a_slow_replica_is_excluded_unless_none_would_remain(void **state)
 {
     (void)state;
@@ -223,6 +247,8 @@ int main(void)
         cmocka_unit_test_setup(clients_wait_max_lag_in_all_for_the_last_session, set_up),
         cmocka_unit_test_setup(
             a_replica_that_lacks_nothing_stays_even_if_it_does_not_return, set_up),
+        cmocka_unit_test_setup(a_release_needs_every_replica_that_may_be_promoted,
+                               set_up),
         cmocka_unit_test_setup(a_slow_replica_is_excluded_unless_none_would_remain,
                                set_up),
         cmocka_unit_test_setup(the_pause_doubles_until_it_is_forgiven, set_up),

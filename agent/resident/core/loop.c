@@ -85,6 +85,7 @@ static void look(struct resident *r)
     ovnha_view_keep(r);
     ovnha_peers_gather_evidence(r);
     ovnha_resident_sample_streams(r);
+    ovnha_synchronous_sample_stamps(r);
     if (ovnha_reporting_is_asked(r)) {
         ovnha_resident_look(r);
     } else {

@@ -129,8 +129,7 @@ static void gather_storage(struct resident *r, struct ovnha_role_facts *facts)
     facts->rewritten_file = rewritten ? r->context->paths.file[rewritten - 1] : NULL;
     facts->is_unbroken = ovnha_sync_is_unbroken(r);
     facts->has_kept_power = ovnha_sync_has_kept_power(r);
-    facts->has_completed =
-        strcmp(ovnha_roles_completed_in(r), facts->record->generation.uuid) == 0;
+    facts->has_completed = ovnha_peers_has_completed(r);
     facts->is_needed_as_voter = !ovnha_resident_can_vote(r) && voters->n > 0 &&
                                 !ovnha_peers_can_commit(r, voters);
     snprintf(

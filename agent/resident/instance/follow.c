@@ -186,6 +186,7 @@ static void return_to_gate(struct resident *r)
     const struct ovnha_facts *facts = &r->instance->facts;
 
     if (!gate || gate == r->instance->reconnected_to_gate) {
+        r->instance->reconnected_to_gate = gate;
         return;
     }
     if (ovnha_pacemaker_job(r) != RESIDENT_IDLE || !follows_recorded_active(r)) {
@@ -201,17 +202,6 @@ static void return_to_gate(struct resident *r)
             reconnect(r, i);
         }
     }
-}
-
-bool ovnha_instance_can_replicate(const struct resident *r)
-{
-    const enum ovnha_condition condition = ovnha_instance_condition(r);
-    const bool lacks_server =
-        condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL;
-    const bool restarts = r->instance->replica_restart.was_running ||
-                          ovnha_pacemaker_job(r) == RESIDENT_RESTART_REPLICA;
-
-    return !r->instance->hung_disk[0] && (!lacks_server || restarts);
 }
 
 void ovnha_resident_keep_load_order(struct resident *r)

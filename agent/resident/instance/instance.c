@@ -261,3 +261,14 @@ enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
                ? OVNHA_YES
                : OVNHA_NO;
 }
+
+bool ovnha_instance_can_replicate(const struct resident *r)
+{
+    const enum ovnha_condition condition = ovnha_instance_condition(r);
+    const bool lacks_server =
+        condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL;
+    const bool restarts = r->instance->replica_restart.was_running ||
+                          ovnha_pacemaker_job(r) == RESIDENT_RESTART_REPLICA;
+
+    return !r->instance->hung_disk[0] && (!lacks_server || restarts);
+}

@@ -121,14 +121,6 @@ static void end_attachment(struct resident *r, const char *why)
     }
 }
 
-/* One that was sampled before an attachment began may be of the session before: that it
- * is gone does not end this one. */
-void ovnha_resident_forget_streams(struct resident *r)
-{
-    memset(r->peers->beat.stream, 0, sizeof r->peers->beat.stream);
-    r->peers->beat.sampled = false;
-}
-
 /* A server that does not answer is where it was when it last did. */
 static bool replicates_nothing(const struct resident *r)
 {

@@ -50,7 +50,7 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->answers_feeders = FLAG("answers-feeders");
     peer->votes = !FLAG("unwritable") || FLAG("votes");
     peer->report.populated = FLAG("populated");
-    peer->report.unbroken = peer->state.unbroken = FLAG("unbroken");
+    peer->report.unbroken = FLAG("unbroken");
     peer->report.kept_power = FLAG("kept-power");
     peer->report.candidate = FLAG("candidate");
     peer->state.present = true;
@@ -129,6 +129,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     if (peer) {
         peer->nodeid = nodeid;
         take_in(peer, message, &record);
+        peer->state.may_be_awaited = ovnha_peers_may_await(r, peer);
         take_drained(r, &peer->drained, json_object_get(message, "drained"));
         forget_former_name(r, peer);
         ovnha_peers_note_heard(r, peer);

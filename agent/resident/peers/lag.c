@@ -39,14 +39,6 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
     return max_lag > STALL_MIN_MS ? max_lag : STALL_MIN_MS;
 }
 
-uint64_t ovnha_peers_stamp(const struct resident *r, size_t i)
-{
-    const struct ovnha_settings *settings = ovnha_instance_settings(r);
-
-    return ovnha_client_stamp(&r->peers->stamp[i], ovnha_storage_file(r, i),
-                              settings->db[i].database, settings->resource);
-}
-
 /* A server that was not restarted for synchronous mode still has its own port. */
 static bool is_gated(const struct resident *r, size_t i)
 {
@@ -157,7 +149,9 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
 
 void ovnha_peers_note_confirmed(struct resident *r, size_t p, size_t i, uint64_t stamp)
 {
-    r->peers->peer[p].lag.db[i].held = stamp;
+    struct ovnha_lag *lag = &r->peers->peer[p].lag.db[i];
+
+    lag->held = stamp > lag->held ? stamp : lag->held;
 }
 
 bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t stamp)
@@ -345,7 +339,7 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
         entry && is_running && ovnha_peer_supports_lag(peer) &&
         (continues ? survives_restart(r, peer, entry) : completed_switchover(r, peer));
     const bool stays = ovnha_synchronous_is_on(r)
-                           ? peer->ranks_lagging && is_running && peer->state.unbroken
+                           ? is_running && peer->state.may_be_awaited
                            : is_known && r->context->params.max_lag_ms > 0;
 
     peer->state.provisional = false;
@@ -410,6 +404,12 @@ bool ovnha_peers_has_acknowledged(const struct resident *r)
 /*
  * On a lagging replica.
  */
+
+bool ovnha_peers_has_completed(const struct resident *r)
+{
+    return strcmp(ovnha_roles_completed_in(r), ovnha_sync_record(r)->generation.uuid) ==
+           0;
+}
 
 /* The last heartbeat of the active node still counts when that node is lost. */
 bool ovnha_peers_is_outdated(const struct resident *r)

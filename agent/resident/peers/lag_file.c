@@ -126,10 +126,11 @@ bool ovnha_peers_recall_lag(const struct resident *r, struct resident_peer *peer
         strcmp(generation, ovnha_sync_record(r)->generation.uuid) != 0) {
         return false;
     }
-    if (!recall_replica(r, json_object_get(replicas, peer->state.node), at, &lag)) {
-        return false;
-    }
-    if (!ovnha_lag_same_id(lag.entry, entry)) {
+    const bool is_valid =
+        recall_replica(r, json_object_get(replicas, peer->state.node), at, &lag);
+
+    json_object_del(replicas, peer->state.node); /* it is outdated from now on */
+    if (!is_valid || !ovnha_lag_same_id(lag.entry, entry)) {
         return false;
     }
     peer->lag = lag;

@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "agent/resident/membership.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/view.h"
 #include "libovnha/protocol/majority.h"
 
@@ -78,6 +79,14 @@ bool ovnha_peers_told_serving(const struct resident *r)
 const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, size_t i)
 {
     return &r->peers->beat.stream[i];
+}
+
+uint64_t ovnha_peers_stamp(const struct resident *r, size_t i)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    return ovnha_client_stamp(&r->peers->stamp[i], ovnha_storage_file(r, i),
+                              settings->db[i].database, settings->resource);
 }
 
 bool ovnha_peers_lacks_stream(const struct resident *r)

@@ -14,8 +14,16 @@ void ovnha_peers_recall_stream(struct resident *r, size_t i, const char *name)
     struct resident_stream *stream = &r->peers->beat.stream[i];
 
     ovnha_text_copy(stream->name, sizeof stream->name, name);
-    stream->is_fed = true; /* so that it is searched for */
+    stream->is_fed = true;            /* so that it is searched for */
+    r->peers->beat.was_member = true; /* so that a removal ends the attachment */
     r->peers->beat.due = ovnha_deadline_after(ovnha_now(), FIRST_BEAT_MS);
+}
+
+/* A sample from before a new attachment may show the previous connection. */
+void ovnha_resident_forget_streams(struct resident *r)
+{
+    memset(r->peers->beat.stream, 0, sizeof r->peers->beat.stream);
+    r->peers->beat.sampled = false;
 }
 
 void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
@@ -31,6 +39,17 @@ void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
     }
     peer->beat.waiting_gate = gate;
     peer->beat.stays_away = stays_away;
+}
+
+/* A lagging replica of an earlier version would wait for this node after a power loss,
+ * while this node waits for it.  Strict mode has no alternative. */
+bool ovnha_peers_may_await(const struct resident *r, const struct resident_peer *peer)
+{
+    if (!peer->report.unbroken || !peer->ranks_lagging) {
+        return false;
+    }
+    return r->context->params.synchronous_strict ||
+           strverscmp(peer->version, OVNHA_STANDING_VERSION) >= 0;
 }
 
 int64_t ovnha_peers_waiting_gate(const struct resident *r)

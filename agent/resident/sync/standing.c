@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Passes this node's events to protocol/standing, and answers from its state. */
+/* Passes this node's events to protocol/standing. */
 #include "private.h"
 
 #include <string.h>
@@ -12,63 +12,8 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/roles.h"
 #include "agent/resident/view.h"
 #include "agent/state/writer.h"
-
-/*
- * Questions.
- */
-
-static bool claims(const struct resident *r, enum ovnha_standing_claim claim)
-{
-    return ovnha_standing_stored(r->sync->standing.state) & claim;
-}
-
-enum ovnha_standing ovnha_sync_standing(const struct resident *r)
-{
-    return r->sync->standing.state;
-}
-
-bool ovnha_sync_has_kept_power(const struct resident *r)
-{
-    return claims(r, OVNHA_CLAIM_POWER);
-}
-
-bool ovnha_sync_is_unbroken(const struct resident *r)
-{
-    return claims(r, OVNHA_CLAIM_FILES);
-}
-
-bool ovnha_sync_has_withdrawn(const struct resident *r)
-{
-    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
-
-    return entry && ovnha_lag_same_id(entry->attachment, r->sync->standing.withdrawn);
-}
-
-/* A node that is active or being promoted by its own file could go on all the same. */
-json_t *ovnha_sync_removal_to_json(const struct resident *r)
-{
-    const struct ovnha_repl_state *heard = &r->sync->store.received;
-    const char *self = ovnha_instance_node(r);
-
-    if (!ovnha_repl_exists(heard) || ovnha_members_find(&heard->in_sync, self)) {
-        return NULL;
-    }
-    if (r->sync->standing.stored & OVNHA_CLAIM_LISTING) {
-        return NULL;
-    }
-    if (ovnha_resident_is_recorded(r) ||
-        strcmp(r->sync->record.attempt_node, self) == 0) {
-        return NULL;
-    }
-    return json_pack("[s,I]", heard->generation.uuid, (json_int_t)heard->revision);
-}
-
-/*
- * Events.
- */
 
 void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event event)
 {
@@ -81,6 +26,11 @@ void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event eve
     qb_log(LOG_INFO, "standing changed to '%s' (was '%s')", ovnha_standing_name(after),
            ovnha_standing_name(before));
     r->sync->standing.state = after;
+    /* The active node may have removed it under the token of the previous daemon. */
+    if (before == OVNHA_STANDING_UNWATCHED && !ovnha_standing_knows_newest(after)) {
+        ovnha_instance_attachment_ended(r);
+        ovnha_resident_forget_streams(r);
+    }
     ovnha_sync_store_standing(r);
     if ((ovnha_standing_stored(before) ^ ovnha_standing_stored(after)) &
         ~(unsigned)OVNHA_CLAIM_LISTING) {
@@ -123,8 +73,6 @@ static bool has_same_server(const struct resident *r)
     return false;
 }
 
-/* The attachment ends with the standing, because the node would otherwise find itself
- * listed again by what it knew before. */
 static void judge_gap(struct resident *r)
 {
     const uint64_t ring = r->sync->standing.ring;
@@ -133,13 +81,8 @@ static void judge_gap(struct resident *r)
         .has_same_server = has_same_server(r),
         .has_same_ring = ring && ring == ovnha_membership_ring(r),
         .is_replacement = r->context->invocation->replaces_daemon};
-    const enum ovnha_standing_event event = ovnha_standing_judge_gap(&gap);
 
-    if (event == OVNHA_ON_GAP_DOUBTFUL) {
-        ovnha_instance_attachment_ended(r);
-        ovnha_resident_forget_streams(r);
-    }
-    ovnha_sync_standing_event(r, event);
+    ovnha_sync_standing_event(r, ovnha_standing_judge_gap(&gap));
 }
 
 /* The active node measures the lag.  A new daemon also counts the time without one. */
@@ -147,14 +90,12 @@ static void watch_lag(struct resident *r)
 {
     struct resident_standing *standing = &r->sync->standing;
     const struct resident_peer *active = ovnha_peers_active(r);
-    const char *generation = r->sync->record.generation.uuid;
-    const bool is_complete = strcmp(ovnha_roles_completed_in(r), generation) == 0;
 
     if (active && active->beat.at) {
         standing->may_lag =
             !active->beat.gated && (active->beat.serves || active->beat.measures);
     }
-    if (is_complete || ovnha_resident_is_recorded(r)) {
+    if (ovnha_peers_has_completed(r) || ovnha_resident_is_recorded(r)) {
         standing->may_lag = false;
         standing->lag_ms = 0;
     } else if (active && (active->beat.measures || active->beat.gated)) {

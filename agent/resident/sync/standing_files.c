@@ -39,16 +39,24 @@ static bool remove_file(const struct resident *r, enum ovnha_state_file file)
  * Storing.
  */
 
+static json_t *servers_to_json(const struct resident *r)
+{
+    json_t *pids = json_array();
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        json_array_append_new(pids, json_integer(ovnha_instance_facts(r)->server[i].pid));
+    }
+    return pids;
+}
+
 static json_t *listing_to_json(const struct resident *r)
 {
     const struct resident_standing *standing = &r->sync->standing;
     const struct ovnha_attachments *attachments = ovnha_instance_attachments(r);
     const ovnha_msec at = standing->may_lag ? ovnha_now() / TICK_MS * TICK_MS : 0;
-    json_t *servers = json_array(), *streams = json_array(), *recent = json_array();
+    json_t *streams = json_array(), *recent = json_array();
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        json_array_append_new(servers,
-                              json_integer(ovnha_instance_facts(r)->server[i].pid));
         json_array_append_new(streams, json_string(ovnha_peers_own_stream(r, i)->name));
     }
     for (size_t i = 0; i < attachments->n; i++) {
@@ -57,7 +65,7 @@ static json_t *listing_to_json(const struct resident *r)
     return ovnha_json_object((const struct ovnha_json_member[]){
         {"format", json_integer(FORMAT)},
         {"ring", json_integer((json_int_t)ovnha_membership_ring(r))},
-        {"servers", servers},
+        {"servers", servers_to_json(r)},
         {"id", json_string(ovnha_instance_attachment(r))},
         {"source", json_string(ovnha_instance_attached_to(r))},
         {"streams", streams},
@@ -171,22 +179,19 @@ static void recall_listing(struct resident *r, const json_t *listing)
     recall_attachment(r, listing);
 }
 
-/* Version 1.2.0 wrote the same members, except for the ring, the servers and the lag, and
- * only at an orderly exit.  Its file is valid for the daemon that replaces it. */
+/* Version 1.2.0 wrote the token and the connections, and only at an orderly exit. Without
+ * a ring, its file counts only for the daemon that replaces it, which has the same
+ * servers. */
 static json_t *load_earlier_listing(const struct resident *r)
 {
     json_t *listing = ovnha_context_load(r->context, OVNHA_STATE_ATTACHMENT);
-    json_t *servers = json_array();
 
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        json_array_append_new(servers,
-                              json_integer(ovnha_instance_facts(r)->server[i].pid));
+    if (!listing || !remove_file(r, OVNHA_STATE_ATTACHMENT)) {
+        json_decref(listing);
+        return NULL;
     }
-    json_object_set_new(listing, "servers", servers);
+    json_object_set_new(listing, "servers", servers_to_json(r));
     json_object_del(listing, "at");
-    if (!remove_file(r, OVNHA_STATE_ATTACHMENT)) {
-        json_object_clear(listing);
-    }
     return listing;
 }
 

@@ -2,6 +2,8 @@
 /* The state of the sync module, and access to it. */
 #include "private.h"
 
+#include <string.h>
+
 #include <qb/qblog.h>
 
 #include "agent/resident/storage.h"
@@ -31,6 +33,52 @@ const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *
 void ovnha_sync_destroy(struct resident_sync *sync)
 {
     json_decref(sync->standing.listing);
+}
+
+static bool claims(const struct resident *r, enum ovnha_standing_claim claim)
+{
+    return ovnha_standing_stored(r->sync->standing.state) & claim;
+}
+
+enum ovnha_standing ovnha_sync_standing(const struct resident *r)
+{
+    return r->sync->standing.state;
+}
+
+bool ovnha_sync_has_kept_power(const struct resident *r)
+{
+    return claims(r, OVNHA_CLAIM_POWER);
+}
+
+bool ovnha_sync_is_unbroken(const struct resident *r)
+{
+    return claims(r, OVNHA_CLAIM_FILES);
+}
+
+bool ovnha_sync_has_withdrawn(const struct resident *r)
+{
+    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
+
+    return entry && ovnha_lag_same_id(entry->attachment, r->sync->standing.withdrawn);
+}
+
+/* A node that is active or being promoted by its own file could go on all the same. */
+json_t *ovnha_sync_removal_to_json(const struct resident *r)
+{
+    const struct ovnha_repl_state *heard = &r->sync->store.received;
+    const char *self = ovnha_instance_node(r);
+
+    if (!ovnha_repl_exists(heard) || ovnha_members_find(&heard->in_sync, self)) {
+        return NULL;
+    }
+    if (r->sync->standing.stored & OVNHA_CLAIM_LISTING) {
+        return NULL;
+    }
+    if (ovnha_resident_is_recorded(r) ||
+        strcmp(r->sync->record.attempt_node, self) == 0) {
+        return NULL;
+    }
+    return json_pack("[s,I]", heard->generation.uuid, (json_int_t)heard->revision);
 }
 
 void ovnha_sync_set_flag(const struct resident *r, enum ovnha_state_file file,

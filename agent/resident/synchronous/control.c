@@ -10,7 +10,6 @@
 
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/resident/peers.h"
 #include "agent/state/record_file.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
@@ -44,7 +43,7 @@ static void send_command(struct resident_gate *gate,
         return;
     }
     gate->connection.pending = command->method;
-    gate->connection.asked_at_stamp = ovnha_peers_stamp(gate->r, gate->i);
+    gate->connection.asked_at_stamp = gate->settled_stamp;
     if (!ovnha_gate_link_send(gate->connection.link, command)) {
         lose_link(gate);
     }

@@ -34,8 +34,8 @@ struct gate_connection {
     struct gate_orders sent;
     bool has_awaited;           /* gate/await was sent */
     struct gate_sessions bound; /* the open session of each peer */
-    uint64_t asked_at_stamp;    /* ovnha_peers_stamp() before the last command */
-    uint64_t stamp;             /* the same after the last status */
+    uint64_t asked_at_stamp;    /* `settled_stamp` at the last command */
+    uint64_t stamp;             /* ovnha_peers_stamp() after the last status */
     json_int_t released;        /* the epoch of the last gate/release */
     uint64_t tls_stamp;         /* of the TLS files that were sent, or 0 */
     bool tls_rejected;
@@ -48,6 +48,8 @@ struct resident_gate {
 
     /* replicas.c */
     struct ovnha_slow_replicas slow;
+    uint64_t sampled_stamp; /* before the last check of the server */
+    uint64_t settled_stamp; /* before the last one that it answered */
 
     /* supervise.c */
     struct gate_task *task; /* a restart or a stop */
@@ -107,6 +109,8 @@ bool ovnha_gate_hangs(const struct resident_gate *gate);
 void ovnha_gate_disconnect(struct resident_gate *gate);
 
 /* replicas.c */
+/* Call after each check of the servers. */
+void ovnha_gate_settle_stamp(struct resident_gate *gate);
 /* Call when a status has arrived. */
 void ovnha_gate_take_confirmations(struct resident_gate *gate);
 /* The epoch that may be released although a replica has not confirmed it, because every

@@ -41,8 +41,25 @@ static bool lacks_nothing(const struct resident_gate *gate, size_t p)
                                 gate->connection.stamp);
 }
 
-/* The epoch in a status covers every write up to the stamp from before the command, and
- * no write beyond the stamp from after the reply. */
+void ovnha_synchronous_sample_stamps(struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        struct resident_gate *gate = &r->synchronous->gate[g];
+
+        gate->sampled_stamp = ovnha_peers_stamp(r, gate->i);
+    }
+}
+
+/* A file grows before the gate is notified, but a server answers only after both. */
+void ovnha_gate_settle_stamp(struct resident_gate *gate)
+{
+    if (ovnha_instance_facts(gate->r)->server[gate->i].answered) {
+        gate->settled_stamp = gate->sampled_stamp;
+    }
+}
+
+/* The epoch in a status covers every write up to the stamp that had settled before the
+ * command, and no write beyond the stamp from after the reply. */
 void ovnha_gate_take_confirmations(struct resident_gate *gate)
 {
     struct gate_connection *connection = &gate->connection;
@@ -76,6 +93,8 @@ static struct ovnha_session_facts gather_session(const struct resident_gate *gat
         .caught_up = session.caught_up,
         .has_confirmed = session.confirmed > 0,
         .late_ms = session.late_ms,
+        .has_epoch = session.confirmed >=
+                     ovnha_gate_status_number(gate->connection.status, "epoch"),
         .is_ordered = gate->connection.sent.awaited.id[p] == session.id,
         .lacks_nothing = lacks_nothing(gate, p)};
 }
@@ -92,6 +111,9 @@ static void gather(const struct resident *r, struct ovnha_gate_standing_facts *f
         .max_lag_ms = r->context->params.max_lag_ms,
         .strict = r->context->params.synchronous_strict,
         .is_serving = ovnha_resident_may_acknowledge(r),
+        .is_removing =
+            r->synchronous->flush.since ||
+            ovnha_sync_record(r)->leaving.n > r->synchronous->awaited.released.n,
         .n_in_sync = ovnha_sync_record(r)->in_sync.n,
         .n_replicas = ovnha_peers_count(r),
         .n_gates = r->synchronous->n_gates};
@@ -203,25 +225,15 @@ json_t *ovnha_synchronous_missing_to_json(const struct resident *r)
 
 json_int_t ovnha_gate_find_release(const struct resident_gate *gate)
 {
-    const struct resident *r = gate->r;
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct resident_synchronous *synchronous = gate->r->synchronous;
     const json_int_t epoch = ovnha_gate_status_number(gate->connection.status, "epoch");
-    size_t n_complete = 0;
-    bool is_needed = false;
+    struct ovnha_gate_standing_facts facts;
 
-    if (!ovnha_resident_may_acknowledge(r) || epoch <= gate->connection.released) {
+    if (epoch <= gate->connection.released) {
         return 0;
     }
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (is_in_sync(r, p) && lacks_nothing(gate, p)) {
-            n_complete++;
-            is_needed |= session_of(gate, p).confirmed < epoch;
-        }
-    }
-    const bool has_pending_removal =
-        record->leaving.n > r->synchronous->awaited.released.n;
-
-    return is_needed && n_complete + 1 == record->in_sync.n && !has_pending_removal
+    gather(gate->r, &facts);
+    return ovnha_gate_standing_releases(&facts, &facts.gate[gate - synchronous->gate])
                ? epoch
                : 0;
 }

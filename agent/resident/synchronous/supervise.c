@@ -145,6 +145,9 @@ void ovnha_synchronous_supervise(struct resident *r)
     if (!ovnha_synchronous_is_on(r)) {
         return;
     }
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        ovnha_gate_settle_stamp(&r->synchronous->gate[g]);
+    }
     ovnha_synchronous_poll(r);
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         supervise(&r->synchronous->gate[g]);

@@ -254,9 +254,10 @@ void ovnha_peers_note_confirmed(struct resident *r, size_t p, size_t i, uint64_t
 bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t stamp);
 
 /* Adds the in-sync nodes of the previous generation to `opened` as lagging.  `continues`:
- * this node was active in that generation, and has measured their lag. */
+ * this node was active in that generation, and has measured their lag.  `barrier` is that
+ * of the handover that ended it, if this node has every write of it, and otherwise "". */
 void ovnha_resident_carry_replicas(struct resident *r, bool continues,
-                                   struct ovnha_repl_state *opened);
+                                   const char *barrier, struct ovnha_repl_state *opened);
 
 /* A node serves, so earlier failed promotions no longer matter. */
 void ovnha_peers_forget_failures(struct resident *r);

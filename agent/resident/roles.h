@@ -26,6 +26,9 @@ bool ovnha_roles_is_catching_up(const struct resident *r);
 const char *ovnha_roles_completed(const struct resident *r);
 /* The last generation of which this node has all writes, by a switchover. */
 const char *ovnha_roles_completed_in(const struct resident *r);
+/* The barrier of the handover that this daemon has made or completed in the present
+ * generation, or "". */
+const char *ovnha_roles_last_barrier(const struct resident *r);
 bool ovnha_roles_recovery_postponed(const struct resident *r);
 /* Whether the active node is read-only because it lost quorum. */
 bool ovnha_roles_awaits_quorum(const struct resident *r);

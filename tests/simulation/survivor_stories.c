@@ -69,6 +69,18 @@ static void switch_over(void)
     replica = former;
 }
 
+/* As after a parameter change, when Pacemaker has forgotten the promotion. */
+static void promote_again(void)
+{
+    active->managed.is_banned = replica->managed.is_banned = true;
+    pass(2000);
+    active->managed.is_banned = false;
+    for (int ms = 0; !accepts_writes(active); ms++) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(1);
+    }
+}
+
 static void crash_northbound(void)
 {
     kill_server(active, NB);
@@ -111,10 +123,10 @@ static void crash_server_and_daemons(void)
     crash_replica_daemon();
 }
 
-static void (*const events[])(void) = {switch_over,          crash_northbound,
-                                       crash_southbound,     crash_gate,
-                                       crash_replica_server, crash_replica_daemon,
-                                       crash_active_daemon,  crash_server_and_daemons};
+static void (*const events[])(void) = {
+    switch_over,          promote_again,       crash_northbound,
+    crash_southbound,     crash_gate,          crash_replica_server,
+    crash_replica_daemon, crash_active_daemon, crash_server_and_daemons};
 
 #define N_EVENTS (sizeof events / sizeof events[0])
 

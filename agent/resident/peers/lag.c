@@ -298,17 +298,16 @@ static bool survives_restart(const struct resident *r, struct resident_peer *pee
 }
 
 /* The former active, and the replicas that completed the same handover as this node, have
- * every write of the generation before. */
+ * every write of the generation before.  A new daemon knows the barrier from its file. */
 static bool completed_switchover(const struct resident *r,
-                                 const struct resident_peer *peer)
+                                 const struct resident_peer *peer, const char *barrier)
 {
-    const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
-
-    return strcmp(parent->active, ovnha_instance_node(r)) != 0 &&
-           ovnha_roles_completed(r)[0] &&
-           strcmp(ovnha_roles_completed_in(r), parent->generation.uuid) == 0 &&
-           (strcmp(parent->active, peer->state.node) == 0 ||
-            strcmp(peer->completed, ovnha_roles_completed(r)) == 0);
+    if (!barrier[0] || !peer->report.unbroken) {
+        return false;
+    }
+    return strcmp(ovnha_roles_promotion(r)->active, peer->state.node) == 0 ||
+           strcmp(peer->completed, barrier) == 0 ||
+           strcmp(peer->report.final_barrier, barrier) == 0;
 }
 
 /* As during a restart in place of another database. */
@@ -329,15 +328,15 @@ static bool acknowledges_without_gate(const struct resident *r)
  * Earlier versions would let a lagging node that lost power win over one that did not, so
  * they stay only under the rules that they know. */
 static void carry(struct resident *r, struct resident_peer *peer, bool continues,
-                  struct ovnha_repl_state *opened)
+                  const char *barrier, struct ovnha_repl_state *opened)
 {
     const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
     const struct ovnha_member *entry =
         ovnha_members_find(&parent->in_sync, peer->state.node);
     const bool is_running = peer->state.present && !peer->state.leaves;
-    const bool is_known =
-        entry && is_running && ovnha_peer_supports_lag(peer) &&
-        (continues ? survives_restart(r, peer, entry) : completed_switchover(r, peer));
+    const bool is_known = entry && is_running && ovnha_peer_supports_lag(peer) &&
+                          (continues ? survives_restart(r, peer, entry)
+                                     : completed_switchover(r, peer, barrier));
     const bool stays = ovnha_synchronous_is_on(r)
                            ? is_running && peer->state.may_be_awaited
                            : is_known && r->context->params.max_lag_ms > 0;
@@ -364,13 +363,13 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
 }
 
 void ovnha_resident_carry_replicas(struct resident *r, bool continues,
-                                   struct ovnha_repl_state *opened)
+                                   const char *barrier, struct ovnha_repl_state *opened)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         r->peers->opened_stamp[i] = ovnha_peers_stamp(r, i);
     }
     for (size_t i = 0; i < r->peers->n_peers; i++) {
-        carry(r, &r->peers->peer[i], continues, opened);
+        carry(r, &r->peers->peer[i], continues, barrier, opened);
     }
 }
 

@@ -123,13 +123,16 @@ static bool something_else_is_shared(const struct resident *r)
 }
 
 /* After a restore, a replica is promotable only when it has all of the restored data. */
-static void carry_replicas(struct resident *r, struct ovnha_repl_state *opened)
+static void carry_replicas(struct resident *r, bool was_handed_over,
+                           struct ovnha_repl_state *opened)
 {
+    const char *barrier = was_handed_over ? ovnha_final_state_barrier(r)
+                                          : ovnha_roles_last_barrier(r);
     const bool continues = ovnha_resident_is_restarting(r) ||
                            strcmp(r->roles->outbidding, opened->generation.uuid) == 0;
 
     if (continues || ovnha_resident_is_promoting(r)) {
-        ovnha_resident_carry_replicas(r, continues, opened);
+        ovnha_resident_carry_replicas(r, continues, barrier, opened);
     }
 }
 
@@ -175,7 +178,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     /* A new generation starts with only its active node in sync. */
     assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));
     ovnha_sync_note_opening(r);
-    carry_replicas(r, &fresh);
+    carry_replicas(r, was_handed_over, &fresh);
     if (fresh.in_sync.n > 1) {
         /* They must be able to withdraw if this daemon stops right after the record. */
         ovnha_resident_tell_beat(r);

@@ -2,6 +2,10 @@
 /* The state of the roles module, and access to it. */
 #include "private.h"
 
+#include <string.h>
+
+#include "libovnha/base/json_member.h"
+
 void ovnha_roles_destroy(struct resident_roles *roles)
 {
     ovnha_task_kill(&roles->handover.reader.task);
@@ -27,6 +31,18 @@ json_t *ovnha_roles_drained(const struct resident *r)
 const char *ovnha_roles_completed(const struct resident *r)
 {
     return r->roles->handover.completed;
+}
+
+const char *ovnha_roles_last_barrier(const struct resident *r)
+{
+    const struct resident_handover *handover = &r->roles->handover;
+
+    if (strcmp(handover->completed_in, ovnha_sync_record(r)->generation.uuid) != 0) {
+        return "";
+    }
+    return ovnha_resident_is_recorded(r)
+               ? ovnha_json_string_or_empty(handover->drained, "barrier")
+               : handover->completed;
 }
 
 const char *ovnha_roles_completed_in(const struct resident *r)

@@ -121,6 +121,8 @@ run_advised() { # COMMAND
 		;;
 	*accept-loss*) return 1 ;;
 	*cleanup*) has_killed_process && admin sh -c "$1" ;;
+	# It ends the standby, and then fails if a constraint is in the way, which is the next step.
+	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending clear ;;
 	'pcs stonith confirm'*) ! is_on "${1##* }" && admin sh -c "$1 --force" ;;
 	*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" ;;
 	esac

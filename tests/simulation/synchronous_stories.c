@@ -305,15 +305,10 @@ static bool stall_an_unwritable_replica(size_t n)
     return was_stopped;
 }
 
-static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
+static void a_replica_that_cannot_store_its_removal_keeps_running(void **state)
 {
     (void)state;
-    assert_true(stall_an_unwritable_replica(2));
-}
-
-static void an_unwritable_replica_keeps_running_if_the_others_can_remove_it(void **state)
-{
-    (void)state;
+    assert_false(stall_an_unwritable_replica(2));
     assert_false(stall_an_unwritable_replica(3));
 }
 
@@ -576,8 +571,7 @@ static const struct CMUnitTest stories[] = {
     STORY(an_adopted_gate_holds_clients_during_the_flush),
     STORY(a_slow_replica_returns_when_it_is_the_last_one),
     STORY(a_replica_that_is_always_slow_is_excluded),
-    STORY(a_replica_that_cannot_store_its_removal_is_stopped),
-    STORY(an_unwritable_replica_keeps_running_if_the_others_can_remove_it),
+    STORY(a_replica_that_cannot_store_its_removal_keeps_running),
     STORY(an_isolated_active_acknowledges_nothing),
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),

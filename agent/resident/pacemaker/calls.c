@@ -175,29 +175,6 @@ static bool answer_with_relocation(const struct resident *r,
     return target != NULL;
 }
 
-/* In synchronous mode, clients wait until the removal of this replica is committed.  If
- * it cannot store that revision, a stop has the same effect. */
-static bool answer_with_unsaved_removal(const struct resident *r,
-                                        struct ovnha_request *request)
-{
-    const struct resident_peer *active = ovnha_resident_serving_peer(r);
-    const bool blocks =
-        ovnha_synchronous_is_on(r) && ovnha_sync_is_unsaved(r) && active &&
-        ovnha_members_find(&active->state.kept.leaving, ovnha_instance_node(r)) &&
-        !ovnha_peers_can_commit_record(r, &active->state.kept);
-    char reason[OVNHA_ERR_SIZE];
-
-    if (blocks) {
-        snprintf(reason, sizeof reason,
-                 "cannot write %.200s, which blocks the clients of %.64s: repair the "
-                 "file system",
-                 r->context->paths.record, active->state.node);
-        qb_log(LOG_ERR, "%s", reason);
-        reply(request, OVNHA_OCF_ERR_GENERIC, reason);
-    }
-    return blocks;
-}
-
 /* A node that has stopped counts as off, so the other of two voters then needs no vote
  * from it.  The active node stays until it has a successor.  A demote fails after it has
  * been done, or the next promotion would wait for this node's vote. */
@@ -294,7 +271,7 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
     }
     r->pacemaker->calls.is_stopping = false;
     if (is_monitor && !invocation->is_probe &&
-        (answer_with_relocation(r, request) || answer_with_unsaved_removal(r, request) ||
+        (answer_with_relocation(r, request) ||
          answer_with_failed_state(r, false, request))) {
         return;
     }

@@ -123,6 +123,8 @@ run_advised() { # COMMAND
 	*cleanup*) has_killed_process && admin sh -c "$1" ;;
 	# It ends the standby, and then fails if a constraint is in the way, which is the next step.
 	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending clear ;;
+	# Up to Pacemaker 3.0.0, pcs cannot find a clone that is active on an offline node in maintenance.
+	"pcs resource enable $CLONE") admin sh -c "$1" || { is_pending end_node_maintenance && step_enable; } ;;
 	'pcs stonith confirm'*) ! is_on "${1##* }" && admin sh -c "$1 --force" ;;
 	*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" ;;
 	esac
@@ -154,6 +156,7 @@ follow_status() {
 
 # Corosync needs up to 4 s to notice a lost host.
 step_recover() {
+	fault_done=$(uptime_ms)
 	[[ $fault != @(power_off|cut) ]] || sleep 4
 	eventually has_calmed_down || { stop_watchers; return 1; }
 	stop_watchers
@@ -221,13 +224,14 @@ end_fault() {
 	is_served outside && eventually is_healthy_after_review
 }
 
-# A cut lasts until the cluster has dealt with it.
+# A cut lasts until the cluster has dealt with it.  On a busy machine, a host can take over a second to lose power.
 only_allowed_rows_are_lost() {
 	local from=0 to=0 second_from=0 second_to=0
 	active_has_all_rows && return
 	[[ -s $round/lost ]] || return
 	if [[ $fault != reboot && ${#parameters[@]} == 0 ]]; then
 		from=$((fault_began - LOSS_MS)) to=$((fault_began + 1000))
+		[[ $fault != power_off ]] || to=$fault_done
 		[[ $fault != cut ]] || to=$fault_ended
 	fi
 	if [[ $second_crash && ${#parameters[@]} == 0 ]]; then

@@ -246,9 +246,7 @@ static bool advise_on_awaited(const struct ovnha_overview *o,
 
     if (node->banned[0]) {
         ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, node->banned);
-        ovnha_advise(f,
-                     "either run 'ovnha accept-loss' to continue without the writes of "
-                     "%s, or remove its ban",
+        ovnha_advise(f, "remove the ban of %s, which may have the latest writes",
                      node->name);
     } else if (node->seen->standby) {
         ovnha_advise(f, "end the standby: ovnha unstandby %s; %s", node->name, otherwise);

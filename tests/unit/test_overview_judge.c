@@ -351,9 +351,8 @@ static void test_an_awaited_node_that_is_online_needs_no_boot(void **state)
                 "end the standby: ovnha unstandby node3; to continue without its writes: "
                 "ovnha accept-loss");
     found_first("node1 unpromoted; node3 banned; awaits node3", waits,
-                "either run 'ovnha accept-loss' to continue without the writes of node3, "
-                "or remove its ban: pcs constraint delete ban-1, or: crm configure "
-                "delete ban-1");
+                "remove the ban of node3, which may have the latest writes: pcs "
+                "constraint delete ban-1, or: crm configure delete ban-1");
 }
 
 /* As one that keeps the role from a host far away. */

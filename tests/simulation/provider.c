@@ -47,7 +47,8 @@ struct simulated_group {
     struct ovnha_group base;
     const struct ovnha_group_callbacks *callbacks;
     void *aux;
-    bool member[HOSTS_MAX];
+    unsigned serial;            /* distinguishes a daemon from its predecessor */
+    unsigned member[HOSTS_MAX]; /* the serial of each member, or 0 */
 };
 
 struct message {
@@ -74,11 +75,15 @@ static void tell_group(void *aux)
     (void)aux;
     for (size_t i = 0; i < n_hosts && group; i++) {
         const bool is_member = hosts[i].group && is_reached(here, &hosts[i]);
-        const bool was_member = group->member[i];
+        const unsigned serial = is_member ? hosts[i].group->serial : 0;
+        const unsigned previous = group->member[i];
 
-        group->member[i] = is_member;
-        has_joined = has_joined || (is_member && !was_member);
-        if (was_member && !is_member) {
+        if (serial == previous) {
+            continue;
+        }
+        group->member[i] = serial;
+        has_joined |= is_member;
+        if (previous) {
             group->callbacks->left(hosts[i].id, has_exited(&hosts[i]), group->aux);
         }
     }
@@ -101,12 +106,15 @@ static enum ovnha_result group_join(const struct ovnha_provider *p, const char *
                                     void *aux, struct ovnha_group **group,
                                     struct ovnha_err *err)
 {
+    static unsigned n_joins;
+
     (void)p;
     (void)err;
     (void)name;
     here->group = malloc(sizeof *here->group);
     *here->group = (struct simulated_group){
         .base = {.self = here->id, .fd = GROUP_FD}, .callbacks = callbacks, .aux = aux};
+    here->group->serial = ++n_joins;
     *group = &here->group->base;
     regroup_helpers();
     return OVNHA_OK;

@@ -32,7 +32,7 @@ static void check_required_state(const struct resident_peer *peer, const json_t 
 {
     assert_text(peer->state.node, state, "node");
     assert_flag(peer->stopped, state, "stopped");
-    assert_flag(peer->state.unbroken, state, "unbroken");
+    assert_flag(peer->report.unbroken, state, "unbroken");
     assert_flag(peer->looked, state, "looked");
     assert_flag(peer->report.populated, state, "populated");
     assert_text(peer->report.content, state, "content");

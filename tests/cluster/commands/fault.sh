@@ -121,8 +121,8 @@ run_advised() { # COMMAND
 		;;
 	*accept-loss*) return 1 ;;
 	*cleanup*) has_killed_process && admin sh -c "$1" ;;
-	# It ends the standby, and then fails if a constraint is in the way, which is the next step.
-	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending clear ;;
+	# It ends the standby, and then fails if the node is banned or awaits a host that is off.  That is the next step.
+	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending 'clear|boot' ;;
 	# Up to Pacemaker 3.0.0, pcs cannot find a clone that is active on an offline node in maintenance.
 	"pcs resource enable $CLONE") admin sh -c "$1" || { is_pending end_node_maintenance && step_enable; } ;;
 	'pcs stonith confirm'*) ! is_on "${1##* }" && admin sh -c "$1 --force" ;;
@@ -147,6 +147,7 @@ follow_status() {
 				return 1
 			fi
 			sleep 1
+			deadline=$((SECONDS + 2 * LIMIT))
 		elif ! wait_for $((LIMIT / 3)) is_served_or_has_new_step "$next" && ! is_served_within "$GRACE"; then
 			echo "clients are not served, and the first next step is: ${next:-missing}"
 			return 1

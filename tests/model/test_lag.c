@@ -497,7 +497,7 @@ static struct state {
     struct world world;
     uint8_t event, db;
     uint32_t parent;
-} * states;
+} *states;
 static uint32_t *slots, n_states;
 
 static bool add_state(const struct state *state)

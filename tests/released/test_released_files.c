@@ -717,9 +717,7 @@ static void test_attachment(void **state)
 }
 
 #define TEST(version, path, name)                                                        \
-    {                                                                                    \
-        version ": " #name, name, set_up, tear_down, (void *)(path)                      \
-    }
+    {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
 int main(void)
 {

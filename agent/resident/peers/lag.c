@@ -30,7 +30,7 @@
 
 /* For Pacemaker to stop and start an instance, plus several times its load time. */
 #define RECOVERY_MS        30000
-#define RECOVERY_MS_PER_MB (5 * OVNHA_LOAD_MS_PER_MB)
+#define RECOVERY_MS_PER_MB (UINT64_C(5) * OVNHA_LOAD_MS_PER_MB)
 
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
 {

@@ -299,7 +299,7 @@ struct duty next_duty(const struct config *config, const struct world *world,
     }
     if (config->options & SYNCHRONOUS) {
         query.synchronous = 1;
-        query.strict = config->options & STRICT;
+        query.strict = (config->options & STRICT) != 0;
         query.unbroken = config->mutation == STRICT_REMOVES ? 0 : query.unbroken;
         query.covered = find_covered(config, world, step.a);
         query.stalled = host->gate.stalled;

@@ -265,7 +265,7 @@ bool ovnha_gate_link_send(struct gate_link *link,
         parse_ids(command->args[hold], gate->awaited);
     } else if (strcmp(command->method, "gate/track") == 0) {
         parse_ids(command->args[0], gate->tracked);
-    } else if (strcmp(command->method, "gate/release") == 0) {
+    } else if (strcmp(command->method, "gate/release") == 0 && command->args[0]) {
         gate->exempt = (unsigned)strtoul(command->args[0], NULL, 10);
     }
     link->reply = format_status(link->host);

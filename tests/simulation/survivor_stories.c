@@ -6,7 +6,7 @@
 #define SB 1
 
 #define STEP_MS    50
-#define MAX_LAG_MS 5000
+#define MAX_LAG_MS INT64_C(5000)
 
 static struct host *active, *replica;
 

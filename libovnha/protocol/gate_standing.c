@@ -139,7 +139,7 @@ static bool is_overdue(const struct ovnha_gate_standing_facts *facts,
 }
 
 /* A replica without a session keeps its place until a client waits for a write that it
- * lacks.  The time continues if that client gives up, or the next one would wait anew. */
+ * lacks.  The time continues if that client gives up, or the next would wait again. */
 static void update_absence(const struct ovnha_gate_standing_facts *facts,
                            struct ovnha_replica_standing *replicas, size_t p)
 {

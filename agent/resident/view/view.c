@@ -64,12 +64,24 @@ static void abandon(struct resident *r, const char *why)
     back_off(r, why);
 }
 
+static bool statuses_differ(const struct ovnha_node_status *a,
+                            const struct ovnha_node_status *b)
+{
+    const bool result_differs = a->stop != b->stop || a->is_started != b->is_started ||
+                                a->result_time != b->result_time;
+    const bool presence_differs = a->entry != b->entry || a->is_offline != b->is_offline;
+    const bool fencing_differs = a->lacks_fencing != b->lacks_fencing ||
+                                 a->lacks_boot_fencing != b->lacks_boot_fencing;
+
+    return result_differs || presence_differs || fencing_differs;
+}
+
 static bool nodes_differ(const struct resident_view *a, const struct resident_view *b)
 {
     for (size_t i = 0; i < OVNHA_NODES_MAX; i++) {
         const struct resident_view_node *old = &a->node[i], *fresh = &b->node[i];
 
-        if (memcmp(&old->status, &fresh->status, sizeof old->status) != 0) {
+        if (statuses_differ(&old->status, &fresh->status)) {
             return true;
         }
         if (old->is_unmanaged != fresh->is_unmanaged) {

@@ -57,7 +57,11 @@ static bool by_absent_node(const struct ovnha_overview *o, struct ovnha_findings
                              (o->holder_untracked &&
                               strcmp(o->node[i].name, o->cluster.record.active) == 0);
 
-        if (seen->unclean) {
+        /* The databases of a node can outlive its Pacemaker, which alone recovers them.
+         */
+        const bool lacks_pacemaker = seen->pending && (may_run || o->node[i].in_sync);
+
+        if (seen->unclean || lacks_pacemaker) {
             return ovnha_find_absence(f, OVNHA_CRITICAL, &o->cluster, seen);
         }
         if (o->node[i].in_cluster && !seen->online && may_run &&

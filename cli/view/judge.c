@@ -204,9 +204,14 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
     if (node->unclean) {
         find_unclean(f, severity, cluster, node);
     } else if (node->pending) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_JOINING, name,
-                           "%s is joining the cluster", name);
-        ovnha_advise(f, "wait; if the node does not join, check: crm_mon -1");
+        ovnha_findings_add(
+            f, severity, OVNHA_FINDING_JOINING, name,
+            "%s is a Corosync member, but its Pacemaker is stopped or has not joined yet",
+            name);
+        ovnha_advise(
+            f, "start Pacemaker there, which is harmless if it is starting already");
+        ovnha_by_pcs(f, "pcs cluster start %s", name);
+        ovnha_by_crm(f, "crm cluster start %s", name);
     } else if (!node->online) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
                            name);

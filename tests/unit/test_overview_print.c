@@ -291,8 +291,8 @@ static void test_one_that_is_joining(void **state)
     const char *text = print(false);
 
     assert_has(text, "\nnode3  joining     out of sync  -       -       -\n");
-    assert_has(text, "WARNING      node3 is joining the cluster\n"
-                     "next step    wait; if the node does not join, check: crm_mon -1\n");
+    assert_has(text, "WARNING      node3 is a Corosync member, but its Pacemaker is stopped");
+    assert_has(text, ": pcs cluster start node3\n");
 }
 
 static void test_verdicts(void **state)

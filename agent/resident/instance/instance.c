@@ -264,9 +264,7 @@ enum ovnha_tristate ovnha_feeders_relay_resumed(const struct resident *r,
 
 bool ovnha_instance_can_replicate(const struct resident *r)
 {
-    const enum ovnha_condition condition = ovnha_instance_condition(r);
-    const bool lacks_server =
-        condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL;
+    const bool lacks_server = ovnha_has_dead_server(&r->instance->facts);
     const bool restarts = r->instance->replica_restart.was_running ||
                           ovnha_pacemaker_job(r) == RESIDENT_RESTART_REPLICA;
 

@@ -18,7 +18,7 @@ static const char usage[] =
     "Usage: ovnha-feeder --database FILE --listen SOCKET --active SOURCE\n"
     "         --control SOCKET --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
     "         [--hold] [--full] [--answer-timeout MS] [--timeout MS]\n"
-    "         [--replica SOCKET]\n"
+    "         [--replica SOCKET] [--durable STATE]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-feeder --relay DATABASE [--client-resume] --listen SOCKET ...\n"
@@ -73,6 +73,7 @@ static void check_paths(const struct feeder_options *options)
     gate_require_absolute(options->active_path);
     gate_require_absolute(options->control);
     gate_require_absolute(options->pidfile);
+    gate_require_absolute(options->durable);
     gate_require_absolute(options->replica);
     gate_require_absolute(options->tls_files.key);
     gate_require_absolute(options->tls_files.certificate);
@@ -93,6 +94,7 @@ static void check_feeder(struct feeder_options *options)
             "--relay excludes --database, --replica, --hold and --full; see --help");
     }
     gate_require(options->relay || !options->client_resume, "--relay");
+    gate_require(options->database || !options->durable, "--database");
     parse_active(options);
     if (options->uses_tls) {
         gate_require(options->tls_files.key, "--private-key");
@@ -121,6 +123,7 @@ void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
         {"control", .text = &options->control},
         {"pidfile", .text = &options->pidfile},
         {"user", .text = &options->user},
+        {"durable", .text = &options->durable},
         {"replica", .text = &options->replica},
         {"relay", .text = &options->relay},
         {"client-resume", .flag = &options->client_resume},

@@ -10,6 +10,7 @@
 /* Refers to argv. */
 struct feeder_options {
     const char *database, *listen, *active, *control, *pidfile, *user;
+    const char *durable;           /* the path of the flush state, or NULL */
     const char *question, *server; /* for --answer */
     const char *keep;              /* the key of --keep */
     const char *hashes;            /* how the paths of the kept hashes begin, or NULL */

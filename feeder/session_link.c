@@ -13,9 +13,12 @@
 #include <ovnha/unix_connect.h>
 
 #include "gate/channel.h"
+#include "gate/flusher.h"
+#include "gate/hold.h"
 #include "gate/ids.h"
 #include "gate/log.h"
 #include "gate/random.h"
+#include "gate/round.h"
 #include "gate/tcp.h"
 #include "gate/tls.h"
 #include "position.h"
@@ -43,6 +46,7 @@ struct link {
     struct feeder_position position;
     struct feeder_session session;
     bool is_relaying;
+    struct gate_hold answers; /* of the replica, by the flush that they wait for */
 
     ovnha_msec opened_at, relaying_at;
     uint64_t progress;
@@ -58,6 +62,7 @@ static struct ovnha_loop_timer *work_timer, *tick_timer;
 
 static struct link *current; /* or NULL */
 static uint64_t next_id, n_resumes;
+static uint64_t last_flush; /* the number of the flush that the latest answer needs */
 static enum feeder_failure failure;
 static ovnha_msec timeout;
 static int connect_error; /* of the last attempt */
@@ -121,7 +126,8 @@ static bool may_read_replica(const struct link *link)
 static bool flush(struct link *link)
 {
     if (!gate_channel_flush(&link->active)) {
-        gate_buffer_consume(&link->active.output, link->active.output.length);
+        gate_buffer_consume(&link->active.output,
+                            link->active.output.length - link->active.held);
     }
     return gate_channel_flush(&link->replica);
 }
@@ -167,8 +173,29 @@ static bool has_ended(const struct link *link)
     return link->active.eof && (!link->is_relaying || link->replica.output.length == 0);
 }
 
+/* Any output of the replica may confirm a round of the gate, so it waits for a flush that
+ * begins later.  No round reaches the replica before the session relays. */
+static void hold_answer(struct link *link, size_t size)
+{
+    if (link->is_relaying && size > 0) {
+        gate_hold_add(&link->answers, ++last_flush, size, 0);
+        link->active.held += size;
+    }
+}
+
+static void release_answers(struct link *link)
+{
+    uint64_t released = 0;
+
+    gate_flusher_request(last_flush);
+    link->active.held -=
+        gate_hold_release(&link->answers, gate_flusher_done(), &released);
+}
+
 static void run(struct link *link)
 {
+    release_answers(link);
+
     const bool was_relaying = link->is_relaying;
     const bool ok = (was_relaying || work(link)) && flush(link);
 
@@ -186,12 +213,17 @@ static void run(struct link *link)
     }
 }
 
-static void continue_work(void *aux)
+static void run_current(void)
 {
-    (void)aux;
     if (current) {
         run(current);
     }
+}
+
+static void continue_work(void *aux)
+{
+    (void)aux;
+    run_current();
 }
 
 /*
@@ -295,6 +327,7 @@ static void on_replica_ready(struct gate_socket *socket, uint32_t events)
         link->replica.blocked = false;
     }
     feeder_session_from_replica(&link->session, bytes, (size_t)n);
+    hold_answer(link, (size_t)n);
     run(link);
 }
 
@@ -388,6 +421,9 @@ static void open_session(int replica, int active, const struct feeder_ledger *le
         .to_active = &link->active.output,
         .to_replica = &link->replica.output,
     };
+    if (gate_flusher_is_open()) {
+        gate_buffer_append_text(&link->active.output, GATE_FLUSH_PROMISE_MESSAGE);
+    }
     current = link;
     ovnha_loop_timer_set(tick_timer, TICK_MS);
     run(link);
@@ -439,6 +475,9 @@ void feeder_session_link_open(const struct feeder_options *given, const char *da
     next_id = 1 + gate_random() % (GATE_MAX_ID / 2);
     work_timer = gate_timer_new(continue_work, NULL);
     tick_timer = gate_timer_new(tick, NULL);
+    if (options->durable) {
+        gate_flusher_open(options->database, options->durable, run_current);
+    }
 }
 
 /*

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "adapter_link.h"
+#include "gate/flusher.h"
 #include "gate/log.h"
 #include "session_link.h"
 
@@ -105,7 +106,7 @@ char *feeder_status_text(const char *database, const char *active)
     /* clang-format off */
     return feeder_json_to_line(json_pack(
         "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:I, "
-        "s:o*, s:s}",
+        "s:o*, s:b, s:s}",
         "pid", (json_int_t)getpid(),
         "database", database,
         "active", json_string(active),
@@ -123,6 +124,7 @@ char *feeder_status_text(const char *database, const char *active)
         "relay", feeder_adapter_link_condition(),
         "canceled", (json_int_t)feeder_adapter_link_canceled(),
         "key", key_to_json(session),
+        "durable", gate_flusher_is_open(),
         "last_error", gate_last_warning()));
     /* clang-format on */
 }

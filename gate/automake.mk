@@ -33,6 +33,10 @@ gate_libgate_a_SOURCES = \
 	gate/drain.h \
 	gate/epoch.c \
 	gate/epoch.h \
+	gate/flush_file.c \
+	gate/flush_file.h \
+	gate/flusher.c \
+	gate/flusher.h \
 	gate/framer.c \
 	gate/framer.h \
 	gate/hold.c \

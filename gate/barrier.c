@@ -3,6 +3,7 @@
 
 #include "client.h"
 #include "epoch.h"
+#include "flusher.h"
 #include "loop.h"
 #include "replica.h"
 
@@ -39,17 +40,37 @@ static void run_rounds(uint64_t epoch)
     }
 }
 
+/* A flush starts together with a round, so that the disks work in parallel.  An earlier
+ * one would release nothing, and would keep the disk busy when the round starts. */
+static void run_flush(uint64_t epoch)
+{
+    const uint64_t asked = gate_replicas_asked(epoch);
+    const uint64_t needed = asked > exempt ? asked : exempt;
+
+    if (needed > gate_flusher_done()) {
+        gate_flusher_request(epoch);
+    }
+}
+
+static void release_flushed(uint64_t epoch)
+{
+    const uint64_t flushed = gate_flusher_done();
+
+    gate_clients_release(epoch < flushed ? epoch : flushed);
+}
+
 void gate_barrier_run(void)
 {
     gate_clients_stamp();
     uint64_t safe = gate_epoch();
 
     run_rounds(safe);
+    run_flush(safe);
     if (exempt) {
-        gate_clients_release(exempt);
+        release_flushed(exempt);
     }
     if (!hold_all && gate_replicas_confirmed(&safe) == awaited.n) {
-        gate_clients_release(safe);
+        release_flushed(safe);
     } else {
         /* No confirmation is coming, so let these clients reconnect without delay. */
         gate_clients_reset_orphans();

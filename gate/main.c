@@ -8,6 +8,7 @@
 #include "commands.h"
 #include "database_name.h"
 #include "epoch.h"
+#include "flusher.h"
 #include "log.h"
 #include "options.h"
 #include "process.h"
@@ -60,6 +61,9 @@ static void start(void)
     gate_loop_open(gate_barrier_run);
     if (!options.no_watch) {
         gate_epoch_open(options.database);
+    }
+    if (options.durable) {
+        gate_flusher_open(options.database, options.durable, gate_barrier_run);
     }
     gate_barrier_init();
     gate_sessions_init();

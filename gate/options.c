@@ -14,7 +14,7 @@
 
 static const char usage[] =
     "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
-    "         [--user USER[:GROUP]] [--detach] [--no-watch]\n"
+    "         [--user USER[:GROUP]] [--detach] [--no-watch] [--durable STATE]\n"
     "         [--require-only ADDR:] [--dscp N] --client ADDR:PORT=BACKEND ...\n"
     "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
@@ -109,6 +109,7 @@ static void check_paths(const struct gate_options *options)
     gate_require_absolute(options->database);
     gate_require_absolute(options->control);
     gate_require_absolute(options->pidfile);
+    gate_require_absolute(options->durable);
     gate_require_absolute(options->tls_files.key);
     gate_require_absolute(options->tls_files.certificate);
     gate_require_absolute(options->tls_files.ca);
@@ -147,6 +148,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"control", .text = &options->control},
         {"pidfile", .text = &options->pidfile},
         {"user", .text = &options->user},
+        {"durable", .text = &options->durable},
         {"detach", .flag = &options->detach},
         {"no-watch", .flag = &options->no_watch},
         {"check-tls", .flag = &options->check_tls},

@@ -8,6 +8,7 @@
 /* Refers to itself and to argv, so it must not be copied. */
 struct gate_options {
     const char *database, *control, *pidfile, *user;
+    const char *durable; /* the path of the flush state, or NULL */
     bool detach;
     bool no_watch;
     bool check_tls;

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "flusher.h"
 #include "log.h"
 #include "random.h"
 #include "round.h"
@@ -70,9 +71,12 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
     return check_input(replica, valid, "peer");
 }
 
+/* For a durable database, only an answer that has waited for a flush confirms a write. */
 static bool has_rounds(const struct replica *replica)
 {
-    return replica->awaited || replica->tracked;
+    const bool can_confirm = replica->round.flushes || !gate_flusher_is_open();
+
+    return can_confirm && (replica->awaited || replica->tracked);
 }
 
 /* Small updates wait for the echo that follows them, so that the replica wakes up once in
@@ -233,6 +237,19 @@ size_t gate_replicas_confirmed(uint64_t *epoch)
         }
     }
     return n;
+}
+
+uint64_t gate_replicas_asked(uint64_t epoch)
+{
+    struct replica *replica;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        if (replica->awaited && replica->round.asked < epoch) {
+            epoch = replica->round.asked;
+        }
+    }
+    return epoch;
 }
 
 static json_t *to_json(const struct replica *replica, uint64_t released)

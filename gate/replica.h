@@ -32,6 +32,9 @@ bool gate_replicas_run(uint64_t epoch, bool postpone);
  * highest one that all of them have confirmed. */
 size_t gate_replicas_confirmed(uint64_t *epoch);
 
+/* The highest epoch, up to `epoch`, for which every awaited session has begun a round. */
+uint64_t gate_replicas_asked(uint64_t epoch);
+
 json_t *gate_replicas_to_json(uint64_t released);
 
 #endif

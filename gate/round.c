@@ -111,6 +111,8 @@ static bool handle_replica_message(struct gate_round *round,
         round->monitor_id = members[GATE_ID];
     } else if (gate_token_is(&members[GATE_METHOD], "\"monitor_cancel\"")) {
         stop_monitoring(round);
+    } else if (gate_token_is(&members[GATE_RESULT], GATE_FLUSH_PROMISE)) {
+        round->flushes = true;
     }
     return false;
 }

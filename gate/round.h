@@ -24,6 +24,11 @@
 /* A reply to an inactivity probe, which ovsdb-server counts as activity and discards. */
 #define GATE_IGNORED_MESSAGE "{\"id\":\"echo\",\"result\":0}"
 
+/* With this message, which ovsdb-server also discards, a feeder promises to pass on each
+ * answer of its replica only after a flush. */
+#define GATE_FLUSH_PROMISE         "\"ovnha-flushes\""
+#define GATE_FLUSH_PROMISE_MESSAGE "{\"id\":\"echo\",\"result\":" GATE_FLUSH_PROMISE "}"
+
 /* Queues a request that a replica answers only after it has written everything before it.
  * `id` is JSON. */
 void gate_ask_for_confirmation(struct gate_buffer *to_replica, const char *id);
@@ -43,6 +48,7 @@ struct gate_round {
     char monitor_params[GATE_TOKEN_SIZE]; /* how the monitor request's params start */
     struct gate_token monitor_id;         /* of the unanswered monitor request */
     bool monitoring;
+    bool flushes; /* the peer has sent GATE_FLUSH_PROMISE_MESSAGE */
     enum gate_stage stage;
     uint64_t asked, confirmed;          /* epochs */
     char server_id[24], replica_id[24]; /* of the echo requests, as JSON */

@@ -441,6 +441,7 @@ script_tests = \
 	tests/integration/test_feeder_relay.sh \
 	tests/integration/test_feeder_trials.sh \
 	tests/integration/test_gate.sh \
+	tests/integration/test_gate_durable.sh \
 	tests/integration/test_gate_limits.sh \
 	tests/integration/test_gate_ovs.sh \
 	tests/integration/test_gate_tls.sh \
@@ -564,6 +565,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/feeder_writes.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \
+	tests/integration/gate_durable_cases.py \
 	tests/integration/gate_limit_cases.py \
 	tests/integration/gate_ovs_cases.py \
 	tests/integration/gate_tls_cases.py \

@@ -37,6 +37,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/spawn.c \
 	libovnha/base/file_access.c \
 	libovnha/base/file_access.h \
+	libovnha/base/flush_state.c \
+	libovnha/base/flush_state.h \
 	libovnha/base/no_memory.h \
 	libovnha/base/owned_file.c \
 	libovnha/base/owned_file.h \

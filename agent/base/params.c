@@ -140,6 +140,11 @@ static enum ovnha_result check_rbac(const struct ovnha_params *params,
 static enum ovnha_result check_synchronous(const struct ovnha_params *params,
                                            struct ovnha_err *err)
 {
+    if (params->synchronous_durable && !params->synchronous) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "synchronous_durable: 'yes' requires a synchronous database: set "
+                          "synchronous=nb, or remove synchronous_durable");
+    }
     for (size_t i = 0; i < ovnha_n_databases; i++) {
         const char *name = ovnha_databases[i].name;
 

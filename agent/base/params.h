@@ -107,6 +107,7 @@ struct ovnha_params {
     struct ovnha_node_list node_addresses;    /* n == 0: ask corosync */
     unsigned synchronous; /* databases in synchronous mode, with the bits of `databases` */
     bool synchronous_strict;
+    bool synchronous_durable;
     int northd_threads;
     int max_lag_ms;
     int undo_history_ms;

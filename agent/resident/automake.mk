@@ -134,6 +134,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/storage/files.c \
 	agent/resident/storage/final_state.c \
 	agent/resident/storage/final_state.h \
+	agent/resident/storage/flushers.c \
 	agent/resident/storage/open_files.c \
 	agent/resident/storage/positions.c \
 	agent/resident/storage/previous_job.c \

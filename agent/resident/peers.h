@@ -61,6 +61,7 @@ struct resident_lag {
     char stream[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* its connections */
     struct ovnha_lag db[OVNHA_DB_MAX];
     ovnha_msec stepped_at;
+    uint64_t unflushed[OVNHA_DB_MAX]; /* a stamp that counts once it reports a flush */
     bool is_inherited; /* it may lack up to max_lag from the previous generation */
 };
 

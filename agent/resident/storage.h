@@ -33,6 +33,12 @@ struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size
 ovnha_msec ovnha_storage_unflushed_ms(const struct resident *r, size_t i);
 /* Whether that exceeded OVNHA_UNFLUSHED_MAX_MS for any database at the last turn. */
 bool ovnha_storage_is_flush_overdue(const struct resident *r);
+/* Whether the flusher of a durable database is blocked on a hung disk. */
+bool ovnha_storage_has_hung_flusher(const struct resident *r);
+
+/* Whether all that has been written to the durable databases is on disk. */
+bool ovnha_storage_is_flushed(const struct resident *r);
+
 /* What one flush may take on this node's disk, judging by the recent ones.  A limit for a
  * wait that includes flushes must allow for it. */
 int ovnha_storage_flush_allowance_ms(const struct resident *r);

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "libovnha/base/flush_state.h"
+
 #define RUNTIME    false
 #define PERSISTENT true
 
@@ -43,6 +45,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_FEEDER_PID] = {"DB-feeder.pid", RUNTIME, 0644, 0},
     [OVNHA_STATE_FEEDER_PROBE] = {"DB-feeder.probe", RUNTIME, 0644, 0},
     [OVNHA_STATE_FEEDER_FAILURE] = {"DB-feeder.failure", RUNTIME, 0644, 0},
+    [OVNHA_STATE_FLUSH] = {"DB-flush.state", RUNTIME, 0600, OVNHA_FLUSH_STATE_FORMAT},
     [OVNHA_STATE_HASHES] = {"DB-hashes.*", RUNTIME, 0600, 2},
     [OVNHA_STATE_LOG_POSITION] = {"DB-log.position", RUNTIME, 0644, 0},
     [OVNHA_STATE_PROXY_SOCKET] = {"cluster.sock", RUNTIME, S_IFSOCK | 0600, 0},

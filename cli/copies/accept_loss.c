@@ -21,6 +21,8 @@
 #include "cli/view/cluster.h"
 #include "cli/view/overview.h"
 
+#include "stakes.h"
+
 #define DEFAULT_WAIT_MS 180000
 #define DAEMON_POLL_MS  50
 #define CLUSTER_POLL_MS 250
@@ -150,7 +152,9 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
                    const char *resource)
 {
     struct ovnha_err err;
-    char *objection = NULL;
+    static struct ovnha_role_changes history;
+    char *objection = NULL, path[PATH_MAX];
+    size_t n_damaged;
 
     if (ask_when_idle(waiting, resource, "ovnha/object-to-loss", &objection, &err) !=
         OVNHA_OK) {
@@ -170,6 +174,11 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     const int code = ovnha_cli_show(stdout, cli, overview);
 
     print_copies(overview);
+    ovnha_cli_state_path(resource, OVNHA_STATE_HISTORY, path);
+    if (ovnha_role_changes_read(path, &history, &n_damaged, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: %s\n", err.text);
+    }
+    ovnha_print_stakes(stdout, overview, &history);
     ovnha_overview_free(overview);
     printf("\nThis command makes the databases of THIS node authoritative. Changes\n"
            "that exist only on other nodes will be lost. If the missing nodes can be\n"

@@ -32,6 +32,8 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.c \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
+	cli/copies/stakes.c \
+	cli/copies/stakes.h \
 	cli/copies/saved.h \
 	cli/copies/saved_file.c \
 	cli/copies/saved_file.h \

@@ -8,6 +8,7 @@
 
 #include "agent/cib/guard_config.h"
 #include "cli/view/bundle.h"
+#include "cli/view/durability.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/vip.h"
@@ -52,6 +53,21 @@ void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,
                   "active node cannot distinguish a lost replica from one that is being "
                   "promoted in another partition");
         ovnha_advise(findings, "configure a fencing device (doc/pacemaker.md)");
+    }
+}
+
+void ovnha_check_synchronous_durable(const struct ovnha_doctor_facts *facts,
+                                     struct ovnha_findings *findings)
+{
+    if (is_synchronous(facts) && !ovnha_cli_is_durable(facts->cluster->db)) {
+        ovnha_say(
+            findings, OVNHA_FINE,
+            "synchronous_durable is not set: a power loss of all hosts can lose the last second of acknowledged writes");
+        ovnha_advise(
+            findings,
+            "once all nodes run ovnha 1.3.0 or later, and at the cost of a restart and of one flush for each write");
+        ovnha_by_parameter(findings, facts->cluster->db->id, "synchronous_durable",
+                           "yes");
     }
 }
 

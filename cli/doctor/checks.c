@@ -153,6 +153,8 @@ const struct ovnha_check ovnha_checks[] = {
     {"synchronous-fencing",
      "synchronous is set on two nodes that have neither fencing nor a quorum device.",
      CLUSTER, ovnha_check_synchronous_fencing},
+    {"synchronous-durable", "synchronous is set without synchronous_durable (info).",
+     CLUSTER, ovnha_check_synchronous_durable},
     {"synchronous-maintenance",
      "synchronous is set while Pacemaker does not manage the resource, so stopping "
      "the cluster on the active node would leave the gate without its daemon.",

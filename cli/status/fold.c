@@ -408,6 +408,7 @@ static const struct rule {
      {F(NOT_IN_SYNC), F(NOT_REPLICATING), F(FILE_DAMAGED)},
      same_node},
     {{F(FILE_DAMAGED)}, {F(NOT_IN_SYNC)}, resync_repairs_damage},
+    {{F(NOT_DURABLE)}, {F(NOT_IN_SYNC)}, same_node_can_resync},
     {{F(DISK), F(NOT_REPLICATING), F(NOT_BACKUP), F(LAG), F(NO_HELPER), F(SILENT_HELPER),
       SERVER_DOWN},
      {F(NOT_IN_SYNC)},

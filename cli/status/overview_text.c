@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The overview for people: a screen. */
 
+#include "cli/view/durability.h"
 #include "cli/view/overview.h"
 
 #include <stdlib.h>
@@ -268,17 +269,20 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
 static void print_summary(struct page *page, const struct ovnha_overview *o,
                           const struct ovnha_findings *findings)
 {
+    static const char *const options[2][2] = {{"", " (strict)"},
+                                              {" (durable)", " (durable, strict)"}};
+    char mode[128];
+
+    snprintf(mode, sizeof mode,
+             "synchronous  {synchronous.databases}%s[, writes await {synchronous.awaited}]\n",
+             options[ovnha_overview_is_durable(o)][o->synchronous_strict]);
     const char *const lines[] = {
         "quorum       {cluster.quorate}[, DC {cluster.coordinator}]\n",
         "generation   {record.generation~}, number {record.number}, started by "
         "{record.active}\n",
         "in sync      {record.in_sync}\n",
         "out of sync  {record.leaving} (pending removal from the in-sync set)\n",
-        o->synchronous_strict
-            ? "synchronous  {synchronous.databases} (strict)"
-              "[, writes await {synchronous.awaited}]\n"
-            : "synchronous  {synchronous.databases}"
-              "[, writes await {synchronous.awaited}]\n",
+        mode,
         "promotion    in progress on {record.attempt}\n",
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
         : o->holder_untracked ? "vip          {vip.address} is on no online node ({vip.resource})\n"

@@ -7,6 +7,8 @@
 #include "redundancy.h"
 #include "relays.h"
 
+#include "cli/view/durability.h"
+
 /* The metric of a word says whether it is the one that is looked for, if that is known.
  */
 static struct ovnha_datum word(const char *value, bool known, bool is_it)
@@ -157,6 +159,9 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"synchronous.strict", truth(synchronous, o->synchronous_strict),
          "ovnha_synchronous_strict",
          "Whether writes are held while no replica is in sync."},
+        {"synchronous.durable", truth(synchronous, ovnha_overview_is_durable(o)),
+         "ovnha_synchronous_durable",
+         "Whether writes are acknowledged only when they are on disk."},
         {"synchronous.state", word(state, gated, is(state, "degraded")),
          "ovnha_synchronous_degraded",
          "Whether writes are acknowledged although no replica is in sync."},
@@ -367,6 +372,10 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
         {"unflushed_seconds", seconds(db->unflushed_ms),
          "ovnha_database_unflushed_seconds",
          "Age of the oldest data in the database file that is not flushed to disk."},
+        {"flushes", number(db->flushes), "ovnha_database_flushes_total",
+         "Number of flushes that durable mode has waited for."},
+        {"flush_seconds", seconds(db->flushing_ms), "ovnha_database_flush_seconds_total",
+         "Total time of the flushes that durable mode has waited for."},
         {"compactions", number(db->compactions), "ovnha_database_compactions_total",
          "Number of database compactions requested by the ovnha daemon."},
         {"lag_bytes", number(db->lag_bytes), "ovnha_database_lag_bytes",

@@ -14,6 +14,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/cluster_parameters.c \
 	cli/view/cluster_parts.h \
 	cli/view/cluster_read.c \
+	cli/view/durability.c \
+	cli/view/durability.h \
 	cli/view/finding.c \
 	cli/view/finding.h \
 	cli/view/finding_kinds.h \

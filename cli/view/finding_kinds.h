@@ -118,6 +118,7 @@ enum ovnha_finding_trait {
     X(SYNCHRONOUS_UNTESTED, "synchronous-untested", OVNHA_ONCE_PER_CLUSTER)              \
     X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0)                                   \
     X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0)                                     \
+    X(NOT_DURABLE, "not-durable", 0)                                                     \
     X(GATE_NOT_READY, "gate-not-ready", 0)                                               \
     X(UNFINISHED_RESTORE, "unfinished-restore", OVNHA_ONCE_PER_CLUSTER)                  \
     X(UNFINISHED_CHANGE, "unfinished-change", 0)

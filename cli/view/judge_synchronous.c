@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "durability.h"
 #include "judge.h"
 #include "judge_listeners.h"
 #include "listeners.h"
@@ -323,6 +324,9 @@ void ovnha_find_synchronous_state(struct ovnha_findings *f,
     const bool is_steady =
         !node->restarting && !node->seen->pending_op[0] && judge_gates(f, node);
 
+    if (ovnha_find_awaited_disks(f, o, node)) {
+        return;
+    }
     if (is_steady && strcmp(node->synchronous.state, "blocked") == 0) {
         find_blocked(f, o, node);
         add_age(f, ovnha_overview_held_ms(o));
@@ -491,5 +495,6 @@ void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
         }
         judge_readiness(f, o, node);
         judge_versions(f, o, node);
+        ovnha_find_not_durable(f, o, node);
     }
 }

@@ -109,6 +109,7 @@ struct ovnha_overview_db {
     int64_t pid, sessions, bytes, synced_bytes, compactions;
     int64_t waiting_clients, progress_age_ms; /* while its server is busy */
     int64_t unflushed_ms; /* the age of the oldest data that is not on disk */
+    int64_t flushes, flushing_ms, flush_stalled_ms; /* of a durable database */
     bool has_failed_disk; /* it is unwritable, and needs a repair */
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
@@ -131,7 +132,7 @@ struct ovnha_overview_synchronous {
     char state[OVNHA_OVERVIEW_WORD];
     char reason[OVNHA_OVERVIEW_WORD]; /* for "blocked" */
     struct ovnha_overview_list blocked_by;
-    bool strict;
+    bool strict, durable;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];
     char probe[OVNHA_ERR_SIZE]; /* why that version failed the ordering probe, or "" */
@@ -254,7 +255,7 @@ struct ovnha_overview {
     /* The synchronous databases, by the parameters or else by the daemons. */
     size_t n_synchronous;
     char synchronous[OVNHA_DB_MAX][OVNHA_OVERVIEW_WORD];
-    bool synchronous_strict;
+    bool synchronous_strict, synchronous_durable;
     size_t n_confirming; /* the replicas that must confirm a write */
     char confirming[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 

@@ -13,6 +13,7 @@
 #include "cli/base/text_codes.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/printable.h"
+#include "durability.h"
 #include "relay.h"
 #include "vip.h"
 
@@ -199,6 +200,7 @@ static void take_mode(struct ovnha_overview *o, const struct ovnha_cli_resource 
         }
     }
     o->synchronous_strict = ovnha_cli_is_strict(db);
+    o->synchronous_durable = ovnha_cli_is_durable(db);
 }
 
 void ovnha_overview_take_cluster(struct ovnha_overview *o,
@@ -318,6 +320,9 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->read = number(from, "read");
     db->synced_bytes = number(file, "synced");
     db->unflushed_ms = number(file, "unflushed-ms");
+    db->flushes = number(file, "flushes");
+    db->flushing_ms = number(file, "flushing-ms");
+    db->flush_stalled_ms = number(file, "flush-stalled-ms");
     db->compactions = number(file, "compactions");
     db->written_at = number(file, "written");
     db->verified_at = number(file, "verified");
@@ -382,6 +387,7 @@ static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "untested-version", node->synchronous.untested_version);
     WORD(from, "probe", node->synchronous.probe);
     node->synchronous.strict = flag(from, "strict");
+    node->synchronous.durable = flag(from, "durable");
     node->synchronous.exclusions = number(from, "exclusions");
     json_array_foreach(json_object_get(from, "databases"), i, one)
     {
@@ -490,6 +496,7 @@ static void take_reported_mode(struct ovnha_overview *o,
         }
     }
     o->synchronous_strict = node->synchronous.strict;
+    o->synchronous_durable = node->synchronous.durable;
 }
 
 /* What a replica lacks of what the active has sent to it, where both speak of the same

@@ -8,7 +8,14 @@
 
 bool ovnha_resync_may_feed(const struct ovnha_resync_facts *facts)
 {
-    return facts->mode != OVNHA_RESYNC_FULL && facts->is_guarded && !facts->probe_failed;
+    const bool has_daemon = facts->is_guarded || facts->is_durable;
+
+    return facts->mode != OVNHA_RESYNC_FULL && has_daemon && !facts->probe_failed;
+}
+
+static bool can_resume(const struct ovnha_resync_facts *facts)
+{
+    return ovnha_resync_may_feed(facts) && !facts->is_suspect;
 }
 
 /* A replica keeps its feeder because the schemas cannot always be compared again. */
@@ -17,6 +24,9 @@ bool ovnha_resync_uses_feeder(const struct ovnha_resync_facts *facts)
     const bool is_better = facts->mode == OVNHA_RESYNC_INCREMENTAL || facts->has_feeder ||
                            facts->bytes >= OVNHA_RESUME_MIN_BYTES;
 
+    if (facts->is_durable) {
+        return true;
+    }
     return ovnha_resync_may_feed(facts) &&
            (facts->is_wider || (is_better && !facts->is_suspect));
 }
@@ -56,14 +66,15 @@ void ovnha_rule_follow(const struct ovnha_step_input *in, struct ovnha_substeps 
         ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE); /* left from the active role */
     }
     unprobed.probe_failed = false;
-    if (ovnha_resync_uses_feeder(&unprobed)) {
+    if (ovnha_resync_uses_feeder(&unprobed) && ovnha_resync_may_feed(&unprobed)) {
         ovnha_substeps_add(list, OVNHA_SUB_PROBE_SERVER);
     }
     if (ovnha_resync_uses_feeder(&found->resync)) {
         ovnha_substeps_add(list, OVNHA_SUB_START_FEEDER);
         if (!found->feeder_failed) {
-            ovnha_substeps_add(list, found->resync.is_suspect ? OVNHA_SUB_RELOAD_BY_FEEDER
-                                                              : OVNHA_SUB_CONNECT_FEEDER);
+            ovnha_substeps_add(list, can_resume(&found->resync)
+                                         ? OVNHA_SUB_CONNECT_FEEDER
+                                         : OVNHA_SUB_RELOAD_BY_FEEDER);
             return;
         }
     }
@@ -71,6 +82,10 @@ void ovnha_rule_follow(const struct ovnha_step_input *in, struct ovnha_substeps 
         ovnha_substeps_refuse(list, "the local schema has wider column types than the "
                                     "active node's, and no feeder can be used: see "
                                     "'ovnha status'");
+    } else if (found->resync.is_durable) {
+        ovnha_substeps_refuse(
+            list,
+            "synchronous_durable requires a feeder, which has failed to start: see the log");
     } else {
         ovnha_substeps_add(list, OVNHA_SUB_CONNECT_SOURCE);
     }
@@ -84,6 +99,9 @@ enum ovnha_feeder_duty ovnha_feeder_duty(const struct ovnha_feeder_facts *facts)
     if (facts->has_failed) {
         return OVNHA_FEEDER_GIVE_UP;
     }
+    if (facts->lacks_flusher && facts->active_serves) {
+        return OVNHA_FEEDER_DISCONNECT;
+    }
     switch (facts->state) {
     case OVNHA_FEEDER_NONE:
         return uses_feeder && facts->lacks_connection ? OVNHA_FEEDER_DISCONNECT
@@ -94,8 +112,8 @@ enum ovnha_feeder_duty ovnha_feeder_duty(const struct ovnha_feeder_facts *facts)
                : facts->retries >= OVNHA_FEEDER_RETRIES_MAX ? OVNHA_FEEDER_GIVE_UP
                                                             : OVNHA_FEEDER_RETRY;
     case OVNHA_FEEDER_READY:
-        return uses_feeder && !facts->resync.is_suspect ? OVNHA_FEEDER_APPLY
-                                                        : OVNHA_FEEDER_DISCONNECT;
+        return uses_feeder && can_resume(&facts->resync) ? OVNHA_FEEDER_APPLY
+                                                         : OVNHA_FEEDER_DISCONNECT;
     case OVNHA_FEEDER_CONNECTING:
     case OVNHA_FEEDER_COMPARING:
     case OVNHA_FEEDER_APPLYING:

@@ -19,6 +19,7 @@ enum ovnha_resync_mode { OVNHA_RESYNC_AUTO, OVNHA_RESYNC_INCREMENTAL, OVNHA_RESY
 struct ovnha_resync_facts {
     enum ovnha_resync_mode mode;
     bool is_guarded; /* a feeder needs the daemons */
+    bool is_durable; /* only a feeder confirms its writes; implies a daemon */
     uint64_t bytes;
     bool has_feeder;
     bool is_wider;   /* its schema accepts the active server's rows only from a feeder */
@@ -26,11 +27,11 @@ struct ovnha_resync_facts {
     bool probe_failed;
 };
 
-/* Whether a feeder is permitted and can work. */
+/* Whether resuming through a feeder is permitted and can work. */
 bool ovnha_resync_may_feed(const struct ovnha_resync_facts *facts);
 
-/* Whether the next connection goes through a feeder.  A suspect database reloads
- * through it. */
+/* Whether the next connection goes through a feeder.  A database that cannot resume
+ * reloads through it. */
 bool ovnha_resync_uses_feeder(const struct ovnha_resync_facts *facts);
 
 /* Whether a replica is connected after its schema was compared with the source's.
@@ -62,6 +63,7 @@ struct ovnha_feeder_facts {
     bool has_failed;  /* it says so, or is hung */
     unsigned retries; /* since it last replicated */
     bool active_serves;
+    bool lacks_flusher;    /* the database is durable, but its connection is not */
     bool lacks_connection; /* without a feeder: the server's own connection has ended */
 };
 

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "cli/copies/stakes.h"
 #include "cli/doctor/doctor.h"
 #include "cli/view/judge_synchronous.h"
 #include "tests/unit/pacemaker_data.h"
@@ -15,6 +16,7 @@
 #define PARAMETER(NAME, VALUE) "<nvpair name=\"" NAME "\" value=\"" VALUE "\"/>"
 #define SYNCHRONOUS            PARAMETER("synchronous", "nb")
 #define STRICT                 SYNCHRONOUS PARAMETER("synchronous_strict", "yes")
+#define DURABLE                SYNCHRONOUS PARAMETER("synchronous_durable", "yes")
 
 /* The "synchronous" object of a daemon's answer.  node3 is the active node. */
 #define MODE(MEMBERS, GATE) "{" MEMBERS ",\"databases\":[{\"name\":\"nb\"" GATE "}]}"
@@ -101,7 +103,7 @@ static const char *found(void)
         const struct ovnha_finding *one = &findings.finding[i];
 
         if (strstr(one->code, "synchronous") || strstr(one->code, "gate-") ||
-            strstr(one->code, "-served")) {
+            strstr(one->code, "-served") || strstr(one->code, "durable")) {
             snprintf(text + strlen(text), sizeof text - strlen(text), "%s %s%s%s; ",
                      ovnha_severities[one->severity].doctor, one->code,
                      one->node[0] ? " " : "", one->node);
@@ -417,13 +419,14 @@ static const char *examine(const char *parameters, int n_nodes, long long token_
 static void test_doctor(void **state)
 {
     static const char *const patient =
-        SYNCHRONOUS PARAMETER("inactive_probe_interval", "20000");
+        DURABLE PARAMETER("inactive_probe_interval", "20000");
 
     (void)state;
     assert_string_equal(examine("", 2, 3000), "");
+    assert_non_null(strstr(examine(SYNCHRONOUS, 3, 3000), "info synchronous-durable;"));
     assert_string_equal(examine(PARAMETER("synchronous_strict", "yes"), 3, 3000),
                         "warning synchronous-guard; ");
-    assert_string_equal(examine(SYNCHRONOUS, 3, 3000),
+    assert_string_equal(examine(DURABLE, 3, 3000),
                         "warning synchronous-probes; info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 10000),
@@ -445,6 +448,77 @@ static void test_doctor(void **state)
                         "warning synchronous-maintenance; info synchronous-probes; ");
 }
 
+static struct ovnha_overview_node *node_named(const char *name)
+{
+    return ovnha_overview_node(all, name);
+}
+
+/* node2 reports no such mode. */
+static void report_durable(void)
+{
+    configure(DURABLE);
+    report(MODE(AWAITING ",\"durable\":true", RUNNING),
+           MODE(STATE("inactive") ",\"durable\":true", ""), 2);
+}
+
+static void test_one_earlier_node_ends_the_promise(void **state)
+{
+    (void)state;
+    report_durable();
+    assert_string_equal(found(), "warning not-durable node2; ");
+    print_all();
+    assert_printed("upgrade ovnha on node2");
+    assert_null(strstr(printed, "(durable)"));
+
+    node_named("node2")->synchronous.durable = true;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "");
+    print_all();
+    assert_printed("nb (durable)");
+}
+
+static void test_an_awaited_disk_is_named(void **state)
+{
+    (void)state;
+    report_durable();
+    node_named("node2")->synchronous.durable = true;
+    node_named("node3")->db[0].gate.held_ms = 4000;
+    node_named("node1")->db[0].flushes = 1;
+    node_named("node1")->db[0].flush_stalled_ms = 4000;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical synchronous-waiting node1; ");
+    print_all();
+    assert_printed("waiting 4 s for the disk of node1");
+}
+
+static void assert_at_stake(const char *part)
+{
+    static const struct ovnha_role_changes history;
+    size_t size;
+
+    free(printed);
+    FILE *out = open_memstream(&printed, &size);
+
+    ovnha_print_stakes(out, all, &history);
+    fclose(out);
+    assert_printed(part);
+}
+
+static void test_what_accepting_the_loss_risks(void **state)
+{
+    (void)state;
+    report_durable();
+    struct ovnha_overview_node *self = node_named("node1");
+
+    snprintf(all->self, sizeof all->self, "node1");
+    self->reason_code = OVNHA_REASON_AWAITS_NODES;
+    assert_at_stake("No acknowledged write to nb can be lost, unless");
+    self->synchronous.durable = false;
+    assert_at_stake("because they were not durable");
+    self->in_sync = false;
+    assert_at_stake("any number of");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -464,6 +538,9 @@ int main(void)
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),
+        cmocka_unit_test_teardown(test_one_earlier_node_ends_the_promise, tear_down),
+        cmocka_unit_test_teardown(test_an_awaited_disk_is_named, tear_down),
+        cmocka_unit_test_teardown(test_what_accepting_the_loss_risks, tear_down),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -51,6 +51,20 @@ static void test_only_failures_of_the_feeder_count(void **state)
     EXPECT(GIVE_UP, REPLICATING, LARGE, .has_failed = true);
 }
 
+#define DURABLE .resync.is_durable = true
+
+static void test_a_durable_database_always_has_a_feeder(void **state)
+{
+    (void)state;
+    EXPECT(APPLY, READY, DURABLE);
+    EXPECT(DISCONNECT, READY, DURABLE, .resync.mode = OVNHA_RESYNC_FULL);
+    EXPECT(DISCONNECT, NONE, DURABLE, .resync.probe_failed = true,
+           .lacks_connection = true);
+    EXPECT(DISCONNECT, REPLICATING, DURABLE, .lacks_flusher = true,
+           .active_serves = true);
+    EXPECT(LEAVE, REPLICATING, DURABLE, .lacks_flusher = true);
+}
+
 #define IS_POSSIBLE(CONFLICTS, ...)                                                      \
     ovnha_resync_is_possible(&(struct ovnha_resync_facts){__VA_ARGS__}, CONFLICTS)
 
@@ -76,6 +90,7 @@ int main(void)
         cmocka_unit_test(test_a_database_that_has_grown_gets_a_feeder),
         cmocka_unit_test(test_a_suspect_database_is_not_trusted_to_hashes),
         cmocka_unit_test(test_only_failures_of_the_feeder_count),
+        cmocka_unit_test(test_a_durable_database_always_has_a_feeder),
         cmocka_unit_test(test_only_a_feeder_overcomes_a_wider_schema),
     };
 

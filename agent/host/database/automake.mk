@@ -10,6 +10,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/database/database_file.h \
 	agent/host/database/disk_probe.c \
 	agent/host/database/disk_probe.h \
+	agent/host/database/durable.c \
+	agent/host/database/durable.h \
 	agent/host/database/file_integrity.c \
 	agent/host/database/file_integrity.h \
 	agent/host/database/file_notes.c \

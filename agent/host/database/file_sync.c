@@ -252,12 +252,19 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
     if (atomic_load(&told->failed_inode) != now.st_ino) {
         atomic_store(&told->failed_inode, 0);
     }
+    const int shared_failure = ovnha_flush_state_find_failure(sync->files.shared[i], fd);
+
+    if (shared_failure) {
+        atomic_store(&told->failure, shared_failure);
+        atomic_store(&told->failed_inode, now.st_ino);
+    }
     if (!is_new(&now, &kept->synced)) {
         mark_flushed(told, began_at, now.st_size);
     } else {
         atomic_store(&told->is_pending, true);
         if (sync->sync(fd) != 0) {
             atomic_store(&told->failure, errno);
+            ovnha_flush_state_note_failure(sync->files.shared[i], fd, errno);
             atomic_store(&told->failed_inode, now.st_ino);
         } else {
             note_flush(&sync->database_flushes, ovnha_now() - began_at);

@@ -10,6 +10,8 @@
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
+#include "libovnha/base/flush_state.h"
+
 /* Database files on disk within about a second.
  *
  * ovsdb-server acknowledges a transaction once it has written it to the file; it syncs
@@ -32,6 +34,7 @@ struct ovnha_files {
     const char *name[OVNHA_DB_MAX]; /* of the databases */
     const char *path[OVNHA_DB_MAX];
     const char *pidfile[OVNHA_DB_MAX]; /* of their servers; NULL: not known */
+    struct ovnha_flush_state *shared[OVNHA_DB_MAX]; /* NULL unless it is durable */
     const char *notes; /* the path of the file that has them */
 };
 

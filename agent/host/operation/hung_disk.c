@@ -13,6 +13,7 @@
 #include "agent/base/helper_lock.h"
 #include "agent/base/log.h"
 #include "agent/host/database/disk_probe.h"
+#include "agent/host/database/durable.h"
 #include "agent/host/service/disk_watch.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/state/bounded_io.h"
@@ -133,6 +134,18 @@ static void check_daemon(const struct ovnha_context *context, ovnha_msec deadlin
     }
 }
 
+/* The server of a durable database may still respond, but its clients wait. */
+static void check_flushers(const struct ovnha_context *context,
+                           struct ovnha_disk_facts *disk)
+{
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_durable_hung_flusher(context, i)) {
+            disk->state = OVNHA_DISK_HUNG;
+            ovnha_text_copy(disk->path, sizeof disk->path, context->database_dir);
+        }
+    }
+}
+
 static int probe(const void *directory)
 {
     return ovnha_disk_probe(directory, true);
@@ -206,6 +219,7 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
     if (!daemon->runs) {
         check_daemon(context, deadline, disk);
     }
+    check_flushers(context, disk);
     for (size_t i = 0;
          i < context->params.settings.n_dbs && disk->state != OVNHA_DISK_HUNG; i++) {
         if (!facts->base.server[i].answered) {
@@ -255,6 +269,16 @@ void ovnha_hung_disk_stop_gates(const struct ovnha_context *context)
     }
 }
 
+/* One that was only stopped would otherwise count as a hung disk without end. */
+static void kill_hung_flusher(const struct ovnha_context *context, size_t i)
+{
+    const pid_t pid = ovnha_durable_hung_flusher(context, i);
+
+    if (pid > 0) {
+        (void)kill(pid, SIGKILL);
+    }
+}
+
 enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *context,
                                                struct ovnha_err *err)
 {
@@ -265,6 +289,7 @@ enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *conte
         const enum ovnha_result killed =
             ovnha_kill_server(context, i, "a disk is hung", &why);
 
+        kill_hung_flusher(context, i);
         if (killed != OVNHA_OK) {
             result = ovnha_fail(err, killed, "%s", why.text);
         }

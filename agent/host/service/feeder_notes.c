@@ -10,6 +10,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/database_file.h"
+#include "agent/host/database/durable.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 #include "feeder_process.h"
@@ -131,6 +132,7 @@ struct ovnha_resync_facts ovnha_feeder_gather(const struct ovnha_context *contex
     return (struct ovnha_resync_facts){
         .mode = context->params.resync,
         .is_guarded = will_have_daemon(context, facts),
+        .is_durable = ovnha_is_durable(context, i),
         .bytes = ovnha_database_file_size(context->paths.file[i]),
         .has_feeder = ovnha_feeder_is_wanted(context, i),
         .is_suspect = exists(context, OVNHA_STATE_DIVERGED) ||

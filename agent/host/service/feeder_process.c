@@ -10,6 +10,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/ask.h"
+#include "agent/host/database/durable.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/patience.h"
 
@@ -172,6 +173,9 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
     add_path(context, i, "control", OVNHA_STATE_FEEDER_CONTROL, &args);
     add_path(context, i, "pidfile", OVNHA_STATE_FEEDER_PID, &args);
     ovnha_words_add_list(&args, "--detach --hold");
+    if (ovnha_is_durable(context, i)) {
+        add_path(context, i, "durable", OVNHA_STATE_FLUSH, &args);
+    }
     if (ovnha_server_user_is_unprivileged(user)) {
         ovnha_words_add(&args, "--user=%s", user->name);
     }

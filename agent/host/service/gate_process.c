@@ -11,6 +11,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
+#include "agent/host/database/durable.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "agent/host/database/open_file.h"
 #include "agent/state/writer.h"
@@ -189,6 +190,12 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
 
     if (may_be_detached(context, i)) {
         json_array_append_new(words, json_string("--no-watch"));
+    }
+    if (ovnha_is_durable(context, i)) {
+        char state[OVNHA_PATH_SIZE];
+
+        ovnha_context_db_path(context, OVNHA_STATE_FLUSH, i, state);
+        json_array_append_new(words, json_sprintf("--durable=%s", state));
     }
     json_array_extend(words, json_object_get(config, "arguments"));
     return words;

@@ -11,6 +11,7 @@
 #include <ovnha/condition.h>
 
 #include "agent/host/database/ask.h"
+#include "agent/host/database/durable.h"
 #include "agent/host/preserve/overwrite.h"
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/service/feeder_notes.h"
@@ -155,6 +156,24 @@ static bool is_hung(struct resident_feeder *feeder)
     return ovnha_resident_lasts(&feeder->silent_since, is_silent, GRACE_MS);
 }
 
+/* An earlier version has made the connection, or Pacemaker has not restarted the instance
+ * for the parameter. */
+static bool lacks_flusher(const struct resident_feeder *feeder)
+{
+    const struct resident *r = feeder->r;
+
+    if (!ovnha_is_durable(r->context, feeder->i)) {
+        return false;
+    }
+    if (ovnha_feeder_is_wanted(r->context, feeder->i)) {
+        return feeder->status && !ovnha_feeder_number(feeder, "durable");
+    }
+    const bool is_direct =
+        r->instance->facts.server[feeder->i].sync.link == OVNHA_LINK_REPLICATING;
+
+    return is_direct && !ovnha_view_is_unmanaged(r);
+}
+
 static struct ovnha_feeder_facts gather(struct resident_feeder *feeder)
 {
     struct resident *r = feeder->r;
@@ -164,6 +183,7 @@ static struct ovnha_feeder_facts gather(struct resident_feeder *feeder)
         .has_failed = is_hung(feeder) || ovnha_feeder_text(feeder, "failure")[0],
         .retries = feeder->retries,
         .active_serves = active && active->beat.serves,
+        .lacks_flusher = lacks_flusher(feeder),
     };
 
     if (feeder->state != OVNHA_FEEDER_REPLICATING) {

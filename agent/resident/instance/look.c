@@ -255,6 +255,9 @@ static void check_disks(struct resident *r)
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         check_disk(r, &r->instance->facts.server[i], hung);
     }
+    if (!hung[0] && ovnha_storage_has_hung_flusher(r)) {
+        ovnha_text_copy(hung, sizeof hung, r->context->database_dir);
+    }
     if (hung[0] && !r->instance->hung_disk[0]) {
         qb_log(LOG_ERR, OVNHA_DISK_IS_HUNG, hung);
     }

@@ -7,6 +7,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
@@ -42,6 +43,7 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"busy", json_boolean(ovnha_roles_is_catching_up(r))},
         {"failure", ovnha_sync_failure(r)},
         {"storing", json_boolean(ovnha_sync_is_storing(r))},
+        {"flushed", json_boolean(ovnha_storage_is_flushed(r))},
         {"reach", ovnha_reachability_to_json(r)},
         {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},
         {"rival", json_boolean(ovnha_view_has_rival(r))},

@@ -470,6 +470,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
             ovnha_peers_take_missing(r, peer, beat);
+            if (json_is_true(json_object_get(beat, "flushed"))) {
+                ovnha_peers_note_flushed(r, i);
+            }
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             if (json_is_integer(failure)) {

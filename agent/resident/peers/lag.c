@@ -16,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
+#include "agent/host/database/durable.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
@@ -154,6 +155,13 @@ void ovnha_peers_note_confirmed(struct resident *r, size_t p, size_t i, uint64_t
     lag->held = stamp > lag->held ? stamp : lag->held;
 }
 
+void ovnha_peers_note_flushed(struct resident *r, size_t p)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        ovnha_peers_note_confirmed(r, p, i, r->peers->peer[p].lag.unflushed[i]);
+    }
+}
+
 bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t stamp)
 {
     return peer->lag.entry[0] && peer->lag.db[i].held == stamp;
@@ -167,7 +175,13 @@ static void begin(const struct resident *r, struct resident_peer *peer, const ch
     ovnha_text_copy(peer->lag.entry, sizeof peer->lag.entry, entry);
     peer->lag.stepped_at = ovnha_now();
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ovnha_lag_begin(&peer->lag.db[i], complete ? ovnha_peers_stamp(r, i) : 0);
+        const uint64_t stamp = complete ? ovnha_peers_stamp(r, i) : 0;
+        /* A switchover proves that the replica has written the last transactions, but not
+         * that it has flushed them. */
+        const bool needs_flush = ovnha_is_durable(r->context, i);
+
+        ovnha_lag_begin(&peer->lag.db[i], needs_flush ? 0 : stamp);
+        peer->lag.unflushed[i] = needs_flush ? stamp : 0;
     }
 }
 
@@ -358,6 +372,7 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs && !is_known; i++) {
         if (is_gated(r, i)) {
             ovnha_lag_begin(&peer->lag.db[i], 0);
+            peer->lag.unflushed[i] = 0;
         }
     }
 }

@@ -74,6 +74,9 @@ void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* Adds "late": {NODE: ATTACHMENT}, "lag": {NODE: MS} for the replicas that are measured,
  * and "outdated": {NODE: true} for those whose lag lowers their score. */
 void ovnha_peers_report_lags(const struct resident *r, json_t *beat);
+
+/* Peer `p` reports that its durable databases are on disk. */
+void ovnha_peers_note_flushed(struct resident *r, size_t p);
 enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);

@@ -12,6 +12,9 @@
 #define UNPROVEN_MS   30000
 #define ROUND_FLUSHES 6
 
+/* Long enough for the role to move. */
+#define DISTRUST_MS 20000
+
 static void describe(const char *directory, int errnum, struct ovnha_err *out)
 {
     if (ovnha_disk_has_failed(errnum)) {
@@ -35,6 +38,15 @@ static bool is_silent(const struct resident *r, const struct ovnha_file_synced *
                                  ovnha_now());
 }
 
+/* The file is rewritten at once, so that clients continue.  The role should nevertheless
+ * leave a disk that has lost a write. */
+static bool has_failed_recently(const struct ovnha_flush_state *state)
+{
+    const ovnha_msec failed_at = state ? state->failed_at : 0;
+
+    return failed_at && !ovnha_deadline_passed(failed_at + DISTRUST_MS, ovnha_now());
+}
+
 static void assess_database(const struct resident *r, size_t i, struct ovnha_err *out)
 {
     const struct resident_files *files = &r->storage->files;
@@ -45,6 +57,10 @@ static void assess_database(const struct resident *r, size_t i, struct ovnha_err
     }
     if (!ovnha_deadline_passed(files->compaction_fails_until[i], ovnha_now())) {
         ovnha_fail(out, OVNHA_ERR_SYSTEM, "a compaction has failed with an I/O error");
+    } else if (has_failed_recently(files->shared[i])) {
+        ovnha_fail_errno(out, files->shared[i]->errnum, "a flush has failed");
+    } else if (ovnha_storage_has_hung_flusher(r)) {
+        ovnha_fail(out, OVNHA_ERR_TIMEOUT, OVNHA_DISK_IS_HUNG, r->context->database_dir);
     } else if (is_silent(r, &files->synced[i])) {
         ovnha_fail(out, OVNHA_ERR_TIMEOUT, "no flush has completed for %d s",
                    UNPROVEN_MS / 1000);

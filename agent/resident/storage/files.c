@@ -39,7 +39,11 @@ enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err
     struct ovnha_files files = {.n = ovnha_instance_settings(r)->n_dbs,
                                 .notes = r->context->paths.files};
 
+    if (ovnha_storage_open_flush_states(r, err) != OVNHA_OK) {
+        return OVNHA_ERR_SYSTEM;
+    }
     for (size_t i = 0; i < files.n; i++) {
+        files.shared[i] = r->storage->files.shared[i];
         files.name[i] = ovnha_instance_settings(r)->db[i].database->name;
         files.path[i] = r->context->paths.file[i];
         files.pidfile[i] = r->context->paths.pidfile[i];
@@ -425,6 +429,7 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
                                 json_integer((json_int_t)synced.written / 1000));
         }
         add_delay(r, i, file);
+        ovnha_storage_report_flusher(r, i, file);
         add_damage(r, i, file);
         json_object_set_new(files, ovnha_instance_settings(r)->db[i].database->name,
                             file);

@@ -5,6 +5,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/preserve/foreign_file.h"
+#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 
 static enum ovnha_file_relation relation(const struct resident *r, size_t i)
@@ -38,6 +39,11 @@ bool ovnha_storage_may_repair(const struct resident *r, size_t i)
         return false;
     }
     if (r->storage->files.open[i].detached[0] && ovnha_resident_serving_peer(r)) {
+        return true;
+    }
+    /* A durable replica cannot get in sync, which would end a ban, before the rewrite.
+     * Its token shows that the memory has the active node's data. */
+    if (r->storage->files.synced[i].needs_rewrite && ovnha_instance_is_confirmed(r)) {
         return true;
     }
     return is_sound && (!is_foreign(r, i) || ovnha_resident_serving_peer(r) ||

@@ -23,7 +23,8 @@ struct resident_repair {
 
 struct resident_files {
     struct ovnha_file_sync *sync;
-    struct ovnha_file_synced synced[OVNHA_DB_MAX];               /* as last logged */
+    struct ovnha_flush_state *shared[OVNHA_DB_MAX]; /* NULL unless it is durable */
+    struct ovnha_file_synced synced[OVNHA_DB_MAX];  /* as last logged */
     struct ovnha_err write_trouble[OVNHA_DB_MAX], state_failure; /* see storage.h */
     ovnha_msec compaction_fails_until[OVNHA_DB_MAX]; /* after an I/O error; or 0 */
     bool is_flush_overdue;
@@ -63,6 +64,13 @@ struct resident_storage {
     struct resident_inheritance inheritance;
     struct ovnha_final_state final_state;
 };
+
+/* Maps the flush state of each durable database, unless that is done. */
+enum ovnha_result ovnha_storage_open_flush_states(struct resident *r,
+                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Adds the flusher's figures to the report on the file of database `i`. */
+void ovnha_storage_report_flusher(const struct resident *r, size_t i, json_t *file);
 
 /* Returns whether the trouble of any disk has changed. */
 bool ovnha_storage_assess_disks(struct resident *r);

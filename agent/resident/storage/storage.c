@@ -8,6 +8,9 @@
 void ovnha_storage_destroy(struct resident_storage *storage)
 {
     ovnha_scrub_stop(&storage->files.scrub);
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        ovnha_flush_state_close(storage->files.shared[i]);
+    }
     json_decref(storage->final_state.proof);
     ovnha_task_kill(&storage->final_state.reader.task);
 }

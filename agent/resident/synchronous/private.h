@@ -106,6 +106,11 @@ bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file 
 void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file flag,
                                 bool value);
 bool ovnha_gate_hangs(const struct resident_gate *gate);
+
+/* Whether the gate was started with another value of synchronous_durable, as by an
+ * earlier version, or before a change for which Pacemaker has not restarted it. */
+bool ovnha_gate_has_wrong_mode(const struct resident_gate *gate);
+
 void ovnha_gate_disconnect(struct resident_gate *gate);
 
 /* replicas.c */

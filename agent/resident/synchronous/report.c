@@ -203,6 +203,16 @@ static json_t *gate_to_json(const struct resident_gate *gate)
         json_object_get(status, "unbound"), "slow", slow_to_json(gate));
 }
 
+static bool is_durable(const struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        if (ovnha_gate_has_wrong_mode(&r->synchronous->gate[g])) {
+            return false;
+        }
+    }
+    return r->context->params.synchronous_durable;
+}
+
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
 {
     if (!ovnha_synchronous_is_on(r)) {
@@ -213,10 +223,11 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         json_array_append_new(databases, gate_to_json(&r->synchronous->gate[g]));
     }
-    json_t *report = json_pack(
-        "{s:b,s:s,s:o,s:I,s:o}", "strict", r->context->params.synchronous_strict, "state",
-        find_state(r), "awaited", awaited_to_json(r), "exclusions",
-        (json_int_t)r->synchronous->n_exclusions, "databases", databases);
+    json_t *report =
+        json_pack("{s:b,s:b,s:s,s:o,s:I,s:o}", "durable", is_durable(r), "strict",
+                  r->context->params.synchronous_strict, "state", find_state(r),
+                  "awaited", awaited_to_json(r), "exclusions",
+                  (json_int_t)r->synchronous->n_exclusions, "databases", databases);
 
     if (r->synchronous->probe.problem.text[0]) {
         json_object_set_new(report, "untested-version",

@@ -69,6 +69,14 @@ static void give_up(struct resident_gate *gate)
     ovnha_resident_wake(gate->r);
 }
 
+static const char *describe_fault(const struct resident_gate *gate)
+{
+    if (ovnha_gate_has_wrong_mode(gate)) {
+        return "does not match synchronous_durable";
+    }
+    return gate->connection.link ? "does not respond" : "is not running";
+}
+
 /* An unmanaged resource has no other node to fall back on. */
 static void restart(struct resident_gate *gate)
 {
@@ -83,7 +91,7 @@ static void restart(struct resident_gate *gate)
         return;
     }
     qb_log(LOG_WARNING, "the gate of %s %s: restarting it", ovnha_gate_name(gate),
-           gate->connection.link ? "does not respond" : "is not running");
+           describe_fault(gate));
     ovnha_restart_rate_note(&restart_rate, gate->restarted_at, ovnha_now());
     gate->n_restarts++;
     gate->retry_at = is_frequent ? ovnha_deadline_after(ovnha_now(), RETRY_MS) : 0;
@@ -119,6 +127,8 @@ static void supervise(struct resident_gate *gate)
         return;
     }
     const bool is_down = !gate->connection.link || ovnha_gate_hangs(gate);
+    const bool is_outdated =
+        ovnha_gate_has_wrong_mode(gate) && !ovnha_view_is_unmanaged(gate->r);
 
     if (is_down) {
         ovnha_pacemaker_interrupt_monitor(gate->r);
@@ -130,7 +140,7 @@ static void supervise(struct resident_gate *gate)
         qb_log(LOG_NOTICE, "stopping the gate of %s: its server is not active",
                ovnha_gate_name(gate));
         start_task(gate, GATE_TASK_STOP);
-    } else if (is_down) {
+    } else if (is_down || is_outdated) {
         restart(gate);
     }
 }

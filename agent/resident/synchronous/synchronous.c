@@ -5,7 +5,10 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "agent/host/database/durable.h"
 #include "agent/state/writer.h"
+
+#include "gate_status.h"
 
 /* A gate answers within milliseconds, also under load. */
 #define HUNG_MS 3000
@@ -78,6 +81,14 @@ const char *ovnha_gate_name(const struct resident_gate *gate)
 bool ovnha_gate_hangs(const struct resident_gate *gate)
 {
     return gate->connection.silent_ms >= HUNG_MS;
+}
+
+bool ovnha_gate_has_wrong_mode(const struct resident_gate *gate)
+{
+    const json_t *status = gate->connection.status;
+
+    return status && ovnha_gate_status_flag(status, "durable") !=
+                         ovnha_is_durable(gate->r->context, gate->i);
 }
 
 void ovnha_gate_disconnect(struct resident_gate *gate)

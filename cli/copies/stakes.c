@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Describes what is at stake when an administrator chooses this node's databases. */
+#include "stakes.h"
+
+#include <string.h>
+
+#include "cli/base/stamp.h"
+
+static int64_t last_write(const struct ovnha_overview_node *node)
+{
+    int64_t at = 0;
+
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        at = node->db[i].written_at > at ? node->db[i].written_at : at;
+    }
+    return at;
+}
+
+/* The end of the generation that change `i` began, or its start if the end was not
+ * observed. */
+static int64_t served_until(const struct ovnha_role_changes *history, size_t i)
+{
+    const struct ovnha_role_change *change = &history->change[i];
+
+    if (change->stopped_at_ms) {
+        return change->stopped_at_ms / 1000;
+    }
+    if (i + 1 == history->n) {
+        return change->at;
+    }
+    const struct ovnha_role_change *next = change + 1;
+    const int64_t outage_ms = next->ms[OVNHA_TIME_DURATION];
+    const bool saw_end = outage_ms >= 0 && strcmp(next->from, change->to) == 0;
+
+    return saw_end ? next->at - outage_ms / 1000 : change->at;
+}
+
+/* In seconds since 1970, or 0.  The last write on this node came from the active node. */
+static int64_t last_served(const struct ovnha_overview *o,
+                           const struct ovnha_role_changes *history, const char *name)
+{
+    const bool was_active = strcmp(o->cluster.record.active, name) == 0;
+    const int64_t written_at =
+        was_active ? last_write(ovnha_overview_node(o, o->self)) : 0;
+    int64_t at = 0;
+
+    for (size_t i = 0; i < history->n; i++) {
+        if (strcmp(history->change[i].to, name) == 0) {
+            at = served_until(history, i);
+        }
+    }
+    return at > written_at ? at : written_at;
+}
+
+/* Whether only other nodes keep this one from being promoted. */
+static bool was_complete(const struct ovnha_overview_node *self)
+{
+    const bool only_waits = self->reason_code == OVNHA_REASON_AWAITS_NODES ||
+                            self->reason_code == OVNHA_REASON_AWAITS_VOTERS;
+
+    return only_waits && self->in_sync && !self->unverified;
+}
+
+static void print_risk(FILE *out, const struct ovnha_overview *o,
+                       const struct ovnha_overview_node *self)
+{
+    if (!was_complete(self)) {
+        fputs("This node is not known to have been in sync, so any number of\n"
+              "acknowledged writes can be lost.\n",
+              out);
+    } else if (self->synchronous.durable) {
+        fputs("No acknowledged write to", out);
+        for (size_t i = 0; i < o->n_synchronous; i++) {
+            fprintf(out, "%s %s", i ? " or" : "", o->synchronous[i]);
+        }
+        fputs(" can be lost, unless another node served\nwithout this one.\n", out);
+    } else {
+        fputs(
+            "Besides any writes that another node served without this one, the last\n"
+            "seconds of acknowledged writes can be lost, because they were not durable.\n",
+            out);
+    }
+}
+
+void ovnha_print_stakes(FILE *out, const struct ovnha_overview *o,
+                        const struct ovnha_role_changes *history)
+{
+    const struct ovnha_overview_node *self = ovnha_overview_node(o, o->self);
+    char when[OVNHA_STAMP_SIZE];
+
+    if (!self) {
+        return;
+    }
+    fputs("\nLast known to serve, by this node's records:\n", out);
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const int64_t at = last_served(o, history, o->node[i].name);
+
+        ovnha_stamp_local(at * 1000, when);
+        fprintf(out, "    %-12s %s\n", o->node[i].name, at > 0 ? when : "no record");
+    }
+    fputc('\n', out);
+    print_risk(out, o, self);
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds problems of durable mode in the daemons' reports. */
+#include "durability.h"
+
+#include <string.h>
+
+#include "judge.h"
+#include "vip.h"
+
+/* A flush normally takes milliseconds. */
+#define STALLED_MS 1500
+
+bool ovnha_cli_is_durable(const struct ovnha_cli_resource *resource)
+{
+    const char *value = ovnha_cli_pairs_get(&resource->params, "synchronous_durable");
+
+    return ovnha_cli_synchronous_databases(resource) && value && ovnha_cli_is_true(value);
+}
+
+static bool runs_without(const struct ovnha_overview_node *node)
+{
+    return node->heard == OVNHA_HEARD_ALL && !node->synchronous.durable;
+}
+
+bool ovnha_overview_is_durable(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (runs_without(&o->node[i])) {
+            return false;
+        }
+    }
+    return o->synchronous_durable;
+}
+
+void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overview *o,
+                            const struct ovnha_overview_node *node)
+{
+    if (!o->synchronous_durable || !runs_without(node)) {
+        return;
+    }
+    ovnha_findings_add(
+        f, OVNHA_WARNING, OVNHA_FINDING_NOT_DURABLE, node->name,
+        "writes are not durable: synchronous_durable is not in effect on %s (ovnha %s)",
+        node->name, node->version);
+    if (strverscmp(node->version, "1.3.0") < 0) {
+        ovnha_advise(f, "upgrade ovnha on %s, or remove synchronous_durable", node->name);
+    } else {
+        ovnha_advise(
+            f,
+            "the parameter takes effect when Pacemaker restarts the resource, which must be managed; otherwise: ovnha restart");
+    }
+}
+
+static bool is_awaited(const struct ovnha_overview *o,
+                       const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < o->n_confirming; i++) {
+        if (strcmp(o->confirming[i], node->name) == 0) {
+            return true;
+        }
+    }
+    return node->serving;
+}
+
+static bool is_stuck(const struct ovnha_overview_db *db)
+{
+    const bool is_durable = db && db->flushes >= 0;
+
+    return is_durable && (db->flush_stalled_ms >= STALLED_MS || db->unwritable);
+}
+
+static void find_disk(struct ovnha_findings *f, const struct ovnha_overview_node *node,
+                      const struct ovnha_overview_db *held)
+{
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_WAITING, node->name,
+                       "clients of %s have been waiting %lld s for the disk of %s",
+                       held->name, (long long)held->gate.held_ms / 1000, node->name);
+    f->finding[f->n - 1].db = held->name;
+    ovnha_advise(f, "check the disk of %s with dmesg and iostat -x; %s", node->name,
+                 OVNHA_SEE("Hung or slow disk"));
+}
+
+bool ovnha_find_awaited_disks(struct ovnha_findings *f, const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *active)
+{
+    bool has_found = false;
+
+    for (size_t d = 0; d < active->n_dbs; d++) {
+        const struct ovnha_overview_db *held = &active->db[d];
+
+        if (held->gate.held_ms < STALLED_MS) {
+            continue;
+        }
+        for (size_t i = 0; i < o->n_nodes; i++) {
+            const struct ovnha_overview_node *node = &o->node[i];
+
+            if (is_awaited(o, node) && is_stuck(ovnha_overview_db(node, held->name))) {
+                find_disk(f, node, held);
+                has_found = true;
+            }
+        }
+    }
+    return has_found;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_DURABILITY_H
+#define OVNHA_CLI_VIEW_DURABILITY_H
+
+#include "overview.h"
+
+/* Whether the parameters ask for durable mode. */
+bool ovnha_cli_is_durable(const struct ovnha_cli_resource *resource);
+
+/* Whether they do, and no node reports that it runs without the mode. */
+bool ovnha_overview_is_durable(const struct ovnha_overview *o);
+
+/* Reports a node that runs without the mode although the parameters ask for it. */
+void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overview *o,
+                            const struct ovnha_overview_node *node);
+
+/* Reports the disks for which the clients of `active` wait.  Returns false if there are
+ * none. */
+bool ovnha_find_awaited_disks(struct ovnha_findings *f, const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *active);
+
+#endif

@@ -19,6 +19,12 @@ flushes_take() { # MILLISECONDS
 	echo $(($1 / 2)) >"$scratch/flush-delay"
 }
 
+# The device returns an I/O error for a write that contains TEXT.  The journal has no file contents, and so keeps working.
+fail_writes_with() { # HOST TEXT once|always|never
+	rm -f "$scratch/bad-sector-$1".*
+	printf %s "$2" >"$scratch/bad-sector-$1.$3"
+}
+
 # The file must be flushed, so that its blocks have a place and can leave the page cache.
 spoil_sector() { # HOST FILE
 	local block

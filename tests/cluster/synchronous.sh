@@ -222,9 +222,11 @@ lose_host() { # HOST
 	sandbox poweroff "$1"
 }
 
-# The name is not enough: replicas briefly run "ovnha-gate --check-tls".
+# The name is not enough: replicas briefly run "ovnha-gate --check-tls".  Nor is the command line, which a flusher shares.
 gate_pids() { # HOST
-	on "$1" pgrep -f '/ovnha-gat[e] --database='
+	local table
+	table=$(on "$1" ps -ww -C ovnha-gate -o pid=,args=) || return
+	awk '/ --database=/ { print $1; found = 1 } END { exit !found }' <<<"$table"
 }
 
 kill_gates() { # HOST

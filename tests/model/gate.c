@@ -15,6 +15,15 @@ static uint8_t find_sessions(const struct config *config, const struct world *wo
     return set;
 }
 
+/* `omission` is the mutation that removes the flush of this host. */
+static bool has_write(const struct config *config, const struct host *host,
+                      enum mutation omission)
+{
+    const bool needs_flush = config->options & DURABLE && config->mutation != omission;
+
+    return host->memory.write && (host->disk.write || !needs_flush);
+}
+
 /* A replica confirms as soon as it has the write.  A later confirmation would only delay
  * the acknowledgement, which is a step of its own. */
 static void update_gate(const struct config *config, struct world *world, unsigned a)
@@ -24,7 +33,8 @@ static void update_gate(const struct config *config, struct world *world, unsign
 
     gate->closed |= gate->awaited & ~find_sessions(config, world, a);
     for (unsigned h = 0; h < config->n; h++) {
-        if (has(gate->awaited & ~gate->closed, h) && world->host[h].memory.write) {
+        if (has(gate->awaited & ~gate->closed, h) &&
+            has_write(config, &world->host[h], REPLICA_NOT_FLUSHED)) {
             gate->confirmed |= bit(h);
         }
     }
@@ -113,8 +123,8 @@ bool on_acknowledge(const struct config *config, struct world *world, struct ste
     const bool is_released =
         host->gate.open && !(host->gate.awaited & ~host->gate.confirmed);
 
-    return host->memory.write && (is_released || config->mutation == NO_GATE) &&
-           !world->acknowledged++;
+    return has_write(config, host, ACTIVE_NOT_FLUSHED) &&
+           (is_released || config->mutation == NO_GATE) && !world->acknowledged++;
 }
 
 /* At any time, because the model has no clock. */

@@ -78,7 +78,8 @@ void power_off(const struct config *config, struct world *world, unsigned h)
     host->standing = (uint8_t)ovnha_standing_recall(0);
     host->late = host->late_seen = 0;
     host->memory = host->disk;
-    host->excused = config->options & SYNCHRONOUS && world->written;
+    host->excused =
+        config->options & SYNCHRONOUS && !(config->options & DURABLE) && world->written;
     if (config->mutation == NO_FILE) {
         host->file = 0;
     }

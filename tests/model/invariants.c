@@ -141,15 +141,45 @@ static bool failover_loses_write(const struct config *config, struct world world
     return false;
 }
 
+/* Looks ahead to a power loss of all hosts, and a promotion after any of them have
+ * booted. */
+static bool blackout_loses_write(const struct config *config, struct world dark)
+{
+    (void)on_blackout(config, &dark, (struct step){0});
+    update_hosts(config, &dark);
+    for (unsigned booted = 1; booted < bit(config->n); booted++) {
+        struct world world = dark;
+
+        for (unsigned h = 0; h < config->n; h++) {
+            if (has(booted, h)) {
+                (void)on_boot(config, &world, (struct step){.a = (uint8_t)h});
+                update_hosts(config, &world);
+            }
+        }
+        for (unsigned h = 0; h < config->n; h++) {
+            const bool lacks_write = world.host[h].on && !world.host[h].memory.write;
+
+            if (lacks_write && can_promote(config, world, h, 0)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* A former active host may still serve an earlier generation in its partition. */
 static const char *check_acknowledged(const struct config *config,
                                       const struct world *world, struct step step)
 {
     const bool acknowledges = step.event == ACKNOWLEDGE;
+    const bool looks_ahead = world->acknowledged && (acknowledges || step.event == DUTY);
     unsigned copies = 0;
 
-    if (world->acknowledged && (acknowledges || step.event == DUTY) &&
-        failover_loses_write(config, *world, step.a)) {
+    if (looks_ahead && config->options & DURABLE &&
+        blackout_loses_write(config, *world)) {
+        return "a power loss of all hosts can lose the acknowledged write";
+    }
+    if (looks_ahead && failover_loses_write(config, *world, step.a)) {
         return "a failover can promote a host that lacks the acknowledged write";
     }
     if (!world->acknowledged || (!acknowledges && step.event != LISTEN)) {

@@ -142,6 +142,8 @@ enum mutation {
     HEARING_KEEPS_STANDING,
     REPORT_BEFORE_STORING,
     LAGGING_RANKS_LAST,
+    ACTIVE_NOT_FLUSHED,
+    REPLICA_NOT_FLUSHED,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -164,6 +166,7 @@ enum option {
     OLD_STATE = 1U << 14U, /* a foreign record in the CIB, and reverted disks */
     SLOW_CIB = 1U << 15U,  /* a host can continue without an answer from the CIB */
     DAEMONS = 1U << 16U,   /* the events of daemons.c */
+    DURABLE = 1U << 17U,   /* synchronous_durable: no power loss excuses a host */
 };
 
 struct config {

@@ -5,6 +5,8 @@ bench_crowd_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 bench_empty_LDADD =
 bench_load_LDADD = $(bench_crowd_LDADD)
 bench_measure_LDADD =
+noinst_LTLIBRARIES += bench/flush_delay.la
+bench_flush_delay_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /nowhere
 
 EXTRA_DIST += \
 	bench/at_boot \
@@ -12,12 +14,14 @@ EXTRA_DIST += \
 	bench/benchmarks.md.in \
 	bench/client \
 	bench/crowd_times \
+	bench/durable \
 	bench/growth \
 	bench/lib/__init__.py \
 	bench/lib/charts.py \
 	bench/lib/cloud.sh \
 	bench/lib/cloud_tables.py \
 	bench/lib/driver.sh \
+	bench/lib/durable_table.py \
 	bench/lib/mode_tables.py \
 	bench/lib/modes.sh \
 	bench/lib/ovsdb_client.py \

@@ -49,6 +49,7 @@ start_cloud() {
 	[[ $system != raft-5s* ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
 	for _ in 1 2 3; do time_change; done
+	for _ in 1 2 3; do time_network; done
 }
 
 nbctl_and_wait() { # ARGUMENT...
@@ -67,6 +68,16 @@ time_change() {
 	ms=$(ms_since "$at")
 	sample change_ms "$ms"
 	say "one change takes $ms ms"
+}
+
+# From OVN 23.09 on, a new port needs no recompute, but a new network still does.
+time_network() {
+	local at
+	changes=$((changes + 1))
+	await_quietly northd_is_idle
+	at=$("$MEASURE" now)
+	nbctl_and_wait ls-add "change-$changes" || give_up "ovn-northd does not process a change"
+	sample network_ms "$(ms_since "$at")"
 }
 
 northd_cpu_us() {

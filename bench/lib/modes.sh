@@ -6,6 +6,7 @@
 #   gate         memory and CPU use of the gate while 1,000 clients are connected and idle, with
 #                and without inactivity probes
 #   throughput   transactions per second and their latency, with one client and with 16
+#   commits      the same, also with 64 clients, and with every flush delayed by each of BENCH_DELAYS
 #   flushes      how many slow flushes lengthen a switchover; all hosts get other disks for it, so this event
 #                has a session of its own
 #   stall        acknowledged writes lost if replication stalls and the active host is then lost;
@@ -14,6 +15,7 @@
 # Variables:
 #   BENCH_GATE_CLIENTS    1000
 #   BENCH_GATE_SECONDS    20   how long the gate is observed; four intervals of the inactivity probe
+#   BENCH_DELAYS          0 1 5 20, in milliseconds
 #   BENCH_WRITE_SECONDS   3    how long each number of clients writes
 
 # shellcheck disable=SC2034,SC2153,SC2154,SC2317,SC2329 # shared with session; questions are called by await
@@ -89,6 +91,24 @@ event_throughput() {
 	sample_fsync
 	write_with 1
 	write_with 16
+}
+
+# For the processes that start later.
+prepare_flush_delay() {
+	local host
+	for host in $(hosts); do
+		on "$host" sh -c 'echo /opt/measure/.libs/flush_delay.so >/etc/ld.so.preload'
+	done
+}
+
+event_commits() {
+	local delay host clients event
+	for delay in ${BENCH_DELAYS:-0 1 5 20}; do
+		event=commits-$delay
+		for host in $(hosts); do on "$host" truncate --size "$delay" /run/flush-delay; done
+		sample_fsync
+		for clients in 1 16 64; do write_with "$clients"; done
+	done
 }
 
 # --- slow flushes -----------------------------------------------------------------------------

@@ -29,15 +29,15 @@ RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
-# two-nodes, earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# two-nodes, durable (also on two nodes), earlier[-synchronous], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
-	ours | ours-unguarded | ours-unordered | synchronous | strict | bundle | two-nodes) family=ours ;;
+	ours | ours-unguarded | ours-unordered | synchronous | strict | durable | bundle | two-nodes) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
-	earlier)
+	earlier | earlier-synchronous)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
@@ -94,6 +94,7 @@ ours_create() {
 	[[ $system != two-nodes ]] || configure_two_nodes || return
 	! is_synchronous || mode=synchronous=nb
 	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
+	[[ $system != durable ]] || mode+=' synchronous_durable=yes'
 	[[ $system != *-full && $system != *-incremental ]] || mode+=" resync=${system#*-}"
 	[[ $system != ours-unordered ]] || order=none
 	[[ $system != ours-unguarded ]] || guard=no
@@ -142,7 +143,7 @@ have_reached_relay() {
 	done
 }
 
-is_synchronous() { [[ $system == synchronous || $system == strict* ]]; }
+is_synchronous() { [[ $system == @(*synchronous|strict*|durable) ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }
@@ -161,12 +162,13 @@ ours_kill_active() { # HOST
 	pid=$(server_pid "$1" nb) && on "$1" kill -KILL "$pid"
 }
 
-# Both replicas have caught up, and the gate holds replies for them.
+# All replicas have caught up, and the gate holds replies for them.
 gate_awaits_all() {
 	local status
 	status=$(on "$(promoted_node)" ovs-appctl -T 5 -t "/run/ovnha/$RESOURCE/nb-gate.ctl" gate/status) || return
 	python3 -c 'import json, sys
-sys.exit(sum(one["awaited"] and one["caught_up"] for one in json.load(sys.stdin)["replicas"]) != 2)' <<<"$status"
+sys.exit(sum(one["awaited"] and one["caught_up"] for one in json.load(sys.stdin)["replicas"]) != int(sys.argv[1]))' \
+		$(($(hosts | wc -l) - 1)) <<<"$status"
 }
 
 # --- the agent that comes with OVN ------------------------------------------------------------

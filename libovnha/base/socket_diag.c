@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
@@ -288,4 +289,24 @@ int ovnha_diag_descriptor(pid_t pid, uint32_t inode)
 
     ovnha_socket_walk_end(&walk);
     return descriptor;
+}
+
+bool ovnha_diag_can_inspect(pid_t pid)
+{
+    char path[32], first;
+
+    snprintf(path, sizeof path, "/proc/%d/exe", (int)pid);
+    return readlink(path, &first, sizeof first) > 0;
+}
+
+bool ovnha_diag_may_own(pid_t pid, const struct ovnha_socket *socket)
+{
+    struct stat process;
+    char path[32];
+
+    if (ovnha_diag_can_inspect(pid)) {
+        return ovnha_diag_descriptor(pid, socket->message->idiag_inode) >= 0;
+    }
+    snprintf(path, sizeof path, "/proc/%d", (int)pid);
+    return stat(path, &process) == 0 && process.st_uid == socket->message->idiag_uid;
 }

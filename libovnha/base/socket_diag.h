@@ -76,6 +76,13 @@ void ovnha_diag_copy_attribute(const struct ovnha_socket *socket, unsigned short
 /* The number by which process `pid` knows the socket `inode`; -1: it does not have it. */
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode);
 
+/* The descriptors of another user's process can be read only with CAP_SYS_PTRACE. */
+bool ovnha_diag_can_inspect(pid_t pid);
+
+/* Whether process `pid` has that TCP socket.  If it cannot be inspected: whether its user
+ * has. */
+bool ovnha_diag_may_own(pid_t pid, const struct ovnha_socket *socket);
+
 /* The sockets of another process. */
 struct ovnha_socket_walk {
     DIR *dir;

@@ -476,6 +476,33 @@ static void test_a_client_from_the_backlog_is_new(void **state)
     are_clients_remote = false;
 }
 
+/* Both sides send a long handshake. */
+static void test_only_requests_prove_a_tls_session(void **state)
+{
+    static char flight[30000];
+    struct connection c;
+
+    (void)state;
+    are_clients_remote = true;
+    struct ovnha_arrivals *arrivals = ovnha_arrivals_open(vip, db_port, true);
+
+    make(&c, vip, CLIENT);
+    assert_int_equal(send(c.server, flight, sizeof flight, 0), sizeof flight);
+    assert_int_equal(recv(c.client, flight, sizeof flight, MSG_WAITALL), sizeof flight);
+    assert_int_equal(send(c.client, flight, sizeof flight, 0), sizeof flight);
+    assert_int_equal(recv(c.server, flight, sizeof flight, MSG_WAITALL), sizeof flight);
+    exchange(c.server, c.client);
+    assert_false(ovnha_arrivals_check(arrivals).has_new);
+    assert_false(ovnha_arrivals_check(arrivals).has_any);
+    for (int i = 0; i < 4; i++) {
+        exchange(c.server, c.client);
+    }
+    assert_true(ovnha_arrivals_check(arrivals).has_new);
+    ovnha_arrivals_close(arrivals);
+    end(&c);
+    are_clients_remote = false;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -489,6 +516,7 @@ int main(void)
         cmocka_unit_test(test_attempts_are_dropped_and_counted),
         cmocka_unit_test(test_a_new_connection_is_counted),
         cmocka_unit_test(test_a_client_from_the_backlog_is_new),
+        cmocka_unit_test(test_only_requests_prove_a_tls_session),
     };
 
     has_namespace =

@@ -15,11 +15,15 @@
 #include "libovnha/base/close.h"
 #include "libovnha/base/socket_diag.h"
 
-/* The acknowledged bytes that prove a reply.  SYN and FIN count as one each.  A client
- * that fails the TLS handshake still receives the server's certificates, whereas the
- * schema of Northbound or Southbound is larger than that. */
-#define PLAIN_REPLY_BYTES 3
-#define TLS_REPLY_BYTES   12000
+/* The acknowledged bytes that prove a reply.  SYN and FIN count as one each. */
+#define REPLY_BYTES 3
+
+/* Less than the schema of Northbound or Southbound, which real clients ask for. */
+#define SCHEMA_BYTES 12000
+
+/* A client that fails the TLS handshake can receive any amount, but it sends at most its
+ * hello, a second one, its certificate, and then a request or an alert. */
+#define HANDSHAKE_MESSAGES 4
 
 /* More than a health check receives without TLS.  A probe sends more than it receives. */
 #define PROBE_BYTES 256
@@ -27,7 +31,7 @@
 struct ovnha_arrivals {
     unsigned char family;
     uint16_t port;
-    uint64_t reply_bytes;
+    bool is_tls;
     int closed;    /* the subscription, or -1 */
     uint64_t *old; /* the cookies of the ignored sockets, sorted */
     size_t n_old;
@@ -78,6 +82,16 @@ static bool is_old(const struct ovnha_arrivals *arrivals,
                                     sizeof cookie, compare_cookies);
 }
 
+/* A message ends with a segment that is not full, however long it is. */
+static bool has_passed_handshake(const struct tcp_info *info)
+{
+    const uint64_t n_full =
+        info->tcpi_snd_mss ? info->tcpi_bytes_received / info->tcpi_snd_mss : 0;
+
+    return info->tcpi_data_segs_in > n_full + HANDSHAKE_MESSAGES &&
+           info->tcpi_bytes_acked >= SCHEMA_BYTES;
+}
+
 static bool examine(const struct ovnha_socket *socket, void *aux)
 {
     struct ovnha_arrivals *arrivals = aux;
@@ -86,15 +100,15 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     ovnha_diag_copy_attribute(socket, INET_DIAG_INFO, &info, sizeof info);
     const uint64_t sent = info.tcpi_bytes_acked;
 
-    if (socket->local_port != arrivals->port || sent < PLAIN_REPLY_BYTES) {
+    if (socket->local_port != arrivals->port || sent < REPLY_BYTES) {
         return true;
     }
     struct ovnha_clients_seen *seen = &arrivals->seen;
     const bool was_there = is_old(arrivals, socket);
-    const bool has_reply = sent >= arrivals->reply_bytes;
+    const bool has_reply = !arrivals->is_tls || has_passed_handshake(&info);
     const bool is_new = !seen->has_new && has_reply && !was_there;
     const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES &&
-                         (sent >= TLS_REPLY_BYTES || sent > info.tcpi_bytes_received);
+                         (sent >= SCHEMA_BYTES || sent > info.tcpi_bytes_received);
     /* A session whose TLS handshake has failed does not last. */
     const bool is_open = !seen->has_live && (has_reply || was_there) &&
                          !socket->message->idiag_retrans &&
@@ -138,7 +152,7 @@ struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
     arrivals->family = strchr(address, ':') ? AF_INET6 : AF_INET;
     arrivals->port = port;
     arrivals->opened_at = ovnha_now();
-    arrivals->reply_bytes = is_tls ? TLS_REPLY_BYTES : PLAIN_REPLY_BYTES;
+    arrivals->is_tls = is_tls;
     list_sessions(arrivals, ignore);
     if (arrivals->old) {
         qsort(arrivals->old, arrivals->n_old, sizeof *arrivals->old, compare_cookies);
@@ -169,20 +183,12 @@ struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
     return arrivals->seen;
 }
 
-/* Without the right to trace a process, its descriptors cannot be read. */
-static bool can_inspect(pid_t pid)
-{
-    char path[32], first;
-
-    snprintf(path, sizeof path, "/proc/%d/exe", (int)pid);
-    return readlink(path, &first, sizeof first) > 0;
-}
-
 bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,
                                pid_t pid)
 {
     const char *any = strchr(address, ':') ? "::" : "0.0.0.0";
     const uint32_t inode = ovnha_client_queue_find(is_bound ? address : any, port).inode;
 
-    return inode ? can_inspect(pid) && ovnha_diag_descriptor(pid, inode) < 0 : is_bound;
+    return inode ? ovnha_diag_can_inspect(pid) && ovnha_diag_descriptor(pid, inode) < 0
+                 : is_bound;
 }

@@ -29,12 +29,16 @@ static bool take_own(const struct ovnha_socket *socket, void *aux)
 {
     const struct search *search = aux;
 
-    if (ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) < 0) {
+    if (!ovnha_diag_may_own(search->pid, socket)) {
         return true;
+    }
+    if (search->stream[0]) {
+        search->stream[0] = '\0'; /* either could be another process's */
+        return false;
     }
     snprintf(search->stream, OVNHA_STREAM_SIZE, "%s %u %s %u", socket->local,
              socket->local_port, socket->remote, socket->remote_port);
-    return false;
+    return !ovnha_diag_can_inspect(search->pid);
 }
 
 enum ovnha_result ovnha_stream_find(pid_t pid, uint16_t remote_port,

@@ -147,7 +147,8 @@ static void print_copies(const struct ovnha_overview *overview)
     }
 }
 
-/* What there is to lose, and how to go on; unless there is nothing to accept. */
+/* What there is to lose, and how to go on; unless there is nothing to accept.  With
+ * --yes, it only checks, and returns EXIT_OK if the loss may be accepted. */
 static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
                    const char *resource)
 {
@@ -158,11 +159,11 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
 
     if (ask_when_idle(waiting, resource, "ovnha/object-to-loss", &objection, &err) !=
         OVNHA_OK) {
-        fprintf(stderr, "ovnha: %s\n", err.text);
-        return EXIT_UNKNOWN;
+        fprintf(stderr, "ovnha: %s%s\n", cli->yes ? "not done: " : "", err.text);
+        return cli->yes ? EXIT_CRITICAL : EXIT_UNKNOWN;
     }
     if (objection[0]) {
-        fprintf(stderr, "ovnha: refused: %s\n", objection);
+        fprintf(stderr, "ovnha: %s: %s\n", cli->yes ? "not done" : "refused", objection);
         free(objection);
         return EXIT_CRITICAL;
     }
@@ -171,6 +172,14 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
 
     ovnha_activity_hide();
+    if (ovnha_refuse_worse_copy(stderr, overview)) {
+        ovnha_overview_free(overview);
+        return EXIT_CRITICAL;
+    }
+    if (cli->yes) {
+        ovnha_overview_free(overview);
+        return EXIT_OK;
+    }
     const int code = ovnha_cli_show(stdout, cli, overview);
 
     print_copies(overview);
@@ -219,8 +228,10 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
     if (!ovnha_cli_choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;
     }
-    if (!cli->yes) {
-        return explain(cli, &waiting, resource);
+    const int code = explain(cli, &waiting, resource);
+
+    if (code != EXIT_OK) {
+        return code;
     }
     const enum ovnha_result result =
         ask_when_idle(&waiting, resource, "ovnha/accept-loss", &reply, &err);

@@ -2,6 +2,8 @@
 # Copies of the data: backups, what was set aside, which one is to serve.
 
 cli_libcli_a_SOURCES += \
+	cli/copies/stakes.c \
+	cli/copies/stakes.h \
 	cli/copies/scratch.c \
 	cli/copies/scratch.h
 
@@ -32,8 +34,6 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.c \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
-	cli/copies/stakes.c \
-	cli/copies/stakes.h \
 	cli/copies/saved.h \
 	cli/copies/saved_file.c \
 	cli/copies/saved_file.h \

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/base/stamp.h"
+#include "cli/view/best_copy.h"
 
 static int64_t last_write(const struct ovnha_overview_node *node)
 {
@@ -100,4 +101,19 @@ void ovnha_print_stakes(FILE *out, const struct ovnha_overview *o,
     }
     fputc('\n', out);
     print_risk(out, o, self);
+}
+
+bool ovnha_refuse_worse_copy(FILE *out, const struct ovnha_overview *o)
+{
+    const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
+
+    if (!better || better->serving) {
+        return false; /* the daemon refuses while a node is active */
+    }
+    fprintf(
+        out,
+        "ovnha: refused: %s has better data than this node: run 'ovnha status' there, and\n"
+        "follow its next step. To discard that data instead, first run: pcs cluster stop %s\n",
+        better->name, better->name);
+    return true;
 }

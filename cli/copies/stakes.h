@@ -7,6 +7,9 @@
 #include "agent/state/role_change.h"
 #include "cli/view/overview.h"
 
+/* Prints a refusal and returns true if another reachable node has better data. */
+bool ovnha_refuse_worse_copy(FILE *out, const struct ovnha_overview *o);
+
 /* Prints what accepting the loss on this node risks, and when each node last served. */
 void ovnha_print_stakes(FILE *out, const struct ovnha_overview *o,
                         const struct ovnha_role_changes *history);

@@ -12,6 +12,7 @@ cli_libcli_a_SOURCES += \
 	cli/doctor/check_operations.c \
 	cli/doctor/check_parameters.c \
 	cli/doctor/check_placement.c \
+	cli/doctor/check_race.c \
 	cli/doctor/check_relays.c \
 	cli/doctor/check_security.c \
 	cli/doctor/check_synchronous.c \

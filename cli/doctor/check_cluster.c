@@ -3,11 +3,15 @@
 #include "doctor.h"
 
 #include "cli/view/judge.h"
+#include "cli/view/survival.h"
 
 void ovnha_check_fencing(const struct ovnha_doctor_facts *facts,
                          struct ovnha_findings *findings)
 {
     ovnha_find_no_fencing(findings, OVNHA_CRITICAL, facts->cluster);
+    if (ovnha_cli_cluster_fencing(facts->cluster) == OVNHA_CLI_FENCED) {
+        ovnha_find_fencing_gaps(findings, OVNHA_CRITICAL, facts->cluster);
+    }
 }
 
 void ovnha_check_quorum_policy(const struct ovnha_doctor_facts *facts,

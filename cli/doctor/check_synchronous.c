@@ -8,7 +8,6 @@
 
 #include "agent/cib/guard_config.h"
 #include "cli/view/bundle.h"
-#include "cli/view/durability.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/vip.h"
@@ -59,7 +58,9 @@ void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,
 void ovnha_check_synchronous_durable(const struct ovnha_doctor_facts *facts,
                                      struct ovnha_findings *findings)
 {
-    if (is_synchronous(facts) && !ovnha_cli_is_durable(facts->cluster->db)) {
+    if (is_synchronous(facts) &&
+        !ovnha_cli_is_true(
+            ovnha_cli_pairs_get(&facts->cluster->db->params, "synchronous_durable"))) {
         ovnha_say(
             findings, OVNHA_FINE,
             "synchronous_durable is not set: a power loss of all hosts can lose the last second of acknowledged writes");

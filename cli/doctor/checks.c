@@ -12,8 +12,11 @@
 const struct ovnha_check ovnha_checks[] = {
     {"fencing",
      "Fencing is disabled (fencing-enabled=false, or the older stonith-enabled=false) "
-     "or has no device.",
+     "or has no usable device for a node.",
      CLUSTER, ovnha_check_fencing},
+    {"fencing-race",
+     "When two nodes lose contact, one that cannot serve could fence the other first.",
+     CLUSTER, ovnha_check_fencing_race},
     {"quorum-policy", "no-quorum-policy is ignore or freeze.", CLUSTER,
      ovnha_check_quorum_policy},
     {"maintenance",

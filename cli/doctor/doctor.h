@@ -165,7 +165,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_bundle_order, ovnha_check_bundle_mounts, ovnha_check_bundle_capabilities,
     ovnha_check_bundle_options, ovnha_check_bundle_network, ovnha_check_bundle_attributes,
     ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
-    ovnha_check_synchronous_durable,
+    ovnha_check_synchronous_durable, ovnha_check_fencing_race,
     ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
     ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness;
 

@@ -109,7 +109,7 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         ovnha_cli_tell(work, "%s is already in standby", node->name);
         return EXIT_OK;
     }
-    ovnha_cli_preflight_leave(cluster, node->name, &findings);
+    ovnha_cli_preflight_shutdown(cluster, node, &findings);
     ovnha_find_strict_hold(&findings, OVNHA_CRITICAL, cluster, node->name);
     ovnha_cli_preflight_redundancy(cluster, node->name, &redundancy);
     const bool fine = ovnha_cli_tell_findings(work, &findings);

@@ -9,6 +9,7 @@
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/overview.h"
+#include "cli/view/survival.h"
 #include "cli/view/takeover.h"
 #include "move.h"
 
@@ -116,6 +117,22 @@ static const struct ovnha_cli_node *find_active(const struct ovnha_cli_cluster *
     return active;
 }
 
+/* A move must not make the next failure fatal.  The former active node keeps the data. */
+static void check_next_loss(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_node *from,
+                            const struct ovnha_cli_node *to, struct ovnha_findings *f)
+{
+    const struct ovnha_survival now = ovnha_judge_loss(cluster, NULL, from);
+    const struct ovnha_survival then = ovnha_judge_loss(cluster, NULL, to);
+    const char *obstacle = ovnha_survival_obstacle(&then);
+
+    if (obstacle && from != to) {
+        ovnha_say(f, ovnha_survival_obstacle(&now) ? OVNHA_FINE : OVNHA_WARNING,
+                  "no failover would be possible if %s fails: %s", to->name, obstacle);
+        ovnha_by_restoring_survival(f, cluster, to, &then);
+    }
+}
+
 /* Last, because a finding that is added again replaces the earlier one. */
 static void offer_manual_promotion(struct ovnha_findings *f)
 {
@@ -162,6 +179,10 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
     } else if (!wanted && active) {
         preflight->to =
             choose(cluster, active->name, false, "no other node can be promoted", f);
+    }
+    if (active && preflight->to[0]) {
+        check_next_loss(cluster, active, ovnha_cli_cluster_node(cluster, preflight->to),
+                        f);
     }
     offer_manual_promotion(f);
 }
@@ -252,6 +273,7 @@ void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
                   "that can take over",
                   node);
     }
+    ovnha_find_fencing_gaps(f, OVNHA_WARNING, cluster);
 }
 
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,
@@ -260,6 +282,7 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
     const struct ovnha_cli_node *leaving = ovnha_cli_cluster_node(cluster, node);
     const char *server = active ? active->name : node;
+    const bool is_refused = f->worst == OVNHA_CRITICAL;
     size_t left = 0;
 
     check_cluster(cluster, f);
@@ -281,9 +304,23 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         left += strcmp(other->name, node) != 0 && other->online &&
                 ovnha_members_find(&cluster->record.in_sync, other->name);
     }
-    if (server[0]) {
+    if (server[0] && !is_refused) {
         ovnha_say(f, OVNHA_FINE,
                   "%s can serve clients without %s; remaining nodes in sync: %zu", server,
                   node, left);
     }
+}
+
+void ovnha_cli_preflight_shutdown(const struct ovnha_cli_cluster *cluster,
+                                  const struct ovnha_cli_node *node,
+                                  struct ovnha_findings *f)
+{
+    const struct ovnha_survival survival = ovnha_judge_loss(cluster, NULL, node);
+
+    if (survival.quorum[0]) {
+        ovnha_say(f, OVNHA_CRITICAL, "a reboot of %s would end the service: %s",
+                  node->name, survival.quorum);
+        ovnha_advise(f, OVNHA_RESTORE_VOTES);
+    }
+    ovnha_cli_preflight_leave(cluster, node->name, f);
 }

@@ -40,13 +40,18 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,
                                struct ovnha_findings *findings);
 
+/* The same if its host may be shut down afterwards. */
+void ovnha_cli_preflight_shutdown(const struct ovnha_cli_cluster *cluster,
+                                  const struct ovnha_cli_node *node,
+                                  struct ovnha_findings *findings);
+
 /* The warnings and errors that a move to `to` has in `now`, but did not have in `before`.
  * `leaving` is the node that stops afterwards, or "". */
 void ovnha_cli_preflight_again(const struct ovnha_cli_cluster *before,
                                const struct ovnha_cli_cluster *now, const char *to,
                                const char *leaving, struct ovnha_findings *findings);
 
-/* Warns if at most one node could be active without `node`. */
+/* Warns if at most one node could be active without `node`, or one cannot be fenced. */
 void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
                                     const char *node, struct ovnha_findings *findings);
 

@@ -20,6 +20,7 @@
 #include "move.h"
 #include "cli/view/hold_search.h"
 #include "cli/view/relay.h"
+#include "cli/view/survival.h"
 #include "cli/view/takeover.h"
 #include "not_ready.h"
 
@@ -396,6 +397,7 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
     ovnha_text_copy(cluster->state, sizeof cluster->state, state);
     if (known) {
         ovnha_cli_search_holds(cluster, ovnha_cli_work_limit(work).deadline);
+        ovnha_cli_count_votes(cluster);
     }
     return known;
 }

@@ -3,6 +3,7 @@
  *
  * Critical: clients are not served, or will not be much longer.  A warning: they are, but
  * somebody should look before the next failure.  Not known: nobody could be asked. */
+#include "cli/view/best_copy.h"
 #include "cli/view/overview.h"
 
 #include "cli/view/bundle.h"
@@ -14,7 +15,8 @@
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/relay.h"
 #include "cli/view/restore_mark.h"
-#include "cli/view/takeover.h"
+#include "cli/view/survival.h"
+#include "cli/view/waiting.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -43,8 +45,9 @@ static void find_missing_report(const struct ovnha_overview *o,
     }
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_ASKED, o->self, "%s",
                        o->helper_trouble);
-    ovnha_advise(f, "try again; if this persists, check the log of this node: journalctl "
-                    "-e -u pacemaker -u 'ovnha-*.scope'");
+    ovnha_advise(
+        f, "try again; if this lasts a minute, check the log of this node: journalctl "
+           "-e -u pacemaker -u 'ovnha-*.scope'");
 }
 
 /* An online node with an instance, preferably the active one; or NULL. */
@@ -117,7 +120,9 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
     if (!o->cluster.dc[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_DC, "",
                            "Pacemaker has not elected a DC");
-        ovnha_advise(f, "wait for the election; if no DC is elected, check: crm_mon -1");
+        ovnha_by_waiting(
+            f, &o->cluster, OVNHA_WAIT_LONG_S, "the election",
+            "repair the network (corosync-cfgtool -n), and start Pacemaker everywhere: pcs cluster start --all");
     }
     /* A word at most, or it would be all that monitoring sees of a cluster that goes
      * without it knowingly. */
@@ -178,20 +183,6 @@ static bool all_in_sync_are_banned(const struct ovnha_overview *o)
     return in_sync > 0 && banned == in_sync;
 }
 
-static bool find_ban(const struct ovnha_overview *o,
-                     const struct ovnha_overview_node *node, struct ovnha_findings *f)
-{
-    const struct ovnha_cli_ban ban = {.constraint = node->banned,
-                                      .node = node->name,
-                                      .promoted_only = !node->excluded,
-                                      .never = true};
-
-    if (node->banned[0]) {
-        ovnha_find_ban(f, OVNHA_FINE, &ban, o->resource);
-    }
-    return node->banned[0];
-}
-
 /* Where nobody is promoted, it is why. */
 static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
@@ -200,7 +191,7 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &o->node[i];
 
-        (void)find_ban(o, node, f);
+        ovnha_find_reported_ban(f, node, o->resource);
         if (node->in_sync && !ovnha_is_left_behind(constraint) &&
             (!constraint[0] || ovnha_is_left_behind(node->banned))) {
             constraint = node->banned;
@@ -251,10 +242,10 @@ static bool advise_on_awaited(const struct ovnha_overview *o,
     } else if (node->seen->standby) {
         ovnha_advise(f, "end the standby: ovnha unstandby %s; %s", node->name, otherwise);
     } else if (has_failed_instance(node)) {
-        ovnha_advise(f,
-                     "wait until Pacemaker has recovered %s on %s; if that fails: "
-                     "crm_mon -1 -rf; %s",
-                     o->resource, node->name, otherwise);
+        ovnha_by_waiting(
+            f, &o->cluster, OVNHA_WAIT_LONG_S, "the recovery of the instance",
+            "fix its failure on %s (crm_mon -1 -rf), and run: crm_resource --cleanup --resource %s; %s",
+            node->name, o->resource, otherwise);
     } else {
         return false;
     }
@@ -270,7 +261,7 @@ static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findi
         }
     }
     ovnha_advise(f, "all nodes that the promotion waits for are running; " CHECK_MOUNTS
-                    "; if the reason above persists: ovnha accept-loss");
+                    "; if they are: ovnha accept-loss");
 }
 
 static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reason code,
@@ -313,8 +304,10 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
         ovnha_advise(f, "for the reason, run as root on %s: ovnha status",
                      find_running(o)->name);
     } else {
-        ovnha_advise(f, "a failover or a start takes some seconds; if this persists, "
-                        "check the promotion scores and failures: crm_mon -1 -Arf");
+        ovnha_by_waiting(
+            f, &o->cluster, OVNHA_WAIT_S, "the promotion",
+            "fix what 'ovnha doctor' and 'crm_mon -1 -Arf' show, and run: crm_resource --cleanup --resource %s",
+            o->resource);
     }
 }
 
@@ -381,7 +374,9 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         ovnha_findings_add(
             f, OVNHA_CRITICAL, OVNHA_FINDING_ROLE_MOVES, "",
             "no node is promoted yet: a Pacemaker transition is in progress");
-        ovnha_advise(f, "wait for the transition: crm_resource --wait");
+        ovnha_by_waiting(
+            f, &o->cluster, OVNHA_WAIT_LONG_S, "the end of the transition",
+            "relieve the disk or the CPUs of the node that has the pending action (crm_mon -1)");
     } else if (n == 0 && ovnha_cli_bars_promotion(target_role)) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_TARGET_ROLE, "",
                            "no node is promoted: target-role=%s is set for %s",
@@ -500,152 +495,54 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
 }
 
 /*
- * Whether another node could take over if the active were lost now.
+ * Whether the next failure would be survived.
  */
 
-static void append(char why[OVNHA_ERR_SIZE], const char *what)
+static bool lacks_successor_evidently(const struct ovnha_overview *o)
 {
-    const size_t used = strlen(why);
+    size_t n_in_sync = 0;
 
-    snprintf(why + used, OVNHA_ERR_SIZE - used, "%s%s", used ? ", " : "", what);
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        n_in_sync += o->node[i].in_sync && o->node[i].seen->role != OVNHA_CLI_PROMOTED;
+    }
+    return !o->cluster.record_known || n_in_sync == 0 || o->cluster.maintenance_mode ||
+           all_in_sync_are_banned(o);
 }
 
-/* Adds what keeps it from being promoted; false when nothing does. */
-static bool object(const struct ovnha_overview *o, const struct ovnha_overview_node *node,
-                   char why[OVNHA_ERR_SIZE])
+/* Returns false if the loss would be survived.  Some obstacles have their own findings.
+ */
+static bool find_fatal_loss(const struct ovnha_overview *o,
+                            const struct ovnha_cli_node *node, struct ovnha_findings *f)
 {
-    const struct ovnha_cli_node *seen = node->seen;
-    struct ovnha_findings found = {0};
-    /* A start that is in progress, and the score that follows it, deserve no warning.
-     * The last choice is still promoted, and the daemon knows of more bans. */
-    const unsigned ignored = ovnha_impediment_if(seen->pending_op[0], OVNHA_IS_STOPPED) |
-                             OVNHA_LACKS_SCORE | OVNHA_IS_NOT_READY | OVNHA_IS_BANNED;
-    const unsigned obstacles = ovnha_impediments_reduce(
-        (ovnha_cli_impediments(&o->cluster, seen) & ~ignored) |
-        ovnha_impediment_if(node->banned[0], OVNHA_IS_BANNED) |
-        ovnha_impediment_if(node->not_ready[0] && ovnha_cli_score(seen->score) < 0,
-                            OVNHA_IS_NOT_READY));
+    const struct ovnha_survival survival = ovnha_judge_loss(&o->cluster, o, node);
+    const char *obstacle = ovnha_survival_obstacle(&survival);
 
-    if (!node->in_cluster) {
-        ovnha_say(&found, OVNHA_WARNING, "%s is not a cluster node", node->name);
-    } else if (obstacles & OVNHA_IS_ABSENT) {
-        (void)ovnha_find_absence(&found, OVNHA_WARNING, &o->cluster, seen);
-    } else if (obstacles & OVNHA_IS_UNMANAGED) {
-        (void)ovnha_find_unmanaged(&found, OVNHA_WARNING, &o->cluster, seen);
-    } else if (obstacles & OVNHA_IS_BANNED) {
-        (void)find_ban(o, node, &found);
-    } else if (obstacles & OVNHA_IS_STOPPED) {
-        ovnha_find_stopped(&found, OVNHA_WARNING, node->name, o->resource);
-    } else if (obstacles & OVNHA_IS_NOT_READY) {
-        ovnha_say(&found, OVNHA_WARNING, "%s could not serve clients", node->name);
+    if (!obstacle || obstacle == survival.fencing) {
+        return false;
     }
-    if (found.n > 0) {
-        append(why, found.finding[0].text);
-    }
-    return obstacles != 0;
-}
-
-/* As the record's rule for who is promoted has it (libovnha/protocol/majority.h). */
-static bool leaves_enough_members(const struct ovnha_overview *o, const char *active,
-                                  char why[OVNHA_ERR_SIZE])
-{
-    char missing[OVNHA_ERR_SIZE] = "";
-    size_t left = 0;
-
-    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
-        const struct ovnha_overview_node *node =
-            ovnha_overview_node(o, o->cluster.record.voters.voter[i].node);
-
-        if (strcmp(o->cluster.record.voters.voter[i].node, active) == 0) {
-            continue;
-        }
-        if (node && node->heard != OVNHA_HEARD_ABSENT &&
-            (!node->in_cluster || node->seen->online)) {
-            left++;
-        } else {
-            append(missing, o->cluster.record.voters.voter[i].node);
-        }
-    }
-    snprintf(
-        why, OVNHA_ERR_SIZE,
-        "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%.360s",
-        left, o->cluster.record.voters.n, (o->cluster.record.voters.n + 1) / 2,
-        missing[0] ? "; missing: " : "", missing);
-    return 2 * left >= o->cluster.record.voters.n;
-}
-
-/* A voter that is no longer a cluster node, or NULL. */
-static const char *find_removed_voter(const struct ovnha_overview *o)
-{
-    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
-        if (!ovnha_cli_cluster_node(&o->cluster,
-                                    o->cluster.record.voters.voter[i].node)) {
-            return o->cluster.record.voters.voter[i].node;
-        }
-    }
-    return NULL;
-}
-
-/* A node that has stopped cleanly is no voter, but Corosync still expects its vote. */
-static void judge_remaining_votes(const struct ovnha_overview *o, const char *active,
-                                  struct ovnha_findings *f)
-{
-    const char *policy = ovnha_cli_cluster_property(&o->cluster, "no-quorum-policy", "");
-
-    if (o->votes.remaining >= o->votes.needed || strcmp(policy, "ignore") == 0) {
-        return;
+    if (obstacle == survival.data && lacks_successor_evidently(o)) {
+        return true;
     }
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
-                       "no failover is possible if %s fails: quorum needs %u votes, and "
-                       "only %u would remain",
-                       active, o->votes.needed, o->votes.remaining);
-    ovnha_advise(
-        f,
-        "start any missing node or quorum device; check the votes with: corosync-quorumtool -s");
+                       "no failover is possible if %s fails: %.200s", node->name,
+                       obstacle);
+    ovnha_by_restoring_survival(f, &o->cluster, node, &survival);
+    return true;
 }
 
-/* Before the loss, there is time for it.  That only one copy is in sync is a finding of
- * its own. */
-static void judge_succession(const struct ovnha_overview *o, struct ovnha_findings *f)
+static void judge_survival(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
-    char why[OVNHA_ERR_SIZE] = "";
-    bool lacks_voters = false;
 
-    if (!o->cluster_known || !o->cluster.record_known || !active ||
-        o->cluster.maintenance_mode || all_in_sync_are_banned(o)) {
+    if (!o->cluster_known || !active) {
         return;
     }
-    for (size_t i = 0; i < o->n_nodes; i++) {
-        const struct ovnha_overview_node *node = &o->node[i];
+    bool has_found = find_fatal_loss(o, active, f);
 
-        if (node->seen == active || !node->in_sync || object(o, node, why)) {
-            continue;
-        }
-        if (leaves_enough_members(o, active->name, why)) {
-            judge_remaining_votes(o, active->name, f);
-            return;
-        }
-        lacks_voters = true;
-        break;
+    for (size_t i = 0; i < o->cluster.n_nodes && !has_found; i++) {
+        has_found = find_fatal_loss(o, &o->cluster.node[i], f);
     }
-    if (!why[0]) {
-        return;
-    }
-    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
-                       "no failover is possible if %s fails: %.200s", active->name, why);
-    const char *removed = find_removed_voter(o);
-
-    if (lacks_voters && removed) {
-        ovnha_advise(f, "%s has left the cluster; " OVNHA_AWAIT_VOTER_REMOVAL, removed);
-    } else if (lacks_voters) {
-        ovnha_advise(f,
-                     "start the missing database nodes; if one is lost permanently: pcs "
-                     "cluster node remove NODE --skip-offline --force");
-    } else {
-        ovnha_advise(f, "make a replica eligible for promotion, then check it: ovnha "
-                        "switchover --dry-run");
-    }
+    ovnha_find_fencing_gaps(f, OVNHA_WARNING, &o->cluster);
 }
 
 /* Pacemaker keeps the entry until a cleanup, so the resource may have recovered. */
@@ -677,6 +574,26 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
 /*
  * All of it.
  */
+
+/* Advice to accept a loss names the node, unless the administrator has to choose. */
+static void name_best_copy(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
+    const struct ovnha_overview_node *best = better ? better : ovnha_find_best_copy(o);
+
+    if (!best || best->heard != OVNHA_HEARD_ALL) {
+        return;
+    }
+    for (struct ovnha_finding *one = f->finding; one < f->finding + f->n; one++) {
+        char *command = strstr(one->advice, ": ovnha accept-loss");
+
+        if (command) {
+            snprintf(command, sizeof one->advice - (size_t)(command - one->advice),
+                     ", run on %s, which has the best data: ovnha accept-loss",
+                     best->name);
+        }
+    }
+}
 
 /* Findings of the same severity keep their order. */
 static void put_worst_first(struct ovnha_findings *findings)
@@ -714,7 +631,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     judge_carriers(o, f);
     ovnha_find_unserved_clients(f, o);
     judge_record(o, f);
-    judge_succession(o, f);
+    judge_survival(o, f);
     ovnha_find_synchronous_state(f, o);
     ovnha_find_synchronous_mistakes(f, o);
     ovnha_find_container_defects(f, o);
@@ -734,5 +651,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
     ovnha_advise_on_outages(o, f);
+    name_best_copy(o, f);
     put_worst_first(f);
 }

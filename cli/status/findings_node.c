@@ -129,7 +129,7 @@ static void judge_helper(const struct ovnha_overview *o,
                            "the ovnha daemon on %s is not responding", name);
         ovnha_advise(f,
                      "the ovnha daemon pauses while Corosync detects a lost node; if "
-                     "this warning persists, check the load and disk of %s: vmstat 1",
+                     "this lasts a minute, check the load and disk of %s: vmstat 1",
                      name);
     }
 }
@@ -140,7 +140,7 @@ enum duty { TO_SERVE, TO_FOLLOW, TO_WAIT };
 static void by_server_log(const struct ovnha_overview *o, const char *node,
                           struct ovnha_findings *f)
 {
-    ovnha_advise(f, "if this persists, run on %s: tail %s/ovsdb-server-*.log", node,
+    ovnha_advise(f, "if this lasts a minute, run on %s: tail %s/ovsdb-server-*.log", node,
                  OVNHA_SHELL(on_host(o, node, "/var/log/ovn").text));
 }
 
@@ -403,7 +403,7 @@ static void judge_damage(const struct ovnha_overview *o,
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
                         "accept-loss");
     } else {
-        ovnha_advise(f, "the repair is automatic; if this persists: ovnha verify");
+        ovnha_advise(f, "the repair is automatic; if this lasts a minute: ovnha verify");
     }
 }
 
@@ -457,9 +457,6 @@ static void set_db(struct ovnha_findings *f, size_t first,
     }
 }
 
-/* How long after a promotion it is normal that a replica is out of sync. */
-#define RECONNECT_S 60
-
 static bool has_failed_active_disk(const struct ovnha_overview *o)
 {
     const struct ovnha_overview_node *active =
@@ -476,9 +473,7 @@ static bool has_failed_active_disk(const struct ovnha_overview *o)
 static void judge_sync(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
-    const int64_t age = o->cluster.now / 1000 - o->changed_at;
-
-    if (!ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
+    if (!ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster, node->name,
                                 node->reason_code, node->reason) ||
         (node->reason_code == OVNHA_REASON_AWAITS_NODES &&
          ovnha_by_confirming_loss(f, &o->cluster))) {
@@ -492,10 +487,6 @@ static void judge_sync(const struct ovnha_overview *o,
         ovnha_advise(f,
                      "it cannot get in sync while the active node cannot write, but do "
                      "not reinitialize it; " OVNHA_SEE("Failed file system"));
-    } else if (o->changed_at > 0 && llabs(age) < RECONNECT_S &&
-               !ovnha_reason_has_remedy(node->reason_code)) {
-        ovnha_advise(f, "replicas reconnect and resync after a promotion; wait, then "
-                        "check again: ovnha status");
     }
 }
 

@@ -190,9 +190,11 @@ static bool cause_prevents_failover(const struct pair *p)
         }
         is_voter = is_voter || voter == p->cause_node;
     }
-    return p->cause_node &&
-           (is_voter || p->cause_node->in_sync ||
-            (o->votes.remaining < o->votes.needed && !p->cause_node->seen->online));
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
+    const bool lacks_votes = active && active->votes.remaining < active->votes.needed;
+
+    return p->cause_node && (is_voter || p->cause_node->in_sync ||
+                             (lacks_votes && !p->cause_node->seen->online));
 }
 
 /*
@@ -418,6 +420,7 @@ static const struct rule {
     {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)}, {F(NOT_IN_SYNC)}, can_resync},
 
     /* Why no failover is possible. */
+    {{F(NO_FENCING)}, {F(CANNOT_FENCE)}, always},
     {{NODE_DOWN, F(NOT_IN_SYNC)},
      {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)},
      cause_is_missing_replica},

@@ -39,8 +39,7 @@ void ovnha_explain_overload(const struct ovnha_overview_node *node,
                      db->name, node->name, (long long)db->waiting_clients);
             snprintf(
                 one->advice, sizeof one->advice,
-                "wait, because a switchover makes every client load again; to "
-                "prevent this, use relays: see \"Large sites\" in doc/topologies.md");
+                "do not switch over, because every client would load again; if this lasts a minute, use relays: see \"Large sites\" in doc/topologies.md");
             return;
         }
     }

@@ -2,6 +2,8 @@
 /* Decides whether a failover is possible, and which absences of nodes are planned. */
 #include "redundancy.h"
 
+#include "cli/view/survival.h"
+
 static bool has_record(const struct ovnha_overview *o)
 {
     return o->cluster.record_known && ovnha_repl_exists(&o->cluster.record);
@@ -37,19 +39,19 @@ static bool is_healthy(const struct ovnha_overview *o,
            (!has_record(o) || (node->in_sync && !node->unverified));
 }
 
-static bool prevents_failover(const struct ovnha_findings *findings)
+static bool survives_without(const struct ovnha_overview *o,
+                             const struct ovnha_cli_node *node)
 {
-    return ovnha_findings_include(findings, OVNHA_FINDING_NO_SUCCESSOR) ||
-           ovnha_findings_include(findings, OVNHA_FINDING_ALL_BANNED) ||
-           ovnha_findings_include(findings, OVNHA_FINDING_MAINTENANCE_MODE);
+    const struct ovnha_survival survival = ovnha_judge_loss(&o->cluster, o, node);
+
+    return !ovnha_survival_obstacle(&survival);
 }
 
-struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
-                                               const struct ovnha_findings *findings)
+struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o)
 {
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
     struct ovnha_redundancy result = {0};
-    size_t n_healthy = 0, n_replicas = 0;
+    size_t n_healthy = 0;
 
     if (!o->cluster_known) {
         return result;
@@ -65,7 +67,6 @@ struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
             result.n_shut_down += !node->seen->standby && was_shut_down(o, node);
         } else if (is_healthy(o, node)) {
             n_healthy++;
-            n_replicas += node->seen != active;
         } else {
             result.n_failed++;
         }
@@ -74,7 +75,7 @@ struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
         result.n_failed = 0; /* the other nodes are spares */
     }
     result.has_active = active && active->online;
-    result.can_fail_over = result.has_active && active->managed && n_replicas > 0 &&
-                           !prevents_failover(findings);
+    result.can_fail_over =
+        result.has_active && active->managed && survives_without(o, active);
     return result;
 }

@@ -15,7 +15,6 @@ struct ovnha_redundancy {
 };
 
 /* All members are zero unless Pacemaker has answered. */
-struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
-                                               const struct ovnha_findings *findings);
+struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o);
 
 #endif

@@ -42,8 +42,9 @@ static void find_unserved(struct ovnha_findings *f, const struct ovnha_overview 
                      node->name);
     } else if (db->service.lacks_address) {
         ovnha_advise(
-            f, "wait for Pacemaker to restore the virtual IP on %.64s: crm_mon -1 -rf",
-            node->name);
+            f,
+            "the next monitor restores the virtual IP on %.64s; to do so now: crm_resource --refresh --resource %s",
+            node->name, o->vip[0] ? o->vip : "VIP");
     } else if (db->service.is_overloaded) {
         ovnha_advise(f, "%s", OVNHA_SEE("Overloaded server"));
     } else if (db->service.is_relay) {

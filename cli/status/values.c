@@ -113,7 +113,7 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const bool is_held =
         ovnha_findings_include(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
     const struct ovnha_overview_node *backup = find_last_backup(o);
-    const struct ovnha_redundancy redundancy = ovnha_judge_redundancy(o, findings);
+    const struct ovnha_redundancy redundancy = ovnha_judge_redundancy(o);
     const struct ovnha_relay_count relays = ovnha_count_relays(o);
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},

@@ -16,6 +16,14 @@ cli_libcli_a_SOURCES += \
 	cli/view/cluster_read.c \
 	cli/view/durability.c \
 	cli/view/durability.h \
+	cli/view/best_copy.c \
+	cli/view/best_copy.h \
+	cli/view/fencing.c \
+	cli/view/fencing.h \
+	cli/view/survival.c \
+	cli/view/survival.h \
+	cli/view/waiting.c \
+	cli/view/waiting.h \
 	cli/view/finding.c \
 	cli/view/finding.h \
 	cli/view/finding_kinds.h \
@@ -59,4 +67,5 @@ cli_libcli_a_SOURCES += \
 	cli/view/vip.h
 
 cli_ovnha_SOURCES += \
+	cli/view/votes.c \
 	cli/view/overview_gather.c

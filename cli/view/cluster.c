@@ -137,33 +137,6 @@ const char *ovnha_cli_name_in_force(const struct ovnha_cli_cluster *cluster,
     return is_known && ovnha_cli_pairs_get(&cluster->properties, name) ? name : older;
 }
 
-static bool has_fencing_device(const struct ovnha_cli_cluster *cluster)
-{
-    const char *watchdog_timeout = ovnha_cli_pairs_get(
-        &cluster->properties, ovnha_cli_name_in_force(cluster, "fencing-watchdog-timeout",
-                                                      "stonith-watchdog-timeout"));
-
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const char *class = cluster->resource[i].class;
-
-        if (class && strcmp(class, "stonith") == 0) {
-            return true;
-        }
-    }
-    return watchdog_timeout && ovnha_parse_duration(watchdog_timeout) != 0;
-}
-
-enum ovnha_cli_fencing ovnha_cli_cluster_fencing(const struct ovnha_cli_cluster *cluster)
-{
-    const char *name =
-        ovnha_cli_name_in_force(cluster, "fencing-enabled", "stonith-enabled");
-
-    if (!ovnha_boolean_or(ovnha_cli_cluster_property(cluster, name, NULL), true)) {
-        return OVNHA_CLI_FENCING_OFF;
-    }
-    return has_fencing_device(cluster) ? OVNHA_CLI_FENCED : OVNHA_CLI_WITHOUT_DEVICE;
-}
-
 const char *ovnha_cli_top_of(const struct ovnha_cli_resource *resource)
 {
     return resource->top[0] ? resource->top : resource->id;

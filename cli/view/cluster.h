@@ -12,6 +12,7 @@
 #include <ovnha/err.h>
 
 #include "agent/base/scalar.h"
+#include "agent/cluster/ring.h"
 #include "libovnha/protocol/repl_state.h"
 
 /* Pacemaker's view of the cluster, as of one moment: what `crm_mon` says of its state and
@@ -104,6 +105,19 @@ struct ovnha_cli_hold {
     struct ovnha_cli_holder holder;
 };
 
+/* Why a node could not be fenced (fencing.h).  An earlier kind is easier to repair. */
+struct ovnha_cli_fencing_gap {
+    enum {
+        OVNHA_GAP_NONE,
+        OVNHA_GAP_DISABLED,
+        OVNHA_GAP_BANNED, /* from all other nodes */
+        OVNHA_GAP_FAILED,
+        OVNHA_GAP_NO_DEVICE,
+        OVNHA_GAP_HEURISTIC, /* which would report a success by itself */
+    } kind;
+    const char *device;
+};
+
 /* A node, and the databases' instance on it.  In a bundle, that runs in a container,
  * which Pacemaker takes for a node: what it says of that one is said of its host here. */
 struct ovnha_cli_node {
@@ -122,6 +136,8 @@ struct ovnha_cli_node {
     int64_t held_since;      /* when that state became "blocked", in s since 1970, or 0 */
     long long failcount;   /* of the databases; INFINITY is 1000000 */
     struct ovnha_cli_hold hold;
+    struct ovnha_cli_fencing_gap fencing_gap;
+    struct ovnha_votes votes; /* without this node (survival.h) */
 };
 
 /* The attribute ovnha-RESOURCE-rejected of a node, unless it is "none". */
@@ -218,6 +234,7 @@ struct ovnha_cli_cluster {
     char claimants[OVNHA_CLI_CLAIMANTS_SIZE]; /* of the virtual IP (address_probe.h) */
 
     int64_t now; /* when it was so, in ms since 1970 */
+    int64_t progress_at; /* its last change, in s since 1970, or 0 (waiting.h) */
     char state[OVNHA_CLI_STATE_SIZE]; /* of the DC's controller; "": not known */
 
     /* The record of generations: of the CIB, or what a helper knows better. */

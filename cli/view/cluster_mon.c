@@ -12,6 +12,7 @@
 #include "cli/base/stamp.h"
 #include "cluster_parts.h"
 #include "pending.h"
+#include "waiting.h"
 
 static bool is_true(const xmlNode *node, const char *attribute)
 {
@@ -386,19 +387,6 @@ static void read_bans(struct ovnha_cli_cluster *cluster, const xmlNode *section)
     }
 }
 
-/* The start of the last operation below `element`, in seconds. */
-static int64_t last_operation(const xmlNode *element)
-{
-    int64_t last = strtoll(ovnha_xml_get(element, "last-rc-change"), NULL, 10);
-
-    for (const xmlNode *one = element ? element->children : NULL; one; one = one->next) {
-        const int64_t at = one->type == XML_ELEMENT_NODE ? last_operation(one) : 0;
-
-        last = at > last ? at : last;
-    }
-    return last;
-}
-
 /* The history begins with the newest event, and keeps failures until a cleanup.  Those
  * before a success are over.  So are those before the node's last operation, because a
  * node that returns is probed.  A manual attempt may have been a test of a healthy node.
@@ -411,7 +399,7 @@ static unsigned count_failed_fencings(const struct ovnha_cli_cluster *cluster,
     const xmlNode *status =
         ovnha_xml_child(xmlDocGetRootElement(cluster->documents->cib), "status");
     const int64_t since =
-        last_operation(ovnha_xml_child_by_id(status, "node_state", node->id));
+        ovnha_cli_last_operation(ovnha_xml_child_by_id(status, "node_state", node->id));
     struct ovnha_stamp end;
     unsigned n = 0;
 

@@ -13,6 +13,7 @@
 #include "agent/cib/guard_config.h"
 #include "agent/cib/managed.h"
 #include "cluster_parts.h"
+#include "fencing.h"
 #include "relay.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
@@ -107,6 +108,7 @@ static void read_chosen(struct ovnha_cli_cluster *cluster)
     ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
     ovnha_cli_read_degraded(cluster);
     ovnha_cli_read_parameters(cluster);
+    ovnha_cli_read_fencing_gaps(cluster);
     mark_followers(cluster);
     mark_unmanaged(cluster);
     snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);

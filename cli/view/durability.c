@@ -5,17 +5,9 @@
 #include <string.h>
 
 #include "judge.h"
-#include "vip.h"
 
 /* A flush normally takes milliseconds. */
 #define STALLED_MS 1500
-
-bool ovnha_cli_is_durable(const struct ovnha_cli_resource *resource)
-{
-    const char *value = ovnha_cli_pairs_get(&resource->params, "synchronous_durable");
-
-    return ovnha_cli_synchronous_databases(resource) && value && ovnha_cli_is_true(value);
-}
 
 static bool runs_without(const struct ovnha_overview_node *node)
 {

@@ -4,10 +4,7 @@
 
 #include "overview.h"
 
-/* Whether the parameters ask for durable mode. */
-bool ovnha_cli_is_durable(const struct ovnha_cli_resource *resource);
-
-/* Whether they do, and no node reports that it runs without the mode. */
+/* Whether the parameters ask for the mode, and no node reports that it runs without. */
 bool ovnha_overview_is_durable(const struct ovnha_overview *o);
 
 /* Reports a node that runs without the mode although the parameters ask for it. */

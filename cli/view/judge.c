@@ -6,6 +6,8 @@
 
 #include "bundle.h"
 #include "judge_bundle.h"
+#include "overview.h"
+#include "waiting.h"
 #include "cli/base/stamp.h"
 #include "cli/base/text_codes.h"
 
@@ -159,7 +161,8 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name,
                            "%s is unreachable, and Pacemaker has not reacted yet", name);
-        ovnha_advise(f, "wait a few seconds, then check again: ovnha status");
+        ovnha_by_waiting(f, cluster, OVNHA_WAIT_S, "Pacemaker's reaction",
+                         "boot %s, or repair its network", name);
         return;
     }
     if (cluster->quorate && fenced && manages_any(cluster) && node->failed_fencings > 0) {
@@ -185,10 +188,10 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_by_managing(f, cluster, node);
         ovnha_advise(f, "let Pacemaker fence it");
     } else if (cluster->quorate && fenced) {
-        ovnha_advise(f,
-                     "wait for fencing (pcs stonith history); only if fencing has failed "
-                     "and you have verified that %s is off: pcs stonith confirm %s",
-                     name, name);
+        ovnha_by_waiting(
+            f, cluster, OVNHA_WAIT_LONG_S, "fencing (pcs stonith history)",
+            "power %s off, verify that it is off, and run: pcs stonith confirm %s", name,
+            name);
     } else if (cluster->quorate) {
         ovnha_advise(f, "verify that %s is powered off, then: pcs stonith confirm %s",
                      name, name);
@@ -441,10 +444,11 @@ void ovnha_by_daemon_restart(struct ovnha_findings *f,
         ovnha_advise(
             f, "no monitor restarts the ovnha daemon during maintenance; to end it");
     } else {
-        ovnha_advise(f,
-                     "the next monitor restarts the ovnha daemon; if this persists, run "
-                     "on %s: journalctl -e -u pacemaker -u 'ovnha-*.scope'",
-                     node->name);
+        ovnha_advise(
+            f,
+            "the next monitor restarts the ovnha daemon; if this lasts a minute, run "
+            "on %s: journalctl -e -u pacemaker -u 'ovnha-*.scope'",
+            node->name);
     }
 }
 
@@ -512,9 +516,11 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
 }
 
 bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severity,
-                            const struct ovnha_repl_state *record, const char *node,
+                            const struct ovnha_cli_cluster *cluster, const char *node,
                             enum ovnha_reason code, const char *reason)
 {
+    const struct ovnha_repl_state *record = &cluster->record;
+
     if (!ovnha_repl_exists(record) || ovnha_members_find(&record->in_sync, node)) {
         return false;
     }
@@ -529,10 +535,10 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     if (!reason[0]) {
         ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
     } else if (!ovnha_reason_has_remedy(code)) {
-        ovnha_advise(f,
-                     "wait for the resync; only if the node stays out of sync for "
-                     "minutes although another node is active: ovnha reinit %s",
-                     node);
+        ovnha_by_waiting(
+            f, cluster, OVNHA_WAIT_LONG_S, "the resync",
+            "fix what 'ovnha doctor' finds on %s; if it finds nothing and another node is active: ovnha reinit %s",
+            node, node);
     }
     return true;
 }
@@ -627,6 +633,19 @@ void ovnha_find_ban(struct ovnha_findings *f, enum ovnha_severity severity,
                        ban->never ? "bans" : "discourages", resource,
                        ban->promoted_only ? "being promoted" : "running", ban->node);
     by_constraint(f, ban->constraint);
+}
+
+void ovnha_find_reported_ban(struct ovnha_findings *f,
+                             const struct ovnha_overview_node *node, const char *resource)
+{
+    const struct ovnha_cli_ban ban = {.constraint = node->banned,
+                                      .node = node->name,
+                                      .promoted_only = !node->excluded,
+                                      .never = true};
+
+    if (node->banned[0]) {
+        ovnha_find_ban(f, OVNHA_FINE, &ban, resource);
+    }
 }
 
 void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severity,

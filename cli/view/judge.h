@@ -20,11 +20,13 @@
 #define OVNHA_IF_UNREACHABLE                                                             \
     "if a host is unreachable, first boot it or repair its network"
 
+#define OVNHA_RESTORE_VOTES                                                              \
+    "start any missing node or quorum device; check the votes with: corosync-quorumtool -s"
+
 /* Advice on a voter that is no longer a cluster node, while a node is active. */
 #define OVNHA_AWAIT_VOTER_REMOVAL                                                        \
-    "wait a few seconds for the active node to stop counting that node; if this "        \
-    "warning persists, check the node list on the active node: corosync-cmapctl "        \
-    "nodelist"
+    "it counts while it is in the active node's list (corosync-cmapctl nodelist), so "   \
+    "remove it from corosync.conf, then: corosync-cfgtool -R"
 
 void ovnha_find_no_quorum(struct ovnha_findings *findings,
                           const struct ovnha_cli_cluster *cluster);
@@ -91,7 +93,7 @@ void ovnha_find_failed_action(struct ovnha_findings *findings,
 
 /* By the record, if there is one.  `reason`: its helper's, or "". */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
-                            const struct ovnha_repl_state *record, const char *node,
+                            const struct ovnha_cli_cluster *cluster, const char *node,
                             enum ovnha_reason code, const char *reason);
 /* The next step for a replica that waits for a lost node although another one is active.
  * Returns false unless that node's removal is pending for lack of fencing. */
@@ -108,6 +110,10 @@ bool ovnha_certificate_has_expired(const struct ovnha_cli_cluster *cluster,
 
 /* What a location constraint does to a resource.  What takes it away is said of those
  * that a move or a ban by hand has left behind. */
+struct ovnha_overview_node;
+void ovnha_find_reported_ban(struct ovnha_findings *findings,
+                             const struct ovnha_overview_node *node,
+                             const char *resource);
 void ovnha_find_ban(struct ovnha_findings *findings, enum ovnha_severity severity,
                     const struct ovnha_cli_ban *ban, const char *resource);
 void ovnha_find_preference(struct ovnha_findings *findings, enum ovnha_severity severity,

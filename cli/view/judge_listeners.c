@@ -376,7 +376,7 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
             findings->finding[findings->n - 1].db = node->db[i].name;
             ovnha_advise(findings,
                          "the next monitor replaces the listener; if this warning "
-                         "persists: ovnha switchover");
+                         "lasts a minute: ovnha switchover");
         }
     }
 }

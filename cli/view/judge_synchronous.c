@@ -9,6 +9,7 @@
 #include "judge_listeners.h"
 #include "listeners.h"
 #include "vip.h"
+#include "waiting.h"
 
 /* A confirmation normally takes a millisecond. */
 #define SLOW_MS 2000
@@ -49,7 +50,7 @@ static bool judge_gates(struct ovnha_findings *f, const struct ovnha_overview_no
             set_db(f, db);
             ovnha_advise(f,
                          "the ovnha daemon restarts the gate within seconds; if this "
-                         "persists, check the log on %s; %s",
+                         "lasts a minute, check the log on %s; %s",
                          node->name, OVNHA_SEE("Synchronous mode"));
             all_run = false;
         }
@@ -72,7 +73,7 @@ static void judge_waiting(struct ovnha_findings *f,
             set_db(f, db);
             ovnha_advise(f,
                          "clients continue once the replica responds or is excluded; if "
-                         "this persists, " OVNHA_SEE("Synchronous mode"));
+                         "this lasts a minute, " OVNHA_SEE("Synchronous mode"));
         }
     }
 }
@@ -453,12 +454,11 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "the parameter synchronous is not in effect on %s (ovnha %s): "
                            "acknowledged writes can be lost while that node is active",
                            node->name, node->version);
-        ovnha_advise(f,
-                     "if the parameter was just set, wait for Pacemaker to restart the "
-                     "resource; if this persists, upgrade ovnha on %.128s if its "
-                     "version lacks the parameter, and restart the instance: ovnha "
-                     "standby %.128s; ovnha unstandby %.128s",
-                     node->name, node->name, node->name);
+        ovnha_by_waiting(f, &o->cluster, OVNHA_WAIT_S, "the restart of the resource",
+                         "upgrade ovnha on %.128s if its "
+                         "version lacks the parameter, and restart the instance: ovnha "
+                         "standby %.128s; ovnha unstandby %.128s",
+                         node->name, node->name, node->name);
     }
 }
 

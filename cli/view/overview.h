@@ -12,7 +12,6 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/err.h>
 
-#include "agent/cluster/ring.h"
 #include "cluster.h"
 #include "finding.h"
 #include "libovnha/protocol/reason.h"
@@ -226,7 +225,6 @@ struct ovnha_overview {
      * containers. */
     size_t n_service_failures;
     struct ovnha_cli_failure service_failure[OVNHA_OVERVIEW_SERVICE_FAILURES];
-    struct ovnha_votes votes; /* without the active node */
     bool guarded;
     bool in_bundle;            /* the instances run in containers */
     int64_t wanted;            /* on so many nodes at most; -1: on all */

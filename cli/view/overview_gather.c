@@ -18,6 +18,8 @@
 #include "agent/state/last_backup.h"
 #include "cli/base/common.h"
 #include "hold_search.h"
+#include "survival.h"
+#include "waiting.h"
 
 #define CLUSTER_MS 15000
 #define HOLDS_MS   8000
@@ -242,10 +244,9 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     if (!overview->resource[0] && resource) {
         ovnha_text_copy(overview->resource, sizeof overview->resource, resource);
     }
-    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&overview->cluster);
-
-    if (active && overview->may_ask) {
-        overview->votes = ovnha_ring_votes_without(active->id);
+    if (overview->cluster_known) {
+        ovnha_cli_count_votes(&overview->cluster);
+        ovnha_cli_read_progress(&overview->cluster);
     }
     ask_helper(overview, resource);
     if (!overview->self[0]) {

@@ -13,7 +13,6 @@
 #include "cli/base/text_codes.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/printable.h"
-#include "durability.h"
 #include "relay.h"
 #include "vip.h"
 
@@ -200,7 +199,8 @@ static void take_mode(struct ovnha_overview *o, const struct ovnha_cli_resource 
         }
     }
     o->synchronous_strict = ovnha_cli_is_strict(db);
-    o->synchronous_durable = ovnha_cli_is_durable(db);
+    o->synchronous_durable = synchronous &&
+        ovnha_cli_is_true(ovnha_cli_pairs_get(&db->params, "synchronous_durable"));
 }
 
 void ovnha_overview_take_cluster(struct ovnha_overview *o,

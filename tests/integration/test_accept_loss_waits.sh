@@ -16,7 +16,7 @@ on_exit rm -rf "$work"
 mkdir -p "$work/state/ovndb"
 busy="an operation is under way on this node: try again"
 
-# Each line of the file "answers" is "result TEXT" or "error TEXT"; the last one is repeated.
+# The file "answers" begins with a method.  Each further line is "result TEXT" or "error TEXT"; the last one is repeated.
 cat >"$work/daemon" <<'PYTHON'
 import json, os, socket, sys
 from pathlib import Path
@@ -31,9 +31,11 @@ while True:
         if not data:  # only a check for a listener
             continue
         request = json.loads(data)
-        lines = answers.read_text().splitlines()
-        answers.write_text("\n".join(lines[1:] or lines))
-        kind, text = lines[0].split(" ", 1)
+        method, *lines = answers.read_text().splitlines()
+        kind, text = "result", ""
+        if request["method"] == method:
+            answers.write_text("\n".join([method, *(lines[1:] or lines)]))
+            kind, text = lines[0].split(" ", 1)
         client.sendall(json.dumps({"id": request["id"], "result": None, "error": None, kind: text}).encode())
 PYTHON
 python3 "$work/daemon" "$work/answers" "$work/state/ovndb/helper.ctl" &
@@ -41,8 +43,9 @@ on_exit kill $!
 wait_for 60 test -S "$work/state/ovndb/helper.ctl" || bail_out "the scripted daemon does not start"
 
 accept_loss() { # "OPTIONS" ANSWER...: prints the output and the exit code
-	local code=0
-	printf '%s\n' "${@:2}" >"$work/answers"
+	local code=0 method=ovnha/object-to-loss
+	[[ $1 != --yes* ]] || method=ovnha/accept-loss
+	printf '%s\n' "$method" "${@:2}" >"$work/answers"
 	# shellcheck disable=SC2086 # one word each
 	LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state \
 		"$OVNHA_BUILDDIR/cli/ovnha" accept-loss --resource ovndb $1 2>&1 </dev/null || code=$?

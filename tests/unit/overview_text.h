@@ -300,7 +300,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
     } else if (strcmp(word, "removed") == 0) { /* of the record, and not of the cluster */
         ovnha_repl_join(&o->cluster.record, rest, "t4");
     } else if (strcmp(word, "votes-left") == 0) {
-        o->votes = (struct ovnha_votes){(unsigned)strtoul(rest, NULL, 10), 2};
+        o->cluster.node[0].votes =
+            (struct ovnha_votes){(unsigned)strtoul(rest, NULL, 10), 2};
     } else if (strcmp(word, "members") == 0) {
         o->cluster.record.voters.n = (size_t)strtol(rest, NULL, 10);
         for (size_t i = 0; i < o->cluster.record.voters.n; i++) {

@@ -176,9 +176,8 @@ static void test_findings(void **state)
             const struct ovnha_finding *one = &findings.finding[n];
 
             if (strcmp(one->code, "synchronous-ignored") == 0) {
-                assert_ptr_equal(
-                    strstr(one->advice, "if the parameter was just set, wait"),
-                    one->advice);
+                assert_ptr_equal(strstr(one->advice, "wait up to 60 s for the restart"),
+                                 one->advice);
             }
         }
     }

@@ -457,7 +457,7 @@ static void test_members(void **state)
     cluster.node[0].role = OVNHA_CLI_PROMOTED;
     memset(&findings, 0, sizeof findings);
     ovnha_check_members(&(struct ovnha_doctor_facts){.cluster = &cluster}, &findings);
-    has("members", findings.finding[0].advice, "wait a few seconds for the active node");
+    has("members", findings.finding[0].advice, "remove it from corosync.conf");
     ovnha_cli_cluster_free(&cluster);
     examine(changed, NULL);
     expect("a file does not say who is there", "");

@@ -256,7 +256,7 @@ static const struct {
      "pcs constraint delete ban-1"},
     {"awaits node1; node1 stopped; node1 maintenance; node2 no-score; node3 no-score",
      "pcs node unmaintenance node1"},
-    {"node1 offline; node2 maintenance", "a failover or a start takes some seconds"},
+    {"node1 offline; node2 maintenance", "wait up to 60 s for the promotion"},
     {ONLY_NODE2 "node1 offline; node2 no-score; " WITHDRAWN, "pcs cluster start node1"},
     {"in-sync node1; node1 offline; node2 standby; node3 standby; no-reason",
      "pcs cluster start node1"},

@@ -330,8 +330,8 @@ static void test_the_cause_comes_first(void **state)
         "fix the cause, then: pcs resource cleanup ovndb, or: crm resource cleanup "
         "ovndb");
     found_first("no-reason; failure node3; node1 unpromoted", "no node is promoted",
-                "a failover or a start takes some seconds; if this persists, "
-                "check the promotion scores and failures: crm_mon -1 -Arf");
+                "wait up to 60 s for the promotion; only then, fix what 'ovnha doctor' and "
+                "'crm_mon -1 -Arf' show, and run: crm_resource --cleanup --resource ovndb");
     found_first(
         "node3 given-up",
         "ovndb cannot run on node3 until its failures are cleaned up",
@@ -345,8 +345,9 @@ static void test_an_awaited_node_that_is_online_needs_no_boot(void **state)
 
     (void)state;
     found_first("node1 unpromoted; node3 without-helper; awaits node3", waits,
-                "wait until Pacemaker has recovered ovndb on node3; if that fails: "
-                "crm_mon -1 -rf; to continue without its writes: ovnha accept-loss");
+                "wait up to 120 s for the recovery of the instance; only then, fix its "
+                "failure on node3 (crm_mon -1 -rf), and run: crm_resource --cleanup "
+                "--resource ovndb; to continue without its writes: ovnha accept-loss");
     found_first("node1 unpromoted; node3 standby; awaits node3", waits,
                 "end the standby: ovnha unstandby node3; to continue without its writes: "
                 "ovnha accept-loss");
@@ -392,7 +393,7 @@ static void test_a_dead_daemon_has_a_next_step(void **state)
 
     (void)state;
     found_first("no-helper; absent", here,
-                "the next monitor restarts the ovnha daemon; if this persists, run on "
+                "the next monitor restarts the ovnha daemon; if this lasts a minute, run on "
                 "node1: journalctl -e -u pacemaker -u 'ovnha-*.scope'");
     found_first("no-helper; absent; maintenance-mode", here,
                 "no monitor restarts the ovnha daemon during maintenance; to end it: pcs "
@@ -408,7 +409,8 @@ static void test_a_lost_node_without_fencing_needs_no_confirmation(void **state)
     (void)state;
     found_first("no-fencing; node1 lost",
                 "node1 is unreachable, and Pacemaker has not reacted yet",
-                "wait a few seconds, then check again: ovnha status");
+                "wait up to 60 s for Pacemaker's reaction; only then, boot node1, or "
+                "repair its network");
 }
 
 static void test_where_more_is_known(void **state)
@@ -437,8 +439,8 @@ static void test_who_is_fenced_is_waited_for(void **state)
     assert_string_equal(findings->finding[0].text,
                         "node3 is unreachable and is being fenced");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
-                        "wait for fencing (pcs stonith history); only if fencing has "
-                        "failed and you have verified that node3 is off: pcs stonith "
+                        "wait up to 120 s for fencing (pcs stonith history); only then, "
+                        "power node3 off, verify that it is off, and run: pcs stonith "
                         "confirm node3");
     change(o, "no-quorum");
     ovnha_overview_judge(o, findings);

@@ -229,14 +229,14 @@ static void test_a_bad_night(void **state)
         PLACE("not-active")
         "\n"
         "CRITICAL     the sb server on node2 is hung\n"
-        "next step    wait for fencing (pcs stonith history); only if fencing has failed "
-        "and you have verified that node1 is off: pcs stonith confirm node1\n"
+        "next step    wait up to 120 s for fencing (pcs stonith history); only then, "
+        "power node1 off, verify that it is off, and run: pcs stonith confirm node1\n"
         PLACE("server-silent")
         "\n"
         "WARNING      node1 is unreachable and is being fenced\n"
         "impact       only node2 is in sync: no failover is possible\n"
-        "next step    wait for fencing (pcs stonith history); only if fencing has failed "
-        "and you have verified that node1 is off: pcs stonith confirm node1\n"
+        "next step    wait up to 120 s for fencing (pcs stonith history); only then, "
+        "power node1 off, verify that it is off, and run: pcs stonith confirm node1\n"
         PLACE("unclean")
         "\n"
         "WARNING      ovndb has failed 2 times on node2\n"
@@ -246,7 +246,7 @@ static void test_a_bad_night(void **state)
         "\n"
         "WARNING      the ovnha daemon on node3 is not responding\n"
         "next step    the ovnha daemon pauses while Corosync detects a lost node; if "
-        "this warning persists, check the load and disk of node3: vmstat 1\n"
+        "this lasts a minute, check the load and disk of node3: vmstat 1\n"
         PLACE("silent-helper")
         "\n"
         "quorum       yes, DC node1\n"
@@ -391,7 +391,7 @@ static void test_situations_name_cause_and_command(void **state)
         {"in-sync node1; node1 unpromoted; node1 follows; node1/nb damaged",
          "CRITICAL     /var/lib/ovn/ovnnb_db.db on node1 is damaged at offset 4096 (bad "
          "checksum); clients are not served\nimpact       no node is promoted\n",
-         "if there is none: ovnha accept-loss\n" PLACE("file-damaged")},
+         "on node1, which has the best data: ovnha accept-loss\n" PLACE("file-damaged")},
         {"node1 certificate 2026-11-21 16:53:20Z; node3 certificate 2026-11-21 16:53:20Z",
          "WARNING      a TLS certificate on node1 expired at 2026-11-21 16:53:20Z: new "
          "connections to that node fail\nalso on      node3\n",
@@ -422,9 +422,9 @@ static void test_situations_name_cause_and_command(void **state)
          "on node2: crm_resource --resource vip --force-stop; then on node1: "
          "crm_resource --resource vip --force-start;"},
         {"node1 offline; node2 promoting", "node1 is offline; clients are not served\n",
-         "next step    wait for the transition: crm_resource --wait\nafterwards   pcs"},
+         "the pending action (crm_mon -1)\nafterwards   pcs"},
         {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 database nodes",
-         "next step    node4 has left the cluster; wait a few seconds"},
+         "next step    node4 has left the cluster; it counts while"},
         {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",
          "to return the node to service: ovnha unstandby node1\n" PLACE("standby") "\n"},
     };
@@ -514,8 +514,10 @@ static void test_no_reinit_right_after_a_promotion(void **state)
     (void)state;
     look("in-sync node1 node2");
     assert_has(print(false), "ovnha reinit node3");
-    overview->changed_at = overview->cluster.now / 1000 - 5;
-    assert_null(strstr(print_again(), "ovnha reinit"));
+    overview->cluster.progress_at = overview->cluster.now / 1000 - 5;
+    assert_has(print_again(), "wait up to 115 s for the resync; only then");
+    overview->cluster.progress_at -= 115;
+    assert_has(print_again(), "next step    the resync is overdue; fix");
 }
 
 static void assert_colour_changes_no_word(void)

@@ -170,7 +170,8 @@ static void test_synchronous_refused(void **state)
     (void)state;
     assert_refused("yes", NULL, NULL, "synchronous: 'yes' has an unknown database");
     assert_refused(",", NULL, NULL, "synchronous: ',' names no database");
-    assert_refused("", "synchronous_durable", "yes", "requires a synchronous database");
+    assert_refused("", "synchronous_durable", "yes",
+                   "synchronous_durable: 'yes' requires a synchronous database");
     assert_refused("nb ic-nb", NULL, NULL, "synchronous: 'ic-nb' is not in databases");
     assert_refused("sb", "guard", "no",
                    "synchronous: 'sb' cannot be combined with guard=no: set guard=yes");

@@ -99,6 +99,11 @@ read_next_step() { # sets next
 	fi
 	echo "$text"
 	next=$(sed -n '/^CRITICAL  /,/^$/ s/^next step *//p' <<<"$text" | head -n 1)
+	if [[ $next =~ ^wait\ up\ to\ [0-9]+\ s\ (.*) ]]; then
+		next="wait ${BASH_REMATCH[1]}" # the countdown is no new step
+	elif [[ $next == wait* ]]; then
+		echo "$next" >>"$round/endless-waits"
+	fi
 	((code != 3)) || runs_pacemaker "$(observer)" || next="pcs cluster start --all"
 }
 
@@ -134,12 +139,14 @@ is_served_or_has_new_step() { # PREVIOUS-STEP
 	is_served_within 0 || { read_next_step && [[ $next != "$1" ]]; }
 }
 
-# Each command that is still in effect may need a step of its own.  A step without a command must resolve by itself.
+# Each command that is still in effect may need a step of its own.  A step without a command must resolve by itself,
+# sooner than any deadline that status gives.
 follow_status() {
 	local next command n_commands=0 deadline=$((SECONDS + 2 * LIMIT))
 	until eventually has_calmed_down; is_served_within "$GRACE"; do
 		read_next_step
 		((SECONDS < deadline)) || { echo "the next steps do not restore the service"; return 1; }
+		[[ ! -e $round/endless-waits ]] || { echo "no deadline: $(<"$round/endless-waits")"; return 1; }
 		command=$(choose_command)
 		if [[ $command ]]; then
 			if ((n_commands++ > ${#pending[@]})) || ! run_advised "$command"; then

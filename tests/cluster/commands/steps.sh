@@ -78,7 +78,7 @@ attempt() { # COMMAND...
 	local code=0
 	admin "$@" || code=$?
 	echo "exit code $code: $*"
-	((code != 64 && code < 126))
+	((code != 64 && code < 126)) || ((code == 137)) # its host was fenced
 }
 
 run_ovnha() { # COMMAND [NODE]

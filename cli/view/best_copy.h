@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_BEST_COPY_H
+#define OVNHA_CLI_VIEW_BEST_COPY_H
+
+#include "overview.h"
+
+/* Where `ovnha accept-loss` would lose least.  Returns a reachable node whose data is
+ * certainly better than that of `node`, or NULL.  Histories that conflict are equal. */
+const struct ovnha_overview_node *ovnha_find_better_copy(const struct ovnha_overview *o,
+                                                         const char *node);
+
+/* The node whose data is better than that of every other node, or NULL. */
+const struct ovnha_overview_node *ovnha_find_best_copy(const struct ovnha_overview *o);
+
+#endif

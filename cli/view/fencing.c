@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the devices that would fence each node, and what keeps them from doing so. */
+#include "fencing.h"
+
+#include <regex.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "agent/cib/xml.h"
+#include "cluster_parts.h"
+#include "libovnha/base/text_match.h"
+#include "relay.h"
+#include "takeover.h"
+
+#define SEPARATORS " \t\n,;"
+
+/*
+ * The configuration.
+ */
+
+static bool has_watchdog(const struct ovnha_cli_cluster *cluster)
+{
+    const char *timeout = ovnha_cli_pairs_get(
+        &cluster->properties, ovnha_cli_name_in_force(cluster, "fencing-watchdog-timeout",
+                                                      "stonith-watchdog-timeout"));
+
+    return timeout && ovnha_parse_duration(timeout) != 0;
+}
+
+static bool has_fencing_device(const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const char *class = cluster->resource[i].class;
+
+        if (class && strcmp(class, "stonith") == 0) {
+            return true;
+        }
+    }
+    return has_watchdog(cluster);
+}
+
+enum ovnha_cli_fencing ovnha_cli_cluster_fencing(const struct ovnha_cli_cluster *cluster)
+{
+    const char *name =
+        ovnha_cli_name_in_force(cluster, "fencing-enabled", "stonith-enabled");
+
+    if (!ovnha_boolean_or(ovnha_cli_cluster_property(cluster, name, NULL), true)) {
+        return OVNHA_CLI_FENCING_OFF;
+    }
+    return has_fencing_device(cluster) ? OVNHA_CLI_FENCED : OVNHA_CLI_WITHOUT_DEVICE;
+}
+
+/* An entry of a host map continues with ":PORT" or "=PORT". */
+static bool list_has(const char *list, const char *name)
+{
+    while (list && *list) {
+        list += strspn(list, SEPARATORS);
+        const size_t length = strcspn(list, SEPARATORS ":=");
+
+        if (length == strlen(name) && strncasecmp(list, name, length) == 0) {
+            return true;
+        }
+        list += strcspn(list, SEPARATORS);
+    }
+    return false;
+}
+
+/* Only the fencer can ask a device for its nodes, so such a device counts for all. */
+static bool covers(const struct ovnha_cli_resource *device, const char *node)
+{
+    const char *check = ovnha_cli_pairs_get(&device->params, "pcmk_host_check");
+    const char *list = ovnha_cli_pairs_get(&device->params, "pcmk_host_list");
+    const char *map = ovnha_cli_pairs_get(&device->params, "pcmk_host_map");
+    const bool is_static = check ? strcasecmp(check, "static-list") == 0 : list || map;
+
+    if (strcmp(device->class, "stonith") != 0) {
+        return false;
+    }
+    return !is_static || list_has(list, node) || list_has(map, node);
+}
+
+static bool matches(const char *pattern, const char *name)
+{
+    regex_t regex;
+
+    if (regcomp(&regex, pattern, REG_EXTENDED | REG_NOSUB) != 0) {
+        return false;
+    }
+    const bool is_match = regexec(&regex, name, 0, NULL, 0) == 0;
+
+    regfree(&regex);
+    return is_match;
+}
+
+static bool targets(const struct ovnha_config *config, const xmlNode *level,
+                    const char *node)
+{
+    const char *pattern = ovnha_xml_get(level, "target-pattern");
+    const char *attribute = ovnha_xml_get(level, "target-attribute");
+
+    if (pattern[0]) {
+        return matches(pattern, node);
+    }
+    if (attribute[0]) {
+        const char *value = ovnha_config_attribute(config, node, attribute);
+
+        return value && ovnha_xml_attribute_is(level, "target-value", value);
+    }
+    return strcasecmp(ovnha_xml_get(level, "target"), node) == 0;
+}
+
+static void add_devices(const struct ovnha_cli_cluster *cluster, const char *list,
+                        const char *node, struct ovnha_fencing_level *level)
+{
+    while (*list && level->n < OVNHA_FENCING_DEVICES) {
+        const size_t length = strcspn(list, SEPARATORS);
+        char id[OVNHA_NODE_SIZE];
+
+        snprintf(id, sizeof id, "%.*s", (int)length, list);
+        const struct ovnha_cli_resource *device = ovnha_cli_cluster_resource(cluster, id);
+
+        if (device && covers(device, node)) {
+            level->device[level->n++] = device;
+        } else {
+            level->is_incomplete = true;
+        }
+        list += length + strspn(list + length, SEPARATORS);
+    }
+}
+
+static void add_topology(const struct ovnha_cli_cluster *cluster, const char *node,
+                         struct ovnha_fencing_plan *plan)
+{
+    const struct ovnha_config *config = &cluster->documents->config;
+    const xmlNode *topology = ovnha_xml_child(
+        ovnha_xml_child(config->root, "configuration"), "fencing-topology");
+
+    for (long index = 1; index <= OVNHA_FENCING_LEVELS; index++) {
+        struct ovnha_fencing_level *level = &plan->level[plan->n];
+
+        for (const xmlNode *one = ovnha_xml_child(topology, "fencing-level"); one;
+             one = ovnha_xml_next(one)) {
+            const bool has_index = strtol(ovnha_xml_get(one, "index"), NULL, 10) == index;
+
+            if (has_index && targets(config, one, node)) {
+                add_devices(cluster, ovnha_xml_get(one, "devices"), node, level);
+            }
+        }
+        plan->n += level->n > 0 || level->is_incomplete;
+    }
+}
+
+struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster *cluster,
+                                                 const char *node)
+{
+    struct ovnha_fencing_plan plan = {0};
+
+    add_topology(cluster, node, &plan);
+    if (plan.n > 0) {
+        return plan;
+    }
+    for (size_t i = 0; i < cluster->n_resources && plan.n < OVNHA_FENCING_LEVELS; i++) {
+        if (covers(&cluster->resource[i], node)) {
+            plan.level[plan.n++] =
+                (struct ovnha_fencing_level){.n = 1, .device = {&cluster->resource[i]}};
+        }
+    }
+    return plan;
+}
+
+bool ovnha_is_heuristic(const struct ovnha_cli_resource *device)
+{
+    return ovnha_starts_with(device->type, "fence_heuristics_");
+}
+
+/*
+ * The state.
+ */
+
+/* A failed start shows that this node cannot use the device.  Any other failure is over
+ * once the device has started again. */
+static bool has_failed_on(const struct ovnha_cli_cluster *cluster,
+                          const struct ovnha_cli_resource *device, const char *node)
+{
+    for (size_t i = 0; i < cluster->n_failures; i++) {
+        const struct ovnha_cli_failure *failure = &cluster->failure[i];
+        const bool is_own_start =
+            strcmp(failure->task, "start") == 0 && strcmp(failure->node, node) == 0;
+
+        if (strcmp(failure->resource, device->id) != 0) {
+            continue;
+        }
+        if (is_own_start || device->n_on == 0) {
+            return !ovnha_cli_runs_on(device, node);
+        }
+    }
+    return false;
+}
+
+/* The fencer also uses a device that is not started, unless it is disabled or banned. */
+static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster *cluster,
+                                                 const struct ovnha_cli_resource *device,
+                                                 const struct ovnha_cli_node *target)
+{
+    const char *role = ovnha_cli_meta(device, "target-role");
+    struct ovnha_cli_fencing_gap gap = {OVNHA_GAP_NONE, device->id};
+
+    if (role && strcasecmp(role, "Stopped") == 0) {
+        gap.kind = OVNHA_GAP_DISABLED;
+        return gap;
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *other = &cluster->node[i];
+
+        if (other == target || !other->online) {
+            continue;
+        }
+        if (!ovnha_cli_is_corosync_node(cluster, other->name)) {
+            continue;
+        }
+        if (ovnha_cli_is_banned(cluster, device, other->name)) {
+            gap.kind = OVNHA_GAP_BANNED;
+        } else if (has_failed_on(cluster, device, other->name)) {
+            gap.kind = OVNHA_GAP_FAILED;
+        } else {
+            gap.kind = OVNHA_GAP_NONE;
+            break;
+        }
+    }
+    return gap;
+}
+
+static struct ovnha_cli_fencing_gap judge_level(const struct ovnha_cli_cluster *cluster,
+                                                const struct ovnha_fencing_level *level,
+                                                const struct ovnha_cli_node *target)
+{
+    bool cuts_power = false;
+
+    for (size_t i = 0; i < level->n; i++) {
+        const struct ovnha_cli_fencing_gap gap =
+            judge_device(cluster, level->device[i], target);
+
+        if (gap.kind != OVNHA_GAP_NONE) {
+            return gap;
+        }
+        cuts_power |= !ovnha_is_heuristic(level->device[i]);
+    }
+    return (struct ovnha_cli_fencing_gap){
+        cuts_power ? OVNHA_GAP_NONE : OVNHA_GAP_HEURISTIC, level->device[0]->id};
+}
+
+static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *cluster,
+                                             const struct ovnha_cli_node *target)
+{
+    const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target->name);
+    struct ovnha_cli_fencing_gap best = {
+        has_watchdog(cluster) ? OVNHA_GAP_NONE : OVNHA_GAP_NO_DEVICE, ""};
+
+    for (size_t i = 0; i < plan.n; i++) {
+        if (plan.level[i].is_incomplete) {
+            continue;
+        }
+        const struct ovnha_cli_fencing_gap gap =
+            judge_level(cluster, &plan.level[i], target);
+
+        if (gap.kind == OVNHA_GAP_HEURISTIC) {
+            return gap;
+        }
+        best = gap.kind < best.kind ? gap : best;
+    }
+    return best;
+}
+
+bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster, const char *name)
+{
+    const struct ovnha_config_node *node =
+        ovnha_config_node(&cluster->documents->config, name);
+
+    return node && node->kind == OVNHA_NODE_CLUSTER;
+}
+
+void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster)
+{
+    if (ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF) {
+        return;
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (ovnha_cli_is_corosync_node(cluster, cluster->node[i].name)) {
+            cluster->node[i].fencing_gap = find_gap(cluster, &cluster->node[i]);
+        }
+    }
+}

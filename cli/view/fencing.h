@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_FENCING_H
+#define OVNHA_CLI_VIEW_FENCING_H
+
+#include "cluster.h"
+
+/* How the fencer would fence a node, by the configuration and the devices' state. */
+
+#define OVNHA_FENCING_LEVELS  9 /* as in Pacemaker */
+#define OVNHA_FENCING_DEVICES 8
+
+/* All of its devices must succeed. */
+struct ovnha_fencing_level {
+    size_t n;
+    const struct ovnha_cli_resource *device[OVNHA_FENCING_DEVICES];
+    bool is_incomplete; /* it names a device that is missing, or not for this node */
+};
+
+/* Alternatives.  Without a topology, each device for the node is a level by itself. */
+struct ovnha_fencing_plan {
+    size_t n;
+    struct ovnha_fencing_level level[OVNHA_FENCING_LEVELS];
+};
+
+struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster *cluster,
+                                                 const char *node);
+
+/* Such a device tests a condition, and powers nothing off. */
+bool ovnha_is_heuristic(const struct ovnha_cli_resource *device);
+
+/* Only such a node fences others. */
+bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster,
+                                const char *name);
+
+/* Sets `fencing_gap` in each node.  The status and the parameters have been read. */
+void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster);
+
+#endif

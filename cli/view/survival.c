@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether the site would survive the loss of a node. */
+#include "survival.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "judge.h"
+#include "takeover.h"
+
+static void append(char why[OVNHA_ERR_SIZE], const char *what)
+{
+    const size_t used = strlen(why);
+
+    snprintf(why + used, OVNHA_ERR_SIZE - used, "%s%s", used ? ", " : "", what);
+}
+
+/* What the daemons know about a node.  That may be nothing. */
+static const struct ovnha_overview_node *find_report(const struct ovnha_overview *o,
+                                                     const char *name)
+{
+    static const struct ovnha_overview_node nothing;
+    const struct ovnha_overview_node *report = o ? ovnha_overview_node(o, name) : NULL;
+
+    return report ? report : &nothing;
+}
+
+/*
+ * Data.
+ */
+
+/* A start that is in progress, and the score that follows it, deserve no warning.  The
+ * last choice is still promoted, and the daemon knows of more bans. */
+static unsigned find_impediments(const struct ovnha_cli_cluster *cluster,
+                                 const struct ovnha_cli_node *node,
+                                 const struct ovnha_overview_node *report)
+{
+    const unsigned ignored = ovnha_impediment_if(node->pending_op[0], OVNHA_IS_STOPPED) |
+                             ovnha_impediment_if(report->in_cluster, OVNHA_IS_BANNED) |
+                             OVNHA_LACKS_SCORE | OVNHA_IS_NOT_READY;
+    const bool is_unfit = report->not_ready[0] && ovnha_cli_score(node->score) < 0;
+
+    return ovnha_impediments_reduce(
+        (ovnha_cli_impediments(cluster, node) & ~ignored) |
+        ovnha_impediment_if(report->banned[0], OVNHA_IS_BANNED) |
+        ovnha_impediment_if(report->unverified, OVNHA_IS_OUT_OF_SYNC) |
+        ovnha_impediment_if(is_unfit, OVNHA_IS_NOT_READY));
+}
+
+static void explain(const struct ovnha_cli_cluster *cluster,
+                    const struct ovnha_cli_node *node,
+                    const struct ovnha_overview_node *report, char why[OVNHA_ERR_SIZE])
+{
+    const unsigned impediments = find_impediments(cluster, node, report);
+    struct ovnha_findings found = {0};
+
+    if (impediments & OVNHA_IS_ABSENT) {
+        (void)ovnha_find_absence(&found, OVNHA_WARNING, cluster, node);
+    } else if (impediments & OVNHA_IS_UNMANAGED) {
+        (void)ovnha_find_unmanaged(&found, OVNHA_WARNING, cluster, node);
+    } else if (report->banned[0]) {
+        ovnha_find_reported_ban(&found, report, cluster->db->id);
+    } else if (impediments & OVNHA_IS_STOPPED) {
+        ovnha_find_stopped(&found, OVNHA_WARNING, node->name, cluster->db->id);
+    } else {
+        ovnha_say(&found, OVNHA_WARNING, "%s could not serve clients", node->name);
+    }
+    append(why, found.finding[0].text);
+}
+
+static void judge_data(const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_overview *o, const struct ovnha_cli_node *lost,
+                       char why[OVNHA_ERR_SIZE])
+{
+    const struct ovnha_members *in_sync = &cluster->record.in_sync;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (node != lost &&
+            !find_impediments(cluster, node, find_report(o, node->name))) {
+            return;
+        }
+    }
+    for (size_t i = 0; i < in_sync->n; i++) {
+        const char *name = in_sync->member[i].node;
+        const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
+        char text[OVNHA_ERR_SIZE];
+
+        if (!node) {
+            snprintf(text, sizeof text, "%s is not a cluster node", name);
+            append(why, text);
+        } else if (node != lost) {
+            explain(cluster, node, find_report(o, name), why);
+        }
+    }
+    if (!why[0]) {
+        append(why, "no other node is in sync");
+    }
+}
+
+/*
+ * Votes.
+ */
+
+static bool can_vote(const struct ovnha_cli_cluster *cluster,
+                     const struct ovnha_overview *o, const char *name)
+{
+    const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
+    const enum ovnha_heard heard = find_report(o, name)->heard;
+
+    if (heard == OVNHA_HEARD_ABSENT) {
+        return false;
+    }
+    return node ? node->online : heard != OVNHA_HEARD_NOTHING;
+}
+
+/* By the rule of libovnha/protocol/majority.h. */
+static void judge_voters(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_overview *o,
+                         const struct ovnha_cli_node *lost, char why[OVNHA_ERR_SIZE])
+{
+    const struct ovnha_voters *voters = &cluster->record.voters;
+    char missing[OVNHA_ERR_SIZE] = "";
+    size_t left = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const char *name = voters->voter[i].node;
+
+        if (strcmp(name, lost->name) == 0) {
+            continue;
+        }
+        if (can_vote(cluster, o, name)) {
+            left++;
+        } else {
+            append(missing, name);
+        }
+    }
+    if (2 * left < voters->n) {
+        snprintf(
+            why, OVNHA_ERR_SIZE,
+            "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%.360s",
+            left, voters->n, (voters->n + 1) / 2, missing[0] ? "; missing: " : "",
+            missing);
+    }
+}
+
+static void by_restoring_voters(struct ovnha_findings *f,
+                                const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->record.voters.n; i++) {
+        const char *name = cluster->record.voters.voter[i].node;
+
+        if (!ovnha_cli_cluster_node(cluster, name)) {
+            ovnha_advise(f, "%s has left the cluster; " OVNHA_AWAIT_VOTER_REMOVAL, name);
+            return;
+        }
+    }
+    ovnha_advise(f, "start the missing database nodes; if one is lost permanently: pcs "
+                    "cluster node remove NODE --skip-offline --force");
+}
+
+/* A node that has stopped cleanly is no voter, but Corosync still expects its vote. */
+static void judge_quorum(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_node *lost, char why[OVNHA_ERR_SIZE])
+{
+    const char *policy = ovnha_cli_cluster_property(cluster, "no-quorum-policy", "");
+
+    if (strcmp(policy, "ignore") == 0) {
+        return;
+    }
+    if (lost->votes.remaining < lost->votes.needed) {
+        snprintf(why, OVNHA_ERR_SIZE, "quorum needs %u votes, and only %u would remain",
+                 lost->votes.needed, lost->votes.remaining);
+    }
+}
+
+/*
+ * Fencing.
+ */
+
+static void judge_fencing(const struct ovnha_cli_node *lost, char why[OVNHA_ERR_SIZE])
+{
+    static const char *const problems[] = {
+        [OVNHA_GAP_DISABLED] = "is disabled",
+        [OVNHA_GAP_BANNED] = "is banned from the other nodes",
+        [OVNHA_GAP_FAILED] = "has failed",
+        [OVNHA_GAP_HEURISTIC] = "would report a success without powering it off"};
+    const struct ovnha_cli_fencing_gap *gap = &lost->fencing_gap;
+
+    if (gap->kind == OVNHA_GAP_NO_DEVICE) {
+        snprintf(why, OVNHA_ERR_SIZE, "no fencing device covers %s", lost->name);
+    } else if (gap->kind != OVNHA_GAP_NONE) {
+        snprintf(why, OVNHA_ERR_SIZE, "the fencing device %s for %s %s", gap->device,
+                 lost->name, problems[gap->kind]);
+    }
+}
+
+static void by_restoring_fencing(struct ovnha_findings *f,
+                                 const struct ovnha_cli_node *lost)
+{
+    const char *device = lost->fencing_gap.device;
+
+    switch (lost->fencing_gap.kind) {
+    case OVNHA_GAP_DISABLED:
+        ovnha_by_pcs(f, "pcs stonith enable %s", device);
+        ovnha_by_crm(f, "crm resource start %s", device);
+        break;
+    case OVNHA_GAP_BANNED:
+        ovnha_advise(
+            f,
+            "delete the constraint that bans %s; to find it: crm_mon -1 --include=bans",
+            device);
+        break;
+    case OVNHA_GAP_FAILED:
+        ovnha_advise(f, "check the device's address and credentials, then");
+        ovnha_by_pcs(f, "pcs stonith cleanup %s", device);
+        ovnha_by_crm(f, "crm resource cleanup %s", device);
+        break;
+    case OVNHA_GAP_NO_DEVICE:
+    case OVNHA_GAP_HEURISTIC:
+        ovnha_advise(
+            f,
+            "create a device with pcmk_host_list=%s, and add it to each fencing level of that node; see \"Fencing\" in doc/pacemaker.md",
+            lost->name);
+        break;
+    case OVNHA_GAP_NONE:
+        break;
+    }
+}
+
+/*
+ * Together.
+ */
+
+struct ovnha_survival ovnha_judge_loss(const struct ovnha_cli_cluster *cluster,
+                                       const struct ovnha_overview *overview,
+                                       const struct ovnha_cli_node *lost)
+{
+    struct ovnha_survival survival = {.data = ""};
+
+    if (lost->role == OVNHA_CLI_PROMOTED) {
+        judge_data(cluster, overview, lost, survival.data);
+        judge_voters(cluster, overview, lost, survival.voters);
+    }
+    judge_quorum(cluster, lost, survival.quorum);
+    judge_fencing(lost, survival.fencing);
+    return survival;
+}
+
+const char *ovnha_survival_obstacle(const struct ovnha_survival *survival)
+{
+    const char *const reasons[] = {survival->data, survival->voters, survival->quorum,
+                                   survival->fencing};
+
+    for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+        if (reasons[i][0]) {
+            return reasons[i];
+        }
+    }
+    return NULL;
+}
+
+void ovnha_by_restoring_survival(struct ovnha_findings *f,
+                                 const struct ovnha_cli_cluster *cluster,
+                                 const struct ovnha_cli_node *lost,
+                                 const struct ovnha_survival *survival)
+{
+    if (survival->data[0]) {
+        ovnha_advise(
+            f,
+            "make a replica eligible for promotion, then check it: ovnha switchover --dry-run");
+    } else if (survival->voters[0]) {
+        by_restoring_voters(f, cluster);
+    } else if (survival->quorum[0]) {
+        ovnha_advise(f, OVNHA_RESTORE_VOTES);
+    } else {
+        by_restoring_fencing(f, lost);
+    }
+}
+
+void ovnha_find_fencing_gaps(struct ovnha_findings *f, enum ovnha_severity severity,
+                             const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+        const struct ovnha_survival survival = ovnha_judge_loss(cluster, NULL, node);
+
+        if (node->online && survival.fencing[0]) {
+            ovnha_findings_add(f, severity, OVNHA_FINDING_CANNOT_FENCE, node->name,
+                               "the cluster could not recover from the loss of %s: %s",
+                               node->name, survival.fencing);
+            by_restoring_fencing(f, node);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gives advice to wait a deadline. */
+#include "waiting.h"
+
+#include <glob.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "cluster_parts.h"
+
+/* No interface has the time of a change of the membership or of the configuration, which
+ * includes the replication state.  These files are written then, by this host's clock. */
+#define STATE_FILES "/var/lib/{corosync/ringid_*,pacemaker/cib/cib.xml}"
+
+int64_t ovnha_cli_last_operation(const xmlNode *element)
+{
+    int64_t last = strtoll(ovnha_xml_get(element, "last-rc-change"), NULL, 10);
+
+    for (const xmlNode *one = element ? element->children : NULL; one; one = one->next) {
+        const int64_t at =
+            one->type == XML_ELEMENT_NODE ? ovnha_cli_last_operation(one) : 0;
+
+        last = at > last ? at : last;
+    }
+    return last;
+}
+
+void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
+{
+    int64_t last = ovnha_cli_last_operation(
+        ovnha_xml_child(cluster->documents->config.root, "status"));
+    struct stat status;
+    glob_t files;
+
+    if (glob(STATE_FILES, GLOB_BRACE, NULL, &files) != 0) {
+        return;
+    }
+    if (last > cluster->now / 1000 + OVNHA_WAIT_S) {
+        last = 0; /* a wrong clock must not postpone the deadline */
+    }
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        if (stat(files.gl_pathv[i], &status) == 0 && status.st_mtime > last) {
+            last = status.st_mtime;
+        }
+    }
+    globfree(&files);
+    cluster->progress_at = last;
+}
+
+void ovnha_by_waiting(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                      int limit_s, const char *event, const char *format, ...)
+{
+    const long long waited_s =
+        cluster->progress_at ? cluster->now / 1000 - cluster->progress_at : 0;
+    char step[OVNHA_FINDING_TEXT - 128];
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(step, sizeof step, format, args);
+    va_end(args);
+    if (waited_s < limit_s) {
+        ovnha_advise(f, "wait up to %lld s for %.64s; only then, %s", limit_s - waited_s,
+                     event, step);
+    } else {
+        ovnha_advise(f, "%.64s is overdue; %s", event, step);
+    }
+}

@@ -51,6 +51,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/three-nodes.pcs \
 	crm-examples/tls.crm \
 	crm-examples/tls.pcs \
+	crm-examples/two-nodes-fencing.crm \
+	crm-examples/two-nodes-fencing.pcs \
 	crm-examples/two-nodes.crm \
 	crm-examples/two-nodes.pcs \
 	doc/README.md \

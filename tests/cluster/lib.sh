@@ -353,7 +353,7 @@ remove_resource() {
 # One of our examples, into /root of node1, with this test's address.
 example() { # FILE
 	sed "s/192\.0\.2\.[12]0/$VIP/g; s/2001:db8::10/$VIP/g; s/192\.0\.2\.2\([1-3]\)\b/10.77.0.10\1/g" \
-		"$SOURCE/crm-examples/$1" |
+		"$SOURCE/crm-examples/$1" | sed 's/192\.0\.2\.254/10.77.0.254/' |
 		on node1 sh -c "cat >/root/$1"
 }
 

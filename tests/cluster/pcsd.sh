@@ -38,6 +38,7 @@ site_up() { # [OPTIONS OF sandbox up...]
 	follow tutorial password
 	follow tutorial setup
 	DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING follow tutorial fencing
+	follow tutorial race
 	follow tutorial create
 	ok "both nodes are in sync" await_settled
 }
@@ -59,6 +60,7 @@ replace_node2() { # NEW-NAME
 	prepare_machine "$1"
 	DOCUMENT_EDITS="s/^nodes\$/$1/" follow tutorial password
 	DOCUMENT_EDITS="$TUTORIAL_SANDBOX_FENCING; s/node3/$1/g" follow administration replace-add
+	DOCUMENT_EDITS="s/node2/$1/g" follow tutorial race
 	ok_within "$LIMIT" "$1 replicates" follows "$1" node1
 	[[ $1 == node2 ]] || follow_text node1 administration "crm_node --force --remove node2"
 }

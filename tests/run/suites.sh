@@ -167,6 +167,7 @@ plan_check_debian13() {
 		entry real "$test" "$tree" exec env OVNHA_BUILDDIR=/usr/src/ovnha/build "/usr/src/ovnha/source/tests/$test"
 	done
 	cluster_entries gcc <<<upgrade/debian13
+	cluster_entries gcc <<<upgrade/debian13 | sed 's/\tdebian13/&-boots-first/; s/$/boots-first/'
 	group 1
 	entry test "make check in it" "$tree" check
 }

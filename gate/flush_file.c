@@ -7,14 +7,20 @@
 #include <libgen.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <sys/fsuid.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 /* If a copy is moved over the file, the server still writes to the original.  The kernel
- * grants a read lease only on a file that no process has open for writing. */
-static bool lacks_writer(int fd)
+ * grants a read lease only on a file that no process has open for writing.  Without
+ * CAP_LEASE, as in a container, only the owner may ask. */
+static bool lacks_writer(int fd, uid_t owner)
 {
-    return fcntl(fd, F_SETLEASE, F_RDLCK) == 0;
+    const int former = setfsuid(owner);
+    const bool is_granted = fcntl(fd, F_SETLEASE, F_RDLCK) == 0;
+
+    setfsuid((uid_t)former);
+    return is_granted;
 }
 
 static int reopen(struct gate_flush_file *file)
@@ -25,7 +31,7 @@ static int reopen(struct gate_flush_file *file)
     if (fd < 0) {
         return errno;
     }
-    if (fstat(fd, &status) != 0 || lacks_writer(fd)) {
+    if (fstat(fd, &status) != 0 || lacks_writer(fd, status.st_uid)) {
         close(fd);
         return ESTALE;
     }

@@ -53,20 +53,11 @@ static int64_t last_served(const struct ovnha_overview *o,
     return at > written_at ? at : written_at;
 }
 
-/* Whether only other nodes keep this one from being promoted. */
-static bool was_complete(const struct ovnha_overview_node *self)
-{
-    const bool only_waits = self->reason_code == OVNHA_REASON_AWAITS_NODES ||
-                            self->reason_code == OVNHA_REASON_AWAITS_VOTERS;
-
-    return only_waits && self->in_sync && !self->unverified;
-}
-
 static void print_risk(FILE *out, const struct ovnha_overview *o,
                        const struct ovnha_overview_node *self)
 {
-    if (!was_complete(self)) {
-        fputs("This node is not known to have been in sync, so any number of\n"
+    if (!ovnha_has_complete_copy(self)) {
+        fputs("This node is not known to be in sync and intact, so any number of\n"
               "acknowledged writes can be lost.\n",
               out);
     } else if (self->synchronous.durable) {

@@ -12,6 +12,19 @@ struct site {
     struct ovnha_fencing_plan plan[2];
 };
 
+static void drop_unusable_levels(struct ovnha_fencing_plan *plan)
+{
+    const size_t n = plan->n;
+
+    plan->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!plan->level[i].is_incomplete &&
+            !ovnha_is_disabled(plan->level[i].device[0])) {
+            plan->level[plan->n++] = plan->level[i];
+        }
+    }
+}
+
 /* Returns false unless the cluster has two nodes, each with a device. */
 static bool read_site(const struct ovnha_cli_cluster *cluster, struct site *site)
 {
@@ -27,9 +40,9 @@ static bool read_site(const struct ovnha_cli_cluster *cluster, struct site *site
         }
         site->node[n] = cluster->node[i].name;
         site->plan[n] = ovnha_fencing_plan_for(cluster, site->node[n]);
-        n++;
+        drop_unusable_levels(&site->plan[n++]);
     }
-    return n == 2 && site->plan[0].level[0].n > 0 && site->plan[1].level[0].n > 0;
+    return n == 2 && site->plan[0].n > 0 && site->plan[1].n > 0;
 }
 
 static long long priority_delay_ms(const struct ovnha_cli_cluster *cluster)
@@ -83,33 +96,31 @@ static void check_delays(const struct ovnha_cli_cluster *cluster,
     }
 }
 
+/* Whether a node passes the level only if it reaches another host. */
 static bool needs_network(const struct ovnha_fencing_level *level)
 {
-    for (size_t i = 0; i < level->n; i++) {
-        const char *targets =
-            ovnha_cli_pairs_get(&level->device[i]->params, "ping_targets");
+    const char *targets = ovnha_cli_pairs_get(&level->device[0]->params, "ping_targets");
 
-        if (targets && strcmp(targets, "127.0.0.1") != 0) {
-            return true;
-        }
-    }
-    return false;
+    return targets && strcmp(targets, "127.0.0.1") != 0;
 }
 
-/* The devices of the first level that cut the power, separated by spaces. */
-static void list_switches(const struct ovnha_fencing_plan *plan, char *list, size_t size)
+static bool is_delayed(const struct site *site, const struct ovnha_fencing_level *level)
 {
-    const struct ovnha_fencing_level *level = &plan->level[0];
+    const char *delay = ovnha_cli_pairs_get(&level->device[0]->params, "pcmk_delay_base");
 
-    list[0] = '\0';
-    for (size_t i = 0; i < level->n; i++) {
-        const size_t used = strlen(list);
+    return delay && ovnha_cli_msec(delay) > priority_delay_ms(site->cluster);
+}
 
-        if (!ovnha_is_heuristic(level->device[i])) {
-            snprintf(list + used, size - used, "%s%s", used ? " " : "",
-                     level->device[i]->id);
+/* The first level that an isolated node would pass, or NULL. */
+static const struct ovnha_fencing_level *
+find_fallback(const struct ovnha_fencing_plan *plan)
+{
+    for (size_t i = 0; i < plan->n; i++) {
+        if (!needs_network(&plan->level[i])) {
+            return &plan->level[i];
         }
     }
+    return NULL;
 }
 
 /* Adds a level for both nodes, in which `heuristic` precedes their devices.  A heuristic
@@ -118,10 +129,9 @@ static void by_level(const struct site *site, int index, const char *heuristic,
                      const char *parameters, struct ovnha_findings *f)
 {
     const char *a = site->node[0], *b = site->node[1];
-    char of_a[64], of_b[64];
+    const char *of_a = site->plan[0].level[0].device[0]->id;
+    const char *of_b = site->plan[1].level[0].device[0]->id;
 
-    list_switches(&site->plan[0], of_a, sizeof of_a);
-    list_switches(&site->plan[1], of_b, sizeof of_b);
     ovnha_by_pcs(
         f,
         "pcs stonith create %s fence_heuristics_ping %s pcmk_host_list=%s,%s --disabled && "
@@ -135,33 +145,43 @@ static void by_level(const struct site *site, int index, const char *heuristic,
 
 static void check_levels(const struct site *site, struct ovnha_findings *f)
 {
-    bool has_ping = true, has_fallback = true;
+    static const char lacks_ping[] =
+        "a node that has lost its network can reset the other one, and then no node serves";
+    static const char lacks_fallback[] =
+        "no delayed fencing level takes over while the target of the ping is down";
+    const char *problem = NULL;
+    bool is_simple = true;
 
     for (size_t i = 0; i < 2; i++) {
         const struct ovnha_fencing_plan *plan = &site->plan[i];
+        const struct ovnha_fencing_level *fallback = find_fallback(plan);
 
-        has_ping &= needs_network(&plan->level[0]);
-        has_fallback &= !needs_network(&plan->level[plan->n - 1]);
+        if (!fallback) {
+            problem = lacks_fallback;
+        } else if (fallback == plan->level || !is_delayed(site, fallback)) {
+            problem = lacks_ping;
+        }
+        is_simple &= plan->n == 1 && !plan->has_topology && !plan->has_watchdog;
     }
-    if (!has_ping) {
-        ovnha_say(
-            f, OVNHA_WARNING,
-            "a node that has lost its network can reset the other one, and then no node serves");
+    if (!problem) {
+        return;
+    }
+    ovnha_say(f, OVNHA_WARNING, "%s", problem);
+    if (!is_simple) {
         ovnha_advise(
             f,
-            "install fence_heuristics_ping on both nodes, and replace ROUTER with an address on the clients' network");
-        by_level(site, 1, "fence-ping",
-                 "ping_targets=ROUTER ping_count=2 ping_good_count=1", f);
+            "enable all devices, and arrange them as in \"Fencing delay for two nodes\" in doc/pacemaker.md");
+        return;
     }
-    if (!has_ping || !has_fallback) {
-        ovnha_say(
-            f, OVNHA_WARNING,
-            "no delayed fencing level takes over while the target of the ping is down");
-        by_level(
-            site, OVNHA_FENCING_LEVELS, "fence-wait",
-            "ping_targets=127.0.0.1 ping_count=1 ping_good_count=1 pcmk_delay_base=30s",
-            f);
-    }
+    ovnha_advise(
+        f,
+        "install fence_heuristics_ping on both nodes, and replace ROUTER with an address on the clients' network");
+    by_level(site, 1, "fence-ping", "ping_targets=ROUTER ping_count=2 ping_good_count=1",
+             f);
+    ovnha_say(f, OVNHA_WARNING, "%s", lacks_fallback);
+    by_level(site, 2, "fence-wait",
+             "ping_targets=127.0.0.1 ping_count=1 ping_good_count=1 pcmk_delay_base=30s",
+             f);
 }
 
 void ovnha_check_fencing_race(const struct ovnha_doctor_facts *facts,
@@ -183,8 +203,13 @@ void ovnha_check_fencing_race(const struct ovnha_doctor_facts *facts,
         const struct ovnha_fencing_level *first = &site.plan[i].level[0];
 
         for (size_t d = 0; d < first->n; d++) {
-            check_delays(site.cluster, first->device[d], findings);
+            if (!ovnha_is_heuristic(first->device[d])) {
+                check_delays(site.cluster, first->device[d], findings);
+            }
         }
     }
-    check_levels(&site, findings);
+    /* A level with two devices powers off and then on, which SBD cannot do. */
+    if (strcmp(site.plan[0].level[0].device[0]->type, "fence_sbd") != 0) {
+        check_levels(&site, findings);
+    }
 }

@@ -4,6 +4,7 @@
  * Critical: clients are not served, or will not be much longer.  A warning: they are, but
  * somebody should look before the next failure.  Not known: nobody could be asked. */
 #include "cli/view/best_copy.h"
+#include "cli/view/lockout.h"
 #include "cli/view/overview.h"
 
 #include "cli/view/bundle.h"
@@ -75,7 +76,9 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
     if (!o->cluster_known) {
         ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NO_CLUSTER, "",
                            "the cluster state is unknown: %s", o->cluster_trouble);
-        ovnha_advise(f, "if Pacemaker is stopped on this node: pcs cluster start");
+        if (!ovnha_by_ending_lockout(f, o, "this node")) {
+            ovnha_advise(f, "if Pacemaker is stopped on this node: pcs cluster start");
+        }
     }
     if (o->helper_known) {
         return;

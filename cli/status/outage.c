@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/lockout.h"
 
 /* This includes every kind of maintenance. */
 static bool is_unmanaged(const struct ovnha_cli_node *seen)
@@ -51,6 +52,9 @@ static bool is_needed(const struct ovnha_overview *o, const struct ovnha_finding
  * with its instance, as soon as it manages that again, which could lose writes. */
 static bool by_absent_node(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
+    if (ovnha_by_ending_lockout(f, o, o->cluster.record.active)) {
+        return true;
+    }
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_cli_node *seen = o->node[i].seen;
         const bool may_run = ovnha_cli_role_runs(seen->role) ||

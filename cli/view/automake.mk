@@ -49,6 +49,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/kept_list.h \
 	cli/view/listeners.c \
 	cli/view/listeners.h \
+	cli/view/lockout.c \
+	cli/view/lockout.h \
 	cli/view/move_constraint.c \
 	cli/view/move_constraint.h \
 	cli/view/overview.h \

@@ -2,7 +2,7 @@
 /* Compares the data of the reachable nodes. */
 #include "best_copy.h"
 
-enum quality { NO_DATA, SOME_DATA, IN_SYNC };
+enum quality { NO_DATA, SOME_DATA, IN_SYNC_BUT_STOPPED, IN_SYNC };
 
 /* More than the schema of any OVN database. */
 #define EMPTY_FILE_BYTES 65536
@@ -20,7 +20,11 @@ static bool has_data(const struct ovnha_overview_node *node)
 static bool is_intact(const struct ovnha_overview_node *node)
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
-        if (!node->db[i].answered || node->db[i].unwritable) {
+        const struct ovnha_overview_db *db = &node->db[i];
+        const bool is_damaged = db->damage.file[0] && !db->damage.repaired;
+        const bool can_serve = db->answered && !db->unwritable && !db->mismatch[0];
+
+        if (is_damaged || !can_serve) {
             return false;
         }
     }
@@ -34,14 +38,17 @@ static bool only_others_prevent_promotion(const struct ovnha_overview_node *node
            node->reason_code == OVNHA_REASON_AWAITS_VOTERS;
 }
 
+bool ovnha_has_complete_copy(const struct ovnha_overview_node *node)
+{
+    return node->in_sync && is_intact(node) && only_others_prevent_promotion(node);
+}
+
 static enum quality quality_of(const struct ovnha_overview_node *node)
 {
     if (node->heard != OVNHA_HEARD_ALL) {
-        return node->seen->online && node->in_sync ? SOME_DATA : NO_DATA;
+        return node->seen->online && node->in_sync ? IN_SYNC_BUT_STOPPED : NO_DATA;
     }
-    const bool is_in_sync = node->in_sync && is_intact(node);
-
-    if (is_in_sync && only_others_prevent_promotion(node)) {
+    if (ovnha_has_complete_copy(node)) {
         return IN_SYNC;
     }
     return has_data(node) ? SOME_DATA : NO_DATA;

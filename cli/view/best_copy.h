@@ -4,6 +4,9 @@
 
 #include "overview.h"
 
+/* Whether the node was in sync when it last knew, and has kept those databases intact. */
+bool ovnha_has_complete_copy(const struct ovnha_overview_node *node);
+
 /* Where `ovnha accept-loss` would lose least.  Returns a reachable node whose data is
  * certainly better than that of `node`, or NULL.  Histories that conflict are equal. */
 const struct ovnha_overview_node *ovnha_find_better_copy(const struct ovnha_overview *o,

@@ -16,12 +16,19 @@ static bool runs_without(const struct ovnha_overview_node *node)
 
 bool ovnha_overview_is_durable(const struct ovnha_overview *o)
 {
+    bool is_reported = false;
+
     for (size_t i = 0; i < o->n_nodes; i++) {
-        if (runs_without(&o->node[i])) {
+        const struct ovnha_overview_node *node = &o->node[i];
+        const bool must_report =
+            node->heard == OVNHA_HEARD_ALL || ovnha_overview_is_active(o, node);
+
+        if (must_report && !node->synchronous.durable) {
             return false;
         }
+        is_reported |= must_report;
     }
-    return o->synchronous_durable;
+    return o->synchronous_durable && is_reported;
 }
 
 void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overview *o,

@@ -4,7 +4,7 @@
 
 #include "overview.h"
 
-/* Whether the parameters ask for the mode, and no node reports that it runs without. */
+/* Whether the parameters ask for the mode, and the daemons confirm it. */
 bool ovnha_overview_is_durable(const struct ovnha_overview *o);
 
 /* Reports a node that runs without the mode although the parameters ask for it. */

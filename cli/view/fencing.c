@@ -11,7 +11,6 @@
 #include "cluster_parts.h"
 #include "libovnha/base/text_match.h"
 #include "relay.h"
-#include "takeover.h"
 
 #define SEPARATORS " \t\n,;"
 
@@ -77,6 +76,9 @@ static bool covers(const struct ovnha_cli_resource *device, const char *node)
     if (strcmp(device->class, "stonith") != 0) {
         return false;
     }
+    if (strcmp(device->type, "fence_kdump") == 0) {
+        return false; /* it only recognizes a kernel that has crashed */
+    }
     return !is_static || list_has(list, node) || list_has(map, node);
 }
 
@@ -93,11 +95,24 @@ static bool matches(const char *pattern, const char *name)
     return is_match;
 }
 
+static bool names(const xmlNode *level, const char *node)
+{
+    return strcasecmp(ovnha_xml_get(level, "target"), node) == 0;
+}
+
 static bool targets(const struct ovnha_config *config, const xmlNode *level,
                     const char *node)
 {
     const char *pattern = ovnha_xml_get(level, "target-pattern");
     const char *attribute = ovnha_xml_get(level, "target-attribute");
+
+    /* The fencer uses one topology for a node, and prefers the one with its name. */
+    for (const xmlNode *one = ovnha_xml_child(level->parent, "fencing-level"); one;
+         one = ovnha_xml_next(one)) {
+        if (names(one, node)) {
+            return names(level, node);
+        }
+    }
 
     if (pattern[0]) {
         return matches(pattern, node);
@@ -107,7 +122,7 @@ static bool targets(const struct ovnha_config *config, const xmlNode *level,
 
         return value && ovnha_xml_attribute_is(level, "target-value", value);
     }
-    return strcasecmp(ovnha_xml_get(level, "target"), node) == 0;
+    return false;
 }
 
 static void add_devices(const struct ovnha_cli_cluster *cluster, const char *list,
@@ -145,6 +160,7 @@ static void add_topology(const struct ovnha_cli_cluster *cluster, const char *no
 
             if (has_index && targets(config, one, node)) {
                 add_devices(cluster, ovnha_xml_get(one, "devices"), node, level);
+                plan->has_watchdog |= list_has(ovnha_xml_get(one, "devices"), "watchdog");
             }
         }
         plan->n += level->n > 0 || level->is_incomplete;
@@ -157,7 +173,10 @@ struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster 
     struct ovnha_fencing_plan plan = {0};
 
     add_topology(cluster, node, &plan);
-    if (plan.n > 0) {
+    plan.has_topology = plan.n > 0;
+    plan.has_watchdog =
+        has_watchdog(cluster) && (plan.has_watchdog || !plan.has_topology);
+    if (plan.has_topology) {
         return plan;
     }
     for (size_t i = 0; i < cluster->n_resources && plan.n < OVNHA_FENCING_LEVELS; i++) {
@@ -177,6 +196,27 @@ bool ovnha_is_heuristic(const struct ovnha_cli_resource *device)
 /*
  * The state.
  */
+
+bool ovnha_is_disabled(const struct ovnha_cli_resource *device)
+{
+    const char *role = ovnha_cli_meta(device, "target-role");
+
+    return role && strcasecmp(role, "Stopped") == 0;
+}
+
+/* For the fencer, any negative score is a ban. */
+static bool is_banned(const struct ovnha_cli_cluster *cluster,
+                      const struct ovnha_cli_resource *device, const char *node)
+{
+    for (size_t i = 0; i < cluster->n_bans; i++) {
+        const struct ovnha_cli_ban *ban = &cluster->ban[i];
+
+        if (strcmp(ban->node, node) == 0 && ovnha_cli_is_named(device, ban->resource)) {
+            return !ovnha_cli_runs_on(device, node);
+        }
+    }
+    return false;
+}
 
 /* A failed start shows that this node cannot use the device.  Any other failure is over
  * once the device has started again. */
@@ -203,10 +243,9 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
                                                  const struct ovnha_cli_resource *device,
                                                  const struct ovnha_cli_node *target)
 {
-    const char *role = ovnha_cli_meta(device, "target-role");
     struct ovnha_cli_fencing_gap gap = {OVNHA_GAP_NONE, device->id};
 
-    if (role && strcasecmp(role, "Stopped") == 0) {
+    if (ovnha_is_disabled(device)) {
         gap.kind = OVNHA_GAP_DISABLED;
         return gap;
     }
@@ -219,7 +258,7 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
         if (!ovnha_cli_is_corosync_node(cluster, other->name)) {
             continue;
         }
-        if (ovnha_cli_is_banned(cluster, device, other->name)) {
+        if (is_banned(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_BANNED;
         } else if (has_failed_on(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_FAILED;
@@ -255,7 +294,7 @@ static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *clu
 {
     const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target->name);
     struct ovnha_cli_fencing_gap best = {
-        has_watchdog(cluster) ? OVNHA_GAP_NONE : OVNHA_GAP_NO_DEVICE, ""};
+        plan.has_watchdog ? OVNHA_GAP_NONE : OVNHA_GAP_NO_DEVICE, ""};
 
     for (size_t i = 0; i < plan.n; i++) {
         if (plan.level[i].is_incomplete) {

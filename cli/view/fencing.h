@@ -20,6 +20,8 @@ struct ovnha_fencing_level {
 struct ovnha_fencing_plan {
     size_t n;
     struct ovnha_fencing_level level[OVNHA_FENCING_LEVELS];
+    bool has_topology;
+    bool has_watchdog; /* as a further alternative */
 };
 
 struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster *cluster,
@@ -27,6 +29,8 @@ struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster 
 
 /* Such a device tests a condition, and powers nothing off. */
 bool ovnha_is_heuristic(const struct ovnha_cli_resource *device);
+
+bool ovnha_is_disabled(const struct ovnha_cli_resource *device);
 
 /* Only such a node fences others. */
 bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster,

@@ -225,6 +225,7 @@ struct ovnha_overview {
      * containers. */
     size_t n_service_failures;
     struct ovnha_cli_failure service_failure[OVNHA_OVERVIEW_SERVICE_FAILURES];
+    char older_pacemaker[OVNHA_OVERVIEW_TEXT]; /* of a node (lockout.h), or "" */
     bool guarded;
     bool in_bundle;            /* the instances run in containers */
     int64_t wanted;            /* on so many nodes at most; -1: on all */

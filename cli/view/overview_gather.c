@@ -18,6 +18,7 @@
 #include "agent/state/last_backup.h"
 #include "cli/base/common.h"
 #include "hold_search.h"
+#include "lockout.h"
 #include "survival.h"
 #include "waiting.h"
 
@@ -278,6 +279,7 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         }
     }
     ovnha_overview_complete(overview);
+    ovnha_read_lockout(overview);
     look_for_claimants(overview);
     ovnha_overview_read_listeners(overview, ROWS_MS);
     return overview;

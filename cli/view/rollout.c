@@ -528,7 +528,8 @@ bool ovnha_cli_param_must_agree(const char *name)
                                            "node_addresses",
                                            "databases",
                                            "guard",
-                                           "synchronous"};
+                                           "synchronous",
+                                           "synchronous_durable"};
 
     for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
         if (fnmatch(patterns[i], name, 0) == 0) {

@@ -185,7 +185,8 @@ static void judge_fencing(const struct ovnha_cli_node *lost, char why[OVNHA_ERR_
         [OVNHA_GAP_DISABLED] = "is disabled",
         [OVNHA_GAP_BANNED] = "is banned from the other nodes",
         [OVNHA_GAP_FAILED] = "has failed",
-        [OVNHA_GAP_HEURISTIC] = "would report a success without powering it off"};
+        [OVNHA_GAP_HEURISTIC] =
+            "would report a success without powering it off, which risks a split brain"};
     const struct ovnha_cli_fencing_gap *gap = &lost->fencing_gap;
 
     if (gap->kind == OVNHA_GAP_NO_DEVICE) {
@@ -217,8 +218,12 @@ static void by_restoring_fencing(struct ovnha_findings *f,
         ovnha_by_pcs(f, "pcs stonith cleanup %s", device);
         ovnha_by_crm(f, "crm resource cleanup %s", device);
         break;
-    case OVNHA_GAP_NO_DEVICE:
     case OVNHA_GAP_HEURISTIC:
+        ovnha_advise(f, "disable it until it shares a fencing level with a real device");
+        ovnha_by_pcs(f, "pcs stonith disable %s", device);
+        ovnha_by_crm(f, "crm resource stop %s", device);
+        break;
+    case OVNHA_GAP_NO_DEVICE:
         ovnha_advise(
             f,
             "create a device with pcmk_host_list=%s, and add it to each fencing level of that node; see \"Fencing\" in doc/pacemaker.md",

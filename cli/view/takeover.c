@@ -9,14 +9,13 @@
 #define TEXT_OF(NUMBER)  TEXT_OF_(NUMBER)
 #define TEXT_OF_(NUMBER) #NUMBER
 
-bool ovnha_cli_is_banned(const struct ovnha_cli_cluster *cluster,
-                         const struct ovnha_cli_resource *resource, const char *node)
+static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
 {
     for (size_t i = 0; i < cluster->n_bans; i++) {
         const struct ovnha_cli_ban *ban = &cluster->ban[i];
 
         if (ban->never && strcmp(ban->node, node) == 0 &&
-            ovnha_cli_is_named(resource, ban->resource)) {
+            ovnha_cli_is_named(cluster->db, ban->resource)) {
             return true;
         }
     }
@@ -34,8 +33,7 @@ unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
            ovnha_impediment_if(cluster->maintenance_mode || node->maintenance ||
                                    node->blocked || !node->managed,
                                OVNHA_IS_UNMANAGED) |
-           ovnha_impediment_if(ovnha_cli_is_banned(cluster, cluster->db, node->name),
-                               OVNHA_IS_BANNED) |
+           ovnha_impediment_if(is_banned(cluster, node->name), OVNHA_IS_BANNED) |
            ovnha_impediment_if(node->role == OVNHA_CLI_STOPPED ||
                                    node->role == OVNHA_CLI_NOTHING,
                                OVNHA_IS_STOPPED) |

@@ -5,10 +5,6 @@
 #include "cluster.h"
 #include "libovnha/rules/takeover.h"
 
-/* Whether a constraint bans `resource` from that node, in any role. */
-bool ovnha_cli_is_banned(const struct ovnha_cli_cluster *cluster,
-                         const struct ovnha_cli_resource *resource, const char *node);
-
 /* The impediments of a node that Pacemaker's status and the CIB show. */
 unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
                                const struct ovnha_cli_node *node);

@@ -26,10 +26,25 @@ int64_t ovnha_cli_last_operation(const xmlNode *element)
     return last;
 }
 
+/* The operations of other resources must not postpone the deadline. */
+static int64_t last_own_operation(const struct ovnha_cli_cluster *cluster)
+{
+    const xmlNode *status = ovnha_xml_child(cluster->documents->config.root, "status");
+    int64_t last = 0;
+
+    for (const xmlNode *node = ovnha_xml_child(status, "node_state"); node;
+         node = ovnha_xml_next(node)) {
+        const int64_t at = ovnha_cli_last_operation(ovnha_xml_child_by_id(
+            ovnha_xml_find(node, "lrm_resources"), "lrm_resource", cluster->db->id));
+
+        last = at > last ? at : last;
+    }
+    return last;
+}
+
 void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
 {
-    int64_t last = ovnha_cli_last_operation(
-        ovnha_xml_child(cluster->documents->config.root, "status"));
+    int64_t last = last_own_operation(cluster);
     struct stat status;
     glob_t files;
 

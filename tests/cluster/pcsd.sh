@@ -54,6 +54,7 @@ wipe_machine() { # HOST: one that is off
 # Follows "Replace a node" in doc/administration.md, once node2 counts as fenced.
 replace_node2() { # NEW-NAME
 	follow administration replace-remove
+	follow administration replace-race
 	ok "the new machine has an empty disk" wipe_machine "$1"
 	ok "it boots" sandbox boot "$1" --no-cluster
 	ok "its pcsd knows no cluster" on "$1" rm -f /var/lib/pcsd/{known-hosts,pcs_users.conf,pcs_settings.conf}

@@ -82,6 +82,10 @@ static void test_whether_a_node_could_be_fenced(void **state)
         {PAIR("stonith-watchdog-timeout", "10s"), "", "", "", ""},
         {"", DEVICE("ipmi", "fence_ipmilan", "", PAIR("target-role", "Stopped")), "", "",
          "ipmi for a is disabled"},
+        {PAIR("stonith-watchdog-timeout", "10s"), IPMI(""), LEVEL("1", "ipmi"),
+         FAILED("start", "b"), "has failed"},
+        {"", IPMI("") DEVICE("kdump", "fence_kdump", "", ""), "", FAILED("start", "b"),
+         "has failed"},
         {"", IPMI(""), "", BANNED("a"), ""},
         {"", IPMI(""), "", BANNED("b"), "is banned"},
         {"", IPMI(""), "", FAILED("monitor", "a"), "ipmi for a has failed"},
@@ -111,18 +115,23 @@ static void test_whether_a_node_could_be_fenced(void **state)
 }
 
 #define PRIORITY PAIR("priority-fencing-delay", "5s")
-#define LEVELS   LEVEL("2", "ipmi") LEVEL("1", "ping,ipmi")
+#define WAIT     DEVICE("wait", "fence_heuristics_ping", PAIR("pcmk_delay_base", "30s"), "")
+#define LEVELS   LEVEL("2", "wait,ipmi") LEVEL("1", "ping,ipmi")
 
 static void test_the_race_to_fence(void **state)
 {
     static const struct site sites[] = {
-        {PRIORITY, IPMI("") PING, LEVELS, "", ""},
-        {"", IPMI("") PING, LEVELS, "", "ignores the data"},
-        {PRIORITY, IPMI(PAIR("pcmk_delay_max", "15")) PING, LEVELS, "",
+        {PRIORITY, IPMI("") PING WAIT, LEVELS, "", ""},
+        {"", IPMI("") PING WAIT, LEVELS, "", "ignores the data"},
+        {PRIORITY, IPMI(PAIR("pcmk_delay_max", "15")) PING WAIT, LEVELS, "",
          "pcmk_delay_max=15"},
-        {PRIORITY, IPMI(PAIR("pcmk_delay_base", "a:0;b:9")) PING, LEVELS, "",
+        {PRIORITY, IPMI(PAIR("pcmk_delay_base", "a:0;b:9")) PING WAIT, LEVELS, "",
          "can decide"},
         {PRIORITY, IPMI(""), "", "", "has lost its network"},
+        {PRIORITY, IPMI("") PING, LEVEL("1", "ipmi,ping"), "", "has lost its network"},
+        {PRIORITY, IPMI("") PING OUTLET, LEVEL("1", "ping,ipmi") LEVEL("2", "outlet"), "",
+         "has lost its network"},
+        {PRIORITY, IPMI("") PING WAIT OUTLET, LEVELS LEVEL("3", "outlet"), "", ""},
         {PRIORITY, IPMI("") PING, LEVEL("1", "ping,ipmi"), "",
          "target of the ping is down"},
     };
@@ -188,6 +197,9 @@ static void test_whose_data_is_better(void **state)
     assert_string_equal(better_than_node1("node2 standby", true), "node2");
     assert_string_equal(better_than_node1("node2 offline", true), "");
     assert_string_equal(better_than_node1("in-sync node2", false), "node2");
+    assert_string_equal(better_than_node1("in-sync node2; node2 standby", false),
+                        "node2");
+    assert_string_equal(better_than_node1("node1/nb damaged", false), "node2");
     assert_string_equal(better_than_node1("in-sync node2; node2/nb unwritable", false),
                         "");
 }

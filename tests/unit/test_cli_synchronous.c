@@ -191,8 +191,9 @@ static void test_healthy_output(void **state)
     print_all();
     assert_printed("OK: ovndb is active on node3");
     assert_printed("\nsynchronous  nb (strict), writes await node1 node2\n");
-    assert_printed("\"synchronous\":{\"databases\":[\"nb\"],\"strict\":true,\"state\":"
-                   "\"synchronous\",\"awaited\":[\"node1\",\"node2\"]}");
+    assert_printed(
+        "\"synchronous\":{\"databases\":[\"nb\"],\"strict\":true,"
+        "\"durable\":false,\"state\":\"synchronous\",\"awaited\":[\"node1\",\"node2\"]}");
     assert_printed("\novnha_synchronous_awaited_replicas{resource=\"ovndb\"} 2\n");
     assert_printed("\novnha_synchronous_degraded{resource=\"ovndb\"} 0\n");
     assert_printed("\novnha_database_held_seconds{resource=\"ovndb\",node=\"node3\","

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "agent/host/database/durable.h"
 #include "agent/loop/task.h"
 #include "agent/host/checks/ordering_probe.h"
 #include "agent/host/service/gate_process.h"
@@ -29,6 +30,21 @@ struct gate_task {
     void *aux;
 };
 
+/* Like fdatasync().  A flusher that opens the file later would not see the error. */
+static int sync_file(const struct ovnha_context *context, size_t i, int fd)
+{
+    if (fdatasync(fd) == 0) {
+        return 0;
+    }
+    const int errnum = errno;
+    struct ovnha_flush_state *state = ovnha_durable_open_state(context, i);
+
+    ovnha_flush_state_note_failure(state, fd, errnum);
+    ovnha_flush_state_close(state);
+    errno = errnum;
+    return -1;
+}
+
 static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
 {
     const struct ovnha_context *context = r->context;
@@ -41,7 +57,7 @@ static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
         }
         const int fd = open(ovnha_storage_file(r, i), O_RDONLY | O_CLOEXEC);
 
-        if (fd < 0 || fdatasync(fd) != 0) {
+        if (fd < 0 || sync_file(context, i, fd) != 0) {
             result = ovnha_fail_errno(err, errno, "cannot sync %s to disk",
                                       context->paths.file[i]);
         } else if (ovnha_storage_synced(r, i)->needs_rewrite) {

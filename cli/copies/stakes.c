@@ -56,7 +56,12 @@ static int64_t last_served(const struct ovnha_overview *o,
 static void print_risk(FILE *out, const struct ovnha_overview *o,
                        const struct ovnha_overview_node *self)
 {
-    if (!ovnha_has_complete_copy(self)) {
+    if (!ovnha_has_data(self)) {
+        fputs(
+            "The databases on this node are EMPTY, and would be served so. To use a backup\n"
+            "instead, see \"All databases are lost\" in doc/disaster-recovery.md.\n",
+            out);
+    } else if (!ovnha_has_complete_copy(self)) {
         fputs("This node is not known to be in sync and intact, so any number of\n"
               "acknowledged writes can be lost.\n",
               out);

@@ -282,7 +282,6 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
     const struct ovnha_cli_node *leaving = ovnha_cli_cluster_node(cluster, node);
     const char *server = active ? active->name : node;
-    const bool is_refused = f->worst == OVNHA_CRITICAL;
     size_t left = 0;
 
     check_cluster(cluster, f);
@@ -304,7 +303,7 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         left += strcmp(other->name, node) != 0 && other->online &&
                 ovnha_members_find(&cluster->record.in_sync, other->name);
     }
-    if (server[0] && !is_refused) {
+    if (server[0] && f->worst != OVNHA_CRITICAL) {
         ovnha_say(f, OVNHA_FINE,
                   "%s can serve clients without %s; remaining nodes in sync: %zu", server,
                   node, left);

@@ -592,7 +592,7 @@ static void name_best_copy(const struct ovnha_overview *o, struct ovnha_findings
 
         if (command) {
             snprintf(command, sizeof one->advice - (size_t)(command - one->advice),
-                     ", run on %s, which has the best data: ovnha accept-loss",
+                     ", run on %s, which has the best remaining data: ovnha accept-loss",
                      best->name);
         }
     }

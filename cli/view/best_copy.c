@@ -7,7 +7,7 @@ enum quality { NO_DATA, SOME_DATA, IN_SYNC_BUT_STOPPED, IN_SYNC };
 /* More than the schema of any OVN database. */
 #define EMPTY_FILE_BYTES 65536
 
-static bool has_data(const struct ovnha_overview_node *node)
+bool ovnha_has_data(const struct ovnha_overview_node *node)
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (node->db[i].written_at > 0 || node->db[i].bytes > EMPTY_FILE_BYTES) {
@@ -51,7 +51,7 @@ static enum quality quality_of(const struct ovnha_overview_node *node)
     if (ovnha_has_complete_copy(node)) {
         return IN_SYNC;
     }
-    return has_data(node) ? SOME_DATA : NO_DATA;
+    return ovnha_has_data(node) ? SOME_DATA : NO_DATA;
 }
 
 static const struct ovnha_overview_node *find_first_best(const struct ovnha_overview *o)

@@ -4,6 +4,9 @@
 
 #include "overview.h"
 
+/* Whether any database that the node has reported has ever been written to. */
+bool ovnha_has_data(const struct ovnha_overview_node *node);
+
 /* Whether the node was in sync when it last knew, and has kept those databases intact. */
 bool ovnha_has_complete_copy(const struct ovnha_overview_node *node);
 

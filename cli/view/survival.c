@@ -293,8 +293,8 @@ void ovnha_find_fencing_gaps(struct ovnha_findings *f, enum ovnha_severity sever
 
         if (node->online && survival.fencing[0]) {
             ovnha_findings_add(f, severity, OVNHA_FINDING_CANNOT_FENCE, node->name,
-                               "the cluster could not recover from the loss of %s: %s",
-                               node->name, survival.fencing);
+                               "if %s fails, it cannot be fenced: %s", node->name,
+                               survival.fencing);
             by_restoring_fencing(f, node);
         }
     }

@@ -75,8 +75,8 @@ void ovnha_by_waiting(struct ovnha_findings *f, const struct ovnha_cli_cluster *
     vsnprintf(step, sizeof step, format, args);
     va_end(args);
     if (waited_s < limit_s) {
-        ovnha_advise(f, "wait up to %lld s for %.64s; only then, %s", limit_s - waited_s,
-                     event, step);
+        ovnha_advise(f, "wait up to %lld s for %.64s; if it does not come, %s",
+                     limit_s - waited_s, event, step);
     } else {
         ovnha_advise(f, "%.64s is overdue; %s", event, step);
     }

@@ -512,6 +512,8 @@ static void test_what_accepting_the_loss_risks(void **state)
 
     snprintf(all->self, sizeof all->self, "node1");
     self->reason_code = OVNHA_REASON_AWAITS_NODES;
+    assert_at_stake("are EMPTY");
+    self->db[0].written_at = 1;
     assert_at_stake("No acknowledged write to nb can be lost, unless");
     self->synchronous.durable = false;
     assert_at_stake("because they were not durable");

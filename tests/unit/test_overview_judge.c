@@ -330,7 +330,7 @@ static void test_the_cause_comes_first(void **state)
         "fix the cause, then: pcs resource cleanup ovndb, or: crm resource cleanup "
         "ovndb");
     found_first("no-reason; failure node3; node1 unpromoted", "no node is promoted",
-                "wait up to 60 s for the promotion; only then, fix what 'ovnha doctor' and "
+                "wait up to 60 s for the promotion; if it does not come, fix what 'ovnha doctor' and "
                 "'crm_mon -1 -Arf' show, and run: crm_resource --cleanup --resource ovndb");
     found_first(
         "node3 given-up",
@@ -345,7 +345,7 @@ static void test_an_awaited_node_that_is_online_needs_no_boot(void **state)
 
     (void)state;
     found_first("node1 unpromoted; node3 without-helper; awaits node3", waits,
-                "wait up to 120 s for the recovery of the instance; only then, fix its "
+                "wait up to 120 s for the recovery of the instance; if it does not come, fix its "
                 "failure on node3 (crm_mon -1 -rf), and run: crm_resource --cleanup "
                 "--resource ovndb; to continue without its writes: ovnha accept-loss");
     found_first("node1 unpromoted; node3 standby; awaits node3", waits,
@@ -409,7 +409,7 @@ static void test_a_lost_node_without_fencing_needs_no_confirmation(void **state)
     (void)state;
     found_first("no-fencing; node1 lost",
                 "node1 is unreachable, and Pacemaker has not reacted yet",
-                "wait up to 60 s for Pacemaker's reaction; only then, boot node1, or "
+                "wait up to 60 s for Pacemaker's reaction; if it does not come, boot node1, or "
                 "repair its network");
 }
 
@@ -439,7 +439,7 @@ static void test_who_is_fenced_is_waited_for(void **state)
     assert_string_equal(findings->finding[0].text,
                         "node3 is unreachable and is being fenced");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
-                        "wait up to 120 s for fencing (pcs stonith history); only then, "
+                        "wait up to 120 s for fencing (pcs stonith history); if it does not come, "
                         "power node3 off, verify that it is off, and run: pcs stonith "
                         "confirm node3");
     change(o, "no-quorum");

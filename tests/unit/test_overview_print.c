@@ -229,13 +229,13 @@ static void test_a_bad_night(void **state)
         PLACE("not-active")
         "\n"
         "CRITICAL     the sb server on node2 is hung\n"
-        "next step    wait up to 120 s for fencing (pcs stonith history); only then, "
+        "next step    wait up to 120 s for fencing (pcs stonith history); if it does not come, "
         "power node1 off, verify that it is off, and run: pcs stonith confirm node1\n"
         PLACE("server-silent")
         "\n"
         "WARNING      node1 is unreachable and is being fenced\n"
         "impact       only node2 is in sync: no failover is possible\n"
-        "next step    wait up to 120 s for fencing (pcs stonith history); only then, "
+        "next step    wait up to 120 s for fencing (pcs stonith history); if it does not come, "
         "power node1 off, verify that it is off, and run: pcs stonith confirm node1\n"
         PLACE("unclean")
         "\n"
@@ -391,7 +391,7 @@ static void test_situations_name_cause_and_command(void **state)
         {"in-sync node1; node1 unpromoted; node1 follows; node1/nb damaged",
          "CRITICAL     /var/lib/ovn/ovnnb_db.db on node1 is damaged at offset 4096 (bad "
          "checksum); clients are not served\nimpact       no node is promoted\n",
-         "on node1, which has the best data: ovnha accept-loss\n" PLACE("file-damaged")},
+         "if there is none: ovnha accept-loss\n" PLACE("file-damaged")},
         {"node1 certificate 2026-11-21 16:53:20Z; node3 certificate 2026-11-21 16:53:20Z",
          "WARNING      a TLS certificate on node1 expired at 2026-11-21 16:53:20Z: new "
          "connections to that node fail\nalso on      node3\n",
@@ -515,7 +515,7 @@ static void test_no_reinit_right_after_a_promotion(void **state)
     look("in-sync node1 node2");
     assert_has(print(false), "ovnha reinit node3");
     overview->cluster.progress_at = overview->cluster.now / 1000 - 5;
-    assert_has(print_again(), "wait up to 115 s for the resync; only then");
+    assert_has(print_again(), "wait up to 115 s for the resync; if it does not come");
     overview->cluster.progress_at -= 115;
     assert_has(print_again(), "next step    the resync is overdue; fix");
 }

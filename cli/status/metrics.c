@@ -17,7 +17,7 @@ static void print(FILE *out, const struct ovnha_cli *cli)
     struct ovnha_findings findings;
 
     ovnha_overview_judge(overview, &findings);
-    ovnha_overview_print_metrics(out, overview, &findings);
+    ovnha_overview_print_metrics(out, overview, &findings, cli->listen != NULL);
     ovnha_overview_free(overview);
 }
 

@@ -39,11 +39,11 @@ static void put_sample(FILE *out, const char *metric, const char *const labels[]
     fprintf(out, "} %.17g\n", value);
 }
 
-/* A counter's samples end in _total, which its family does not. */
-static void put_head(FILE *out, const char *metric, const char *help)
+/* A counter's samples end in _total.  In OpenMetrics, its family does not. */
+static void put_head(FILE *out, const char *metric, const char *help, bool is_openmetrics)
 {
     const char *total = strstr(metric, "_total");
-    const int length = (int)(total ? total - metric : (long)strlen(metric));
+    const int length = (int)(total && is_openmetrics ? total - metric : (long)strlen(metric));
 
     fprintf(out, "# TYPE %.*s %s\n# HELP %.*s %s\n", length, metric,
             total ? "counter" : "gauge", length, metric, help);
@@ -53,13 +53,13 @@ static void put_head(FILE *out, const char *metric, const char *help)
  * word of "..._info" is a label; of type info, it would be no Prometheus text any more,
  * which textfiles are. */
 static void put_families(FILE *out, const struct ovnha_value *rows, size_t n_rows,
-                         const struct subject *subjects, size_t n)
+                         const struct subject *subjects, size_t n, bool is_openmetrics)
 {
     for (size_t i = 0; i < n_rows; i++) {
         if (!rows[i].metric) {
             continue;
         }
-        put_head(out, rows[i].metric, rows[i].help);
+        put_head(out, rows[i].metric, rows[i].help, is_openmetrics);
         for (size_t k = 0; k < n; k++) {
             const struct ovnha_datum *datum = &subjects[k].value[i].datum;
             const char *label[LABELS];
@@ -83,7 +83,8 @@ static void put_findings(FILE *out, const struct ovnha_overview *o,
                                                      OVNHA_NOT_KNOWN};
 
     put_head(out, "ovnha_findings",
-             "Number of problems and notes that ovnha status reports, by severity.");
+             "Number of problems and notes that ovnha status reports, by severity.",
+             false);
     for (size_t s = 0; s < sizeof severities / sizeof severities[0]; s++) {
         const char *const labels[] = {"resource", o->resource, "severity",
                                       ovnha_severities[severities[s]].status, NULL};
@@ -97,7 +98,8 @@ static void put_findings(FILE *out, const struct ovnha_overview *o,
 }
 
 void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *o,
-                                  const struct ovnha_findings *findings)
+                                  const struct ovnha_findings *findings,
+                                  bool is_openmetrics)
 {
     static const struct ovnha_cli_node not_seen;
     static const struct ovnha_overview_node no_node = {.seen = &not_seen};
@@ -109,7 +111,8 @@ void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *o,
 
     all.label[0] = "resource";
     all.label[1] = o->resource;
-    put_families(out, all.value, ovnha_values_of_all(o, findings, all.value), &all, 1);
+    put_families(out, all.value, ovnha_values_of_all(o, findings, all.value), &all, 1,
+                 is_openmetrics);
     put_findings(out, o, findings);
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &o->node[i];
@@ -124,7 +127,8 @@ void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *o,
             ovnha_values_of_db(&node->db[d], dbs[n_dbs].value);
         }
     }
-    put_families(out, rows, ovnha_values_of_node(o, &no_node, rows), nodes, o->n_nodes);
-    put_families(out, rows, ovnha_values_of_db(&no_db, rows), dbs, n_dbs);
+    put_families(out, rows, ovnha_values_of_node(o, &no_node, rows), nodes, o->n_nodes,
+                 is_openmetrics);
+    put_families(out, rows, ovnha_values_of_db(&no_db, rows), dbs, n_dbs, is_openmetrics);
     fputs("# EOF\n", out);
 }

@@ -343,8 +343,9 @@ void ovnha_overview_print(FILE *out, const struct ovnha_overview *overview,
 /* doc/status-json.md describes it. */
 json_t *ovnha_overview_to_json(const struct ovnha_overview *overview,
                                const struct ovnha_findings *findings);
-/* OpenMetrics text, with its end. */
+/* OpenMetrics, or the text format that node_exporter and promtool read. */
 void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *overview,
-                                  const struct ovnha_findings *findings);
+                                  const struct ovnha_findings *findings,
+                                  bool is_openmetrics);
 
 #endif

@@ -93,11 +93,7 @@ while read -r name; do
 	ok "$name exists" grep -q "^# TYPE $name " output
 done < <(grep -oP '(?<![:\w])ovnha_\w+' "$rules" | sort -u)
 
-# Counters have samples only with a daemon.  OpenMetrics describes one without "_total", which promtool does not read.
-sed -E 's/^# HELP (ovnha_\w+) .*/&\n\1@{resource="lint"} 1/' output |
-	awk '/^# TYPE/ { suffix = $4 == "counter" ? "_total" : "" } { sub(/@/, suffix) } 1' >all-metrics
-is "promtool objects only to released names" "$(promtool check metrics <all-metrics 2>&1 || true)" \
-	"ovnha_database_compactions_total no help text
-ovnha_database_gate_restarts_total no help text
-ovnha_node_synchronous_exclusions_total no help text"
+# Most metrics have samples only with a daemon.
+sed -E 's/^# HELP (ovnha_\w+) .*/&\n\1{resource="lint"} 1/' output >all-metrics
+ok "promtool has no objection" promtool check metrics <all-metrics
 finish

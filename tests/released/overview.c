@@ -24,6 +24,6 @@ int main(int argc, char **argv)
     json_dumpf(json, stdout, JSON_COMPACT);
     putchar('\n');
     json_decref(json);
-    ovnha_overview_print_metrics(stdout, &overview, &findings);
+    ovnha_overview_print_metrics(stdout, &overview, &findings, true);
     return 0;
 }

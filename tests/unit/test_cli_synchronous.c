@@ -121,7 +121,7 @@ static void print_all(void)
     FILE *out = open_memstream(&printed, &size);
 
     ovnha_overview_print(out, all, &findings, false, false);
-    ovnha_overview_print_metrics(out, all, &findings);
+    ovnha_overview_print_metrics(out, all, &findings, true);
     json_dumpf(json, out, JSON_COMPACT);
     json_decref(json);
     fclose(out);

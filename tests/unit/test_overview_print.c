@@ -69,7 +69,7 @@ static const char *print_metrics(void)
     free(printed);
     FILE *out = open_memstream(&printed, &size);
 
-    ovnha_overview_print_metrics(out, overview, findings);
+    ovnha_overview_print_metrics(out, overview, findings, true);
     fclose(out);
     return printed;
 }

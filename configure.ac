@@ -87,10 +87,8 @@ AS_IF([test $enable_hardening = yes], [
 
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
 PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4])
-# In libc itself since glibc 2.34.
-AC_SEARCH_LIBS([dlopen], [dl], [AS_IF([test "$ac_cv_search_dlopen" != "none required"],
-	[DL_LIBS=$ac_cv_search_dlopen])], [AC_MSG_ERROR([no dlopen])])
-AC_SUBST([DL_LIBS])
+AC_CHECK_FUNC([close_range], [],
+  [AC_MSG_ERROR([the C library lacks close_range(): ovnha needs glibc 2.34 or later, as in Debian 12, Enterprise Linux 9 and Ubuntu 22.04])])
 PKG_CHECK_MODULES([LIBQB], [libqb >= 2.0])
 PKG_CHECK_MODULES([COROSYNC], [libcmap >= 3.0 libcorosync_common >= 3.0])
 PKG_CHECK_MODULES([GROUP], [libcpg >= 3.0 libquorum >= 3.0 libvotequorum >= 3.0

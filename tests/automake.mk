@@ -201,7 +201,6 @@ tests_unit_test_log_line_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_stamp_LDADD = $(cli_libs) $(LDADD)
 # With what the OCF binary does without libqb.
 tests_unit_test_log_qb_SOURCES = tests/unit/test_log_qb.c agent/base/log_module.c
-tests_unit_test_log_qb_LDADD = $(LDADD) $(DL_LIBS)
 tests_unit_test_switchover_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_vip_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_managed_real_LDADD = $(cli_libs) $(LDADD)

@@ -18,7 +18,7 @@ agent_ovndb_servers_SOURCES = $(agent_program) agent/ocf/main.c \
 	agent/ocf/notify.c agent/ocf/notify.h \
 	agent/ocf/omitted_demote.c agent/ocf/omitted_demote.h
 agent_ovndb_servers_LDADD = agent/libagent.a $(core_libs) \
-	$(JANSSON_LIBS) $(DL_LIBS)
+	$(JANSSON_LIBS)
 agent_ovn_northd_SOURCES = $(agent_program) agent/ocf/northd_main.c
 agent_ovn_northd_LDADD = $(agent_ovndb_servers_LDADD)
 agent_ovn_relay_SOURCES = $(agent_program) agent/ocf/relay_main.c

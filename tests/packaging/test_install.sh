@@ -50,6 +50,7 @@ files | as_packaged >"$work/files"
 ok "something is installed" grep -qx usr/sbin/ovnha "$work/files"
 for agent in ovndb-servers ovn-northd ovn-relay cluster-proxy; do
 	ok "$agent has a manual page" grep -qx "usr/share/man/man7/ovnha_$agent.7" "$work/files"
+	ok "... also under the usual name" grep -qx "usr/share/man/man7/ocf_ovnha_$agent.7" "$work/files"
 done
 is "every file is in a list of debian/" "$(unlisted <"$work/files")" ""
 # The documents are listed by directory there.

@@ -55,6 +55,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/two-nodes-fencing.pcs \
 	crm-examples/two-nodes.crm \
 	crm-examples/two-nodes.pcs \
+	crm-examples/two-nodes.yml \
 	doc/README.md \
 	doc/administration.md \
 	doc/backup.md \

@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Builds the site of doc/tutorial.md with ansible-core.  Both nodes must have the tutorial's packages, and
+# resolve each other's names.  Set the variables below, keep the passwords in a vault, and run:
+#     ansible-playbook -i node1,node2 two-nodes.yml
+#
+# It creates what is missing, and changes nothing that exists.
+---
+- name: Run the OVN databases on two nodes
+  hosts: all
+  become: true
+  any_errors_fatal: true
+  gather_facts: false
+  vars:
+    vip: 192.0.2.10
+    vip_prefix: 24
+    router: 192.0.2.254
+    hacluster_password: CHANGE-ME
+    fencing_devices:
+      node1: fence_ipmilan ip=192.0.2.101 username=fence password=CHANGE-ME lanplus=1
+      node2: fence_ipmilan ip=192.0.2.102 username=fence password=CHANGE-ME lanplus=1
+    nodes: "{{ fencing_devices | join(' ') }}"
+    backup_units: /usr/share/ovnha/examples
+  tasks:
+    - name: Read the name of the cluster
+      ansible.builtin.command: awk '$1 == "cluster_name:" { print $2 }' /etc/corosync/corosync.conf
+      register: cluster
+      changed_when: false
+      failed_when: false
+      check_mode: false
+
+    # Debian starts a single-node cluster with this name.
+    - name: Find the clusters that must not be replaced
+      ansible.builtin.set_fact:
+        existing: >-
+          {{ fencing_devices | map('extract', hostvars, ['cluster', 'stdout'])
+             | reject('in', ['', 'debian']) | list }}
+
+    - name: Stop if only one node has a cluster
+      ansible.builtin.assert:
+        that: existing | length != 1
+        fail_msg: To add a node, follow "Replace a node" in doc/administration.md.
+
+    - name: Create the cluster
+      when: not existing
+      block:
+        - name: Set the password of hacluster
+          ansible.builtin.command:
+            cmd: chpasswd
+            stdin: hacluster:{{ hacluster_password }}
+          no_log: true
+
+        - name: Authenticate the nodes
+          ansible.builtin.command:
+            cmd: pcs host auth {{ nodes }} -u hacluster
+            stdin: "{{ hacluster_password }}"
+          no_log: true
+          run_once: true
+
+        - name: Start the cluster
+          ansible.builtin.command: pcs cluster setup ovn {{ nodes }} --force --start --enable --wait=120
+          run_once: true
+
+    - name: List the resources
+      ansible.builtin.command: cibadmin --query --scope resources
+      register: resources
+      changed_when: false
+      check_mode: false
+      no_log: true
+      run_once: true
+
+    - name: Create the fencing devices
+      ansible.builtin.command: >-
+        pcs stonith create fence-{{ item }} {{ fencing_devices[item] }}
+        pcmk_host_list={{ item }} meta resource-stickiness=100
+      loop: "{{ fencing_devices | list }}"
+      when: resources.stdout is not search('id="fence-' ~ item ~ '"')
+      no_log: true
+      run_once: true
+
+    - name: Decide the race to fence
+      ansible.builtin.script: two-nodes-fencing.pcs
+      environment:
+        NODES: "{{ nodes }}"
+        ROUTER: "{{ router }}"
+      when: resources.stdout is not search('id="fence-ping"')
+      run_once: true
+
+    - name: Create the databases and the virtual IP
+      ansible.builtin.script: two-nodes.pcs
+      environment:
+        VIP: "{{ vip }}"
+        PREFIX: "{{ vip_prefix }}"
+      when: resources.stdout is not search('id="ovndb"')
+      run_once: true
+
+    - name: Install the units for the nightly backup
+      ansible.builtin.copy:
+        src: "{{ backup_units }}/ovnha-backup.{{ item }}"
+        dest: /etc/systemd/system/ovnha-backup.{{ item }}
+        remote_src: true
+        force: false
+        mode: "0644"
+      loop: [service, timer]
+
+    - name: Enable the nightly backup
+      ansible.builtin.systemd:
+        name: ovnha-backup.timer
+        enabled: true
+        state: started
+      tags: timer

@@ -21,6 +21,8 @@ bool ovnha_membership_lacks_corosync(const struct resident *r);
 uint64_t ovnha_membership_ring(const struct resident *r);
 /* Whether Corosync has reported its members. */
 bool ovnha_membership_is_known(const struct resident *r);
+/* Whether this node is the only one. */
+bool ovnha_membership_is_alone(const struct resident *r);
 /* When that or the quorum last changed. */
 ovnha_msec ovnha_membership_changed_at(const struct resident *r);
 

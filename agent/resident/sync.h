@@ -105,6 +105,8 @@ void ovnha_sync_store_standing(struct resident *r);
 void ovnha_sync_save_withdrawal(struct resident *r, int wait_ms);
 /* Call after each report of Corosync. */
 void ovnha_sync_quorum_changed(struct resident *r);
+/* The servers have stopped, and the daemon is about to report that. */
+void ovnha_sync_note_stop(struct resident *r);
 /* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
  * can be slow, so call it only if the node may be promoted or waits. */
 void ovnha_sync_check_completeness(struct resident *r);

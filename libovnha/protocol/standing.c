@@ -28,6 +28,7 @@ static const enum ovnha_standing transitions[OVNHA_N_STANDING_EVENTS][OVNHA_N_ST
     [OVNHA_ON_REMOVAL_HEARD] = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
     [OVNHA_ON_QUORUM_LOST]   = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
     [OVNHA_ON_STOP]          = {UNPROVEN, TORN,     INTACT,   INTACT,    INTACT,   INTACT},
+    [OVNHA_ON_LONE_STOP]     = {UNPROVEN, TORN,     INTACT,   UNWATCHED, UNWATCHED, UNWATCHED},
     [OVNHA_ON_GAP_HARMLESS]  = {UNPROVEN, TORN,     INTACT,   CURRENT,   BEHIND,   CURRENT},
     [OVNHA_ON_GAP_DOUBTFUL]  = {UNPROVEN, TORN,     INTACT,   INTACT,    BEHIND,   CURRENT},
 };
@@ -80,13 +81,17 @@ enum ovnha_standing ovnha_standing_recall(unsigned claims)
  * their membership.
  *
  * During a replacement, the membership may change as it would under a running daemon:
- * Pacemaker has run here throughout, so this node has not left the cluster. */
+ * Pacemaker has run here throughout, so this node has not left the cluster.
+ *
+ * No node can learn that the servers of a node have ended while that node is alone. */
 enum ovnha_standing_event ovnha_standing_judge_gap(const struct ovnha_standing_gap *gap)
 {
     const bool has_stayed = gap->has_same_ring || gap->is_replacement;
+    const bool has_run = gap->has_same_server && has_stayed;
+    const bool was_unseen = gap->is_alone && gap->has_same_ring;
 
-    return gap->is_quorate && gap->has_same_server && has_stayed ? OVNHA_ON_GAP_HARMLESS
-                                                                 : OVNHA_ON_GAP_DOUBTFUL;
+    return gap->is_quorate && (has_run || was_unseen) ? OVNHA_ON_GAP_HARMLESS
+                                                      : OVNHA_ON_GAP_DOUBTFUL;
 }
 
 bool ovnha_standing_knows_newest(enum ovnha_standing standing)

@@ -18,8 +18,7 @@
 #define OVNHA_STANDING_VERSION "1.3.0"
 
 enum ovnha_standing {
-    OVNHA_STANDING_UNPROVEN,  /* its host has booted, or its databases are being replaced
-                               */
+    OVNHA_STANDING_UNPROVEN,  /* its host has booted, or a resync has begun */
     OVNHA_STANDING_TORN,      /* it has kept its power, but a file had a torn end */
     OVNHA_STANDING_INTACT,    /* it has lost nothing, but may have been removed */
     OVNHA_STANDING_UNWATCHED, /* it was current when its last daemon ended */
@@ -37,7 +36,8 @@ enum ovnha_standing_event {
     OVNHA_ON_LAG_ENDED,
     OVNHA_ON_REMOVAL_HEARD, /* whether or not it could save that revision */
     OVNHA_ON_QUORUM_LOST,
-    OVNHA_ON_STOP, /* of its instance */
+    OVNHA_ON_STOP,      /* of its instance */
+    OVNHA_ON_LONE_STOP, /* the same, as Corosync's only member */
     /* The result of ovnha_standing_judge_gap(). */
     OVNHA_ON_GAP_HARMLESS,
     OVNHA_ON_GAP_DOUBTFUL,
@@ -63,6 +63,7 @@ enum ovnha_standing ovnha_standing_recall(unsigned claims);
 /* The time from the end of one daemon to the first membership that the next one sees. */
 struct ovnha_standing_gap {
     bool is_quorate;
+    bool is_alone;        /* in Corosync's membership */
     bool has_same_server; /* at least one server process has run throughout */
     bool has_same_ring;   /* so Corosync's membership has not changed */
     bool is_replacement;  /* one Pacemaker operation ended that daemon and started this */

@@ -102,7 +102,7 @@ void update_gaps(const struct config *config, const struct world *before,
     for (unsigned h = 0; h < config->n; h++) {
         struct host *host = &world->host[h];
 
-        if (host->daemon != DEAD) {
+        if (host->daemon != DEAD && host->standing != OVNHA_STANDING_UNWATCHED) {
             continue;
         }
         for (unsigned i = 0; i < config->n; i++) {

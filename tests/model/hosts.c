@@ -63,7 +63,7 @@ void make_backup(struct host *host)
 static void end_daemon(struct host *host)
 {
     make_backup(host);
-    host->leavers = host->confirmed = host->gap = 0;
+    host->leavers = host->confirmed = 0;
     memset(host->recent, 0, sizeof host->recent);
 }
 
@@ -74,7 +74,7 @@ void power_off(const struct config *config, struct world *world, unsigned h)
 
     end_daemon(host);
     host->daemon = RUNNING;
-    host->on = host->met_all = host->unclean = 0;
+    host->on = host->met_all = host->unclean = host->gap = 0;
     host->standing = (uint8_t)ovnha_standing_recall(0);
     host->late = host->late_seen = 0;
     host->memory = host->disk;
@@ -239,11 +239,21 @@ bool on_demote(const struct config *config, struct world *world, struct step ste
     return true;
 }
 
+static bool is_alone(const struct config *config, const struct world *world, unsigned h)
+{
+    for (unsigned i = 0; i < config->n; i++) {
+        if (i != h && connected(world, h, i)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool on_stop(const struct config *config, struct world *world, struct step step)
 {
-    (void)config;
     detach(&world->host[step.a]);
-    change_standing(&world->host[step.a], OVNHA_ON_STOP);
+    change_standing(&world->host[step.a],
+                    is_alone(config, world, step.a) ? OVNHA_ON_LONE_STOP : OVNHA_ON_STOP);
     world->host[step.a].daemon = STOPPING;
     return true;
 }
@@ -260,8 +270,14 @@ bool on_exit_daemon(const struct config *config, struct world *world, struct ste
 
 bool on_start(const struct config *config, struct world *world, struct step step)
 {
-    (void)config;
-    world->host[step.a].daemon = RUNNING;
+    struct host *host = &world->host[step.a];
+    const struct ovnha_standing_gap gap = {.is_quorate = quorate(config, world, step.a),
+                                           .is_alone = is_alone(config, world, step.a),
+                                           .has_same_ring = !host->gap};
+
+    change_standing(host, ovnha_standing_judge_gap(&gap));
+    host->gap = 0;
+    host->daemon = RUNNING;
     return true;
 }
 

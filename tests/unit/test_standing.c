@@ -72,6 +72,8 @@ static void test_a_gap_needs_quorum_a_server_and_the_membership(void **state)
     EXPECT_GAP(DOUBTFUL, .is_quorate = true, .has_same_ring = true,
                .is_replacement = true);
     EXPECT_GAP(DOUBTFUL, .has_same_server = true, .has_same_ring = true);
+    EXPECT_GAP(HARMLESS, .is_quorate = true, .is_alone = true, .has_same_ring = true);
+    EXPECT_GAP(DOUBTFUL, .is_quorate = true, .is_alone = true, .is_replacement = true);
 }
 
 int main(void)

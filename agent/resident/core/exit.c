@@ -73,7 +73,7 @@ static void say_goodbye(struct resident *r)
 {
     r->core->exit.stopped = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
     if (r->core->exit.stopped) {
-        ovnha_sync_standing_event(r, OVNHA_ON_STOP);
+        ovnha_sync_note_stop(r);
         ovnha_resident_tell(r);
     }
 }
@@ -171,7 +171,7 @@ void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request
     ovnha_resident_look(r);
     r->core->exit.leaving = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
     if (r->core->exit.leaving) {
-        ovnha_sync_standing_event(r, OVNHA_ON_STOP);
+        ovnha_sync_note_stop(r);
     }
     ovnha_resident_tell(r);
     ovnha_resident_beat(r);

@@ -37,6 +37,11 @@ bool ovnha_membership_is_known(const struct resident *r)
     return r->membership->n_members > 0;
 }
 
+bool ovnha_membership_is_alone(const struct resident *r)
+{
+    return r->membership->n_members == 1;
+}
+
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid)
 {
     for (size_t i = 0; i < r->membership->n_members; i++) {

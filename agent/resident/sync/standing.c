@@ -38,6 +38,14 @@ void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event eve
     }
 }
 
+/* This daemon must not end the gap, so it forgets the ring. */
+void ovnha_sync_note_stop(struct resident *r)
+{
+    r->sync->standing.ring = 0;
+    ovnha_sync_standing_event(r, ovnha_membership_is_alone(r) ? OVNHA_ON_LONE_STOP
+                                                              : OVNHA_ON_STOP);
+}
+
 /* What the databases lack, they also lack after a reboot, so this goes to the disk. */
 void ovnha_sync_withdraw(struct resident *r, const char *attachment, const char *why)
 {
@@ -78,6 +86,7 @@ static void judge_gap(struct resident *r)
     const uint64_t ring = r->sync->standing.ring;
     const struct ovnha_standing_gap gap = {
         .is_quorate = ovnha_resident_quorum(r) == OVNHA_YES,
+        .is_alone = ovnha_membership_is_alone(r),
         .has_same_server = has_same_server(r),
         .has_same_ring = ring && ring == ovnha_membership_ring(r),
         .is_replacement = r->context->invocation->replaces_daemon};

@@ -14,7 +14,8 @@
 #
 # Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
 #
-#   * Its instance was stopped or is new, and it has not yet heard that it joined.  Another node may have served alone.
+#   * Its instance is new, or was stopped beside another node, and it has not yet heard that it joined.
+#     Another node may have served alone.
 #   * It was removed, because another replica was in sync first after a move in synchronous mode.
 #   * It lost quorum, so the other nodes may have served without it.
 #   * Corosync's membership changed while its daemon was not running, so it may have lost quorum unnoticed.

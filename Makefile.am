@@ -74,6 +74,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/architecture.svg \
 	doc/development/benchmarks.md \
 	doc/development/contributing.md \
+	doc/development/events.md \
 	doc/development/files.md \
 	doc/development/log-messages.md \
 	doc/development/messages.md \

@@ -77,6 +77,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/events.md \
 	doc/development/files.md \
 	doc/development/log-messages.md \
+	doc/development/mechanisms.md \
 	doc/development/messages.md \
 	doc/development/comparisons.md \
 	doc/development/protocol.md \

@@ -12,6 +12,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "cli/view/lockout.h"
 #include "cli/view/overview.h"
 
 static bool uses_colour(void)
@@ -35,6 +36,7 @@ int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
     } else {
         fprintf(out == stdout ? stderr : out, "ovnha: %s\novnha: %s\n",
                 overview->helper_trouble, overview->cluster_trouble);
+        ovnha_print_lockout(out == stdout ? stderr : out, overview);
     }
     return ovnha_severities[findings.worst].code;
 }

@@ -107,3 +107,12 @@ bool ovnha_by_ending_lockout(struct ovnha_findings *f, const struct ovnha_overvi
     }
     return o->older_pacemaker[0];
 }
+
+void ovnha_print_lockout(FILE *out, const struct ovnha_overview *o)
+{
+    struct ovnha_findings found = {.n = 1};
+
+    if (ovnha_by_ending_lockout(&found, o, "this node")) {
+        fprintf(out, "ovnha: %s\n", found.finding[0].advice);
+    }
+}

@@ -13,11 +13,33 @@ static int compare_uuids(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-struct salvage_row *salvage_row(const struct salvage *s, const char *uuid)
+struct salvage_row *salvage_row(const struct salvage *s,
+                                const struct salvage_table *table, const char *uuid)
 {
     struct salvage_row **found = uuid ? tfind(uuid, &s->tree, compare_uuids) : NULL;
 
-    return found ? *found : NULL;
+    if (!found) {
+        return NULL;
+    }
+    struct salvage_row *row = *found;
+
+    while (row->table != table && row->namesake != *found) {
+        row = row->namesake;
+    }
+    return row->table == table ? row : NULL;
+}
+
+/* The tree has the first row with each UUID. */
+static void index_row(struct salvage *s, struct salvage_row *row)
+{
+    struct salvage_row **first = tsearch(row, &s->tree, compare_uuids);
+
+    row->namesake = row;
+    s->out_of_memory |= !first;
+    if (first) {
+        row->namesake = (*first)->namesake;
+        (*first)->namesake = row;
+    }
 }
 
 struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *table,
@@ -32,7 +54,7 @@ struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *tab
     row->table = table;
     *(s->last_row ? &s->last_row->next : &s->rows) = row;
     s->last_row = row;
-    s->out_of_memory = s->out_of_memory || !tsearch(row, &s->tree, compare_uuids);
+    index_row(s, row);
     return row;
 }
 
@@ -40,14 +62,8 @@ enum ovnha_result salvage_logged_row(struct salvage *s, struct salvage_table *ta
                                      const char *uuid, struct salvage_row **row,
                                      struct ovnha_err *err)
 {
-    *row = salvage_row(s, uuid);
+    *row = salvage_row(s, table, uuid);
     *row = *row ? *row : salvage_add_row(s, table, uuid);
-    if (*row && (*row)->table != table) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "invalid database file: row UUID %s is used in both table %s "
-                          "and table %s",
-                          uuid, table->name, (*row)->table->name);
-    }
     return *row ? OVNHA_OK : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 }
 
@@ -121,7 +137,7 @@ const char *salvage_target_uuid(const struct salvage_column *column, json_t *ele
 struct salvage_row *salvage_target(const struct salvage *s,
                                    const struct salvage_column *column, json_t *element)
 {
-    return salvage_row(s, salvage_target_uuid(column, element));
+    return salvage_row(s, column->target, salvage_target_uuid(column, element));
 }
 
 struct salvage_change *salvage_row_change(const struct salvage_row *row,

@@ -75,6 +75,8 @@ struct salvage_row {
     uint64_t listed;     /* columns in the stored result, by index modulo 64 */
     struct salvage_table *table;
     struct salvage_fragment *first, *last;
+    /* A ring of the rows with this UUID, which is unique only within a table. */
+    struct salvage_row *namesake;
     struct salvage_row *twin;   /* the same row, recreated with another UUID; mutual */
     struct salvage_row *parent; /* a row that refers to it strongly */
     struct salvage_change *change, *adopter; /* its first one; one that refers to it */
@@ -193,7 +195,8 @@ struct salvage_column *salvage_column(const struct salvage_table *table,
 
 /* salvage_cells.c.  Returned JSON values are new references. */
 
-struct salvage_row *salvage_row(const struct salvage *s, const char *uuid);
+struct salvage_row *salvage_row(const struct salvage *s,
+                                const struct salvage_table *table, const char *uuid);
 struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *table,
                                     const char *uuid);
 

@@ -250,7 +250,7 @@ static void defer(struct writer *w, struct salvage_row *row,
 }
 
 /* Writes the part of a column that goes into the "create", and defers the rest.  Appends
- * to `needed` the UUIDs of rows that must be created in the same transaction. */
+ * to `needed` [TABLE, UUID] of each row that must be created in the same transaction. */
 static void write_initial(struct writer *w, struct salvage_row *row,
                           const struct salvage_column *column, json_t *cells,
                           json_t *needed)
@@ -272,7 +272,8 @@ static void write_initial(struct writer *w, struct salvage_row *row,
         }
         json_array_append(elements, element);
         if (is_new) {
-            json_array_append_new(needed, json_string(target->uuid));
+            json_array_append_new(needed,
+                                  json_pack("[s,s]", target->table->name, target->uuid));
         }
     }
     if (json_array_size(elements) > 0) {
@@ -293,13 +294,18 @@ static void write_default(struct writer *w, const struct salvage_table *table)
     }
 }
 
+static struct salvage_row *needed_row(const struct salvage *s, json_t *pair)
+{
+    return salvage_row(s, salvage_table(s, json_string_value(json_array_get(pair, 0))),
+                       json_string_value(json_array_get(pair, 1)));
+}
+
 static void create(struct writer *w, struct salvage_row *first)
 {
-    json_t *needed = json_pack("[s]", first->uuid);
+    json_t *needed = json_pack("[[s,s]]", first->table->name, first->uuid);
 
     for (size_t i = 0; i < json_array_size(needed); i++) {
-        struct salvage_row *row =
-            salvage_row(w->s, json_string_value(json_array_get(needed, i)));
+        struct salvage_row *row = needed_row(w->s, json_array_get(needed, i));
 
         if (!awaits_creation(row)) {
             continue;
@@ -587,11 +593,36 @@ static void write_removals(struct writer *w, json_t *dangling)
     json_decref(dangling);
 }
 
+static bool is_in_group(const struct salvage_row *row, struct salvage_change *change)
+{
+    row = row->on_server && row->twin ? row->twin : row;
+    return row->change && salvage_group(row->change) == salvage_group(change);
+}
+
+/* The tools abort if they create a row whose UUID is already in the transaction. */
+static void refuse_namesakes(const struct writer *w, const struct salvage_row *row)
+{
+    for (const struct salvage_row *other = row->namesake; other != row;
+         other = other->namesake) {
+        if (is_in_group(other, row->change)) {
+            fprintf(w->out,
+                    "echo \"%s cannot write the UUID %s to two tables at once: "
+                    "run 'ovnha salvage --apply' instead\" >&2; exit 1\n",
+                    w->s->database->client_tool, row->uuid);
+        }
+    }
+}
+
 void ovnha_salvage_print_script(struct salvage *s, json_t *dangling, FILE *out)
 {
     struct writer w = {.s = s, .out = out};
 
     salvage_describe(s, "# ", out);
+    for (const struct salvage_row *row = s->rows; row; row = row->next) {
+        if (awaits_creation(row)) {
+            refuse_namesakes(&w, row);
+        }
+    }
     write_removals(&w, dangling);
     for (struct salvage_change *c = s->changes; c; c = salvage_column_end(c)) {
         write_comparison(&w, c);

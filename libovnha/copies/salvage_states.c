@@ -21,6 +21,21 @@ struct row_hash {
     uint64_t counted;                    /* the same before `next`; 0 if it is deleted */
 };
 
+/* The terms of equal rows with one UUID would cancel out.  Any other row must keep the
+ * hash that earlier versions compute. */
+static uint64_t identity(const struct salvage_row *row)
+{
+    const uint64_t hash = hash_text(HASH_EMPTY, row->uuid);
+
+    for (const struct salvage_row *other = row->namesake; other != row;
+         other = other->namesake) {
+        if (other->born) {
+            return hash_text(hash, row->table->name);
+        }
+    }
+    return hash;
+}
+
 /* Default values have no term, so that a column that only one schema has is ignored. */
 static uint64_t cell_term(const struct row_hash *h, const struct salvage_column *column,
                           const char *key, json_t *element)
@@ -30,7 +45,7 @@ static uint64_t cell_term(const struct row_hash *h, const struct salvage_column 
         return 0;
     }
     char *text = json_dumps(element, JSON_COMPACT | JSON_ENCODE_ANY);
-    const uint64_t hash = hash_text(hash_text(HASH_EMPTY, h->row->uuid), column->name);
+    const uint64_t hash = hash_text(identity(h->row), column->name);
     const uint64_t term = text ? hash_mix(hash_text(hash_mix(hash), text)) : 0;
 
     h->s->out_of_memory |= !text;
@@ -63,10 +78,8 @@ void salvage_hash_states(struct salvage *s)
         if (!row->born || row->is_daemons) {
             continue;
         }
-        struct row_hash h = {.s = s,
-                             .row = row,
-                             .next = row->first,
-                             .terms = hash_mix(hash_text(HASH_EMPTY, row->uuid))};
+        struct row_hash h = {
+            .s = s, .row = row, .next = row->first, .terms = hash_mix(identity(row))};
 
         json_decref(salvage_replay(s, row, observe, &h));
         count_fragments_before(&h, SALVAGE_NEVER);

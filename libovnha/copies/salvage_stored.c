@@ -37,7 +37,9 @@ static void read_list(struct salvage *s, struct json_pull *pull)
 {
     for (size_t n = 0; json_pull_element(pull, &n);) {
         json_t *entry = json_pull_value(pull);
-        struct salvage_row *row = salvage_row(s, ovnha_json_string(entry, "uuid"));
+        const struct salvage_table *table =
+            salvage_table(s, ovnha_json_string_or_empty(entry, "table"));
+        struct salvage_row *row = salvage_row(s, table, ovnha_json_string(entry, "uuid"));
         const char *name = ovnha_json_string(entry, "column");
         const struct salvage_column *column =
             row ? salvage_column(row->table, name) : NULL;

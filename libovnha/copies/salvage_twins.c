@@ -143,7 +143,10 @@ static uint64_t identity(struct salvage *s, struct salvage_row *row)
     } else {
         key = salvage_hash(table, NULL, cells);
         if (!table->is_root) {
-            key = hash_text(key, salvage_present(row->parent ? row->parent : row)->uuid);
+            const struct salvage_row *parent =
+                salvage_present(row->parent ? row->parent : row);
+
+            key = hash_text(hash_text(key, parent->table->name), parent->uuid);
         }
     }
     json_decref(cells);

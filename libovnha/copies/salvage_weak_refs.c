@@ -19,10 +19,10 @@ struct walk {
 
 /* The first record from `time` on after which the row does not exist.  An undo has
  * fragments only for the rows that change. */
-static uint32_t find_end(const struct salvage *s, const char *uuid, uint32_t time)
+static uint32_t find_end(const struct walk *w, const char *uuid, uint32_t time)
 {
-    const struct salvage_row *row = salvage_row(s, uuid);
-    bool exists = row && !row->first && s->is_undo && row->on_server;
+    const struct salvage_row *row = salvage_row(w->s, w->column->target, uuid);
+    bool exists = row && !row->first && w->s->is_undo && row->on_server;
 
     for (const struct salvage_fragment *f = row ? row->first : NULL;
          f && (exists || f->time <= time); f = f->next) {
@@ -81,7 +81,7 @@ static bool toggle(const struct walk *w, const char *uuid, uint32_t time)
         }
         add_removal(w, uuid, (uint32_t)old_end);
     }
-    const uint32_t end = find_end(w->s, uuid, time);
+    const uint32_t end = find_end(w, uuid, time);
 
     if (end > time) {
         w->s->out_of_memory |= json_object_set_new(w->ends, uuid, json_integer(end)) != 0;

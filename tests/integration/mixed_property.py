@@ -14,13 +14,12 @@ import shutil
 import signal
 import subprocess
 import sys
-import uuid
 
 import gate_lab
 import undo_lab
 from feeder_lab import Feeder
 from gate_lab import Session, run, same, wait_for
-from salvage_lab import assert_same_rows, elements, load_schema, main
+from salvage_lab import Uuids, assert_same_rows, elements, load_schema, main
 
 WORK = sys.argv[1]
 SEED = int(os.environ.get("OVNHA_TEST_SEED", "1"))
@@ -37,6 +36,8 @@ ROOTS = ["Logical_Switch", "Logical_Router", "Port_Group", "Load_Balancer", "DHC
 TABLES = [*ROOTS, PORT, ROUTER_PORT]
 # Recent schemas allow a router port without networks.
 DEFAULT_NETWORKS = [""] * SCHEMA["tables"][ROUTER_PORT]["columns"]["networks"]["type"].get("min", 1)
+# Children have their own UUIDs: see salvage_round_trip.refers_to_own_uuid().
+UUIDS, CHILD_UUIDS = Uuids(random.Random(SEED)), Uuids(random.Random("child %d" % SEED))
 
 
 def empty_row(table):
@@ -69,7 +70,7 @@ class Transaction:
         self.operations.append({"op": op, "table": key[0], "where": [["_uuid", "==", ["uuid", key[1]]]], **more})
 
     def insert(self, table):
-        key = (table, str(uuid.UUID(int=self.random.getrandbits(128))))
+        key = (table, (CHILD_UUIDS if table in STRONG.values() else UUIDS).new(table))
         self.rows[key] = empty_row(table)
         self.operations.append({"op": "insert", "table": table, "uuid": key[1],
                                 "row": {"cidr" if table == "DHCP_Options" else "name": key[1]}})

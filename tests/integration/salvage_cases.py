@@ -928,6 +928,59 @@ def a_key_of_another_parent_or_one_that_was_shared_is_no_conflict(lab):
     same((report["conflicts"], len(report["rows"]), len(report["changed"])), (0, 4, 1))
 
 
+def insert_namesakes(server):
+    server.transact(*({"op": "insert", "table": table, "uuid": FIRST, "row": {"name": "same"}}
+                      for table in ("Logical_Switch", "Logical_Router")))
+
+
+@case
+def equal_rows_with_one_uuid_do_not_cancel_out(lab):
+    lab.serve(lab.former, FIRST)
+    insert_namesakes(lab.former)
+    lab.fork()
+    lab.former.transact(*({"op": "update", "table": table, "where": [["name", "==", "same"]], "row": {"name": "new"}}
+                          for table in ("Logical_Switch", "Logical_Router")))
+    lab.promote()
+    lab.preserve(kind="active")
+    same(changes(lab), ["changed Logical_Router.name", "changed Logical_Switch.name"])
+    same(lab.report()["in_doubt"], False)
+
+
+@case
+def a_switch_and_a_router_with_one_uuid_are_restored(lab):
+    lab.fork()
+    insert_namesakes(lab.former)
+    lab.preserve()
+    restores_everything(lab)
+
+
+@case
+def a_script_refuses_one_uuid_twice_in_a_transaction(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add", "first")
+    insert_namesakes(lab.former)
+    lab.former.nbctl("lb-add", "lb", "192.0.2.1", "192.0.2.2")
+    lab.former.nbctl("ls-lb-add", "same", "lb")
+    lab.former.nbctl("lr-lb-add", "same", "lb")
+    lab.preserve()
+    assert "run 'ovnha salvage --apply'" in lab.salvage()
+    lab.run_script(lab.salvage(), lab.active, code=1)
+    same(names(lab.active, "Logical_Switch"), ["sw"])
+    lab.apply()
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
+def a_child_of_a_namesake_is_not_the_lost_row(lab):
+    lab.former.transact({"op": "insert", "table": "Port_Group", "row": {"name": "pg"},
+                         "uuid": lab.former.nbctl("get", "Logical_Switch", "sw", "_uuid")})
+    lab.fork()
+    lab.former.nbctl("acl-add", "sw", "to-lport", "7", "ip6", "drop")
+    lab.active.nbctl("acl-add", "pg", "to-lport", "7", "ip6", "drop")
+    lab.preserve()
+    same(changes(lab), ["rows ACL"])
+
+
 @case
 def previous_files_are_listed(lab):
     lab.fork()

@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 import time
 import traceback
+import uuid
 
 OVNHA = os.environ["OVNHA_BUILDDIR"] + "/cli/ovnha"
 FIRST = "a1111111-1111-4111-8111-111111111111"
@@ -41,6 +42,19 @@ def load_schema(db):
 
 def elements(value):
     return value[1] if isinstance(value, list) and value[0] in ("set", "map") else [value]
+
+
+class Uuids:
+    """For new rows.  A UUID is unique only within its table, so some are those of recent rows in other tables."""
+
+    def __init__(self, chance, shared=0.3):
+        self.random, self.shared, self.used = chance, shared, []
+
+    def new(self, table):
+        free = [old for _, old in self.used[-8:] if (table, old) not in self.used]
+        fresh = str(uuid.UUID(int=self.random.getrandbits(128)))
+        self.used.append((table, self.random.choice(free or [fresh]) if self.random.random() < self.shared else fresh))
+        return self.used[-1][1]
 
 
 class Server:

@@ -9,7 +9,7 @@ import os
 import random
 import uuid
 
-from salvage_lab import Lab, assert_same_rows, load_schema, main, same
+from salvage_lab import Lab, Uuids, assert_same_rows, load_schema, main, same
 
 SEED = int(os.environ.get("OVNHA_TEST_SEED", "1"))
 STRINGS = ["", " ", "0", "false", "[]", "{}", "--", "-x", "@r0", "a=b", "a:b,c", "it's", '"', "\\", "\\n",
@@ -24,13 +24,18 @@ def expand(base):
     return {"type": base} if isinstance(base, str) else base
 
 
+def refers_to_own_uuid(operation):
+    """ovsdb-server does not count such a reference, even into another table, and deletes the child."""
+    return (operation.get("uuid") or operation["where"][0][2][1]) in str(operation.get("row"))
+
+
 class Writer:
     """Makes random transactions that the schema allows."""
 
-    def __init__(self, lab, seed):
+    def __init__(self, lab, seed, shared=0.3):
         self.random, self.server = random.Random(seed), lab.former
         self.tables, self.db = lab.schema["tables"], lab.db
-        self.rows, self.operations = {}, []
+        self.rows, self.operations, self.uuids = {}, [], Uuids(self.random, shared)
 
     def columns(self, table):
         return {name: {"key": c["type"]} if isinstance(c["type"], str) else c["type"]
@@ -76,7 +81,7 @@ class Writer:
         return str(uuid.UUID(int=self.random.getrandbits(128)))
 
     def insert(self, table, depth=0):
-        new = self.uuid()
+        new = self.uuids.new(table)
         row = {name: self.value(kind, depth) for name, kind in self.columns(table).items()}
         self.operations.append({"op": "insert", "table": table, "uuid": new, "row": row})
         return new
@@ -101,6 +106,8 @@ class Writer:
                 for _ in range(5):
                     self.operations = []
                     self.change(table, action)
+                    if any(map(refers_to_own_uuid, self.operations)):
+                        continue
                     results = self.server.attempt([*self.operations, {"op": "comment", "comment": "x"}])
                     if not any(result and "error" in result for result in results):
                         break
@@ -115,9 +122,9 @@ def comparable(lab, server):
     return rows
 
 
-def round_trip(db, actions, options=(), schema=None):
+def round_trip(db, actions, options=(), schema=None, shared=0):
     with Lab(db, schema) as lab:
-        writer = Writer(lab, SEED)
+        writer = Writer(lab, SEED, shared)
         writer.write(["insert", "insert"] if not options else [])
         lab.fork()
         writer.write(actions)
@@ -127,7 +134,7 @@ def round_trip(db, actions, options=(), schema=None):
         report = lab.report(*options)
         same([entry for kind in ("rows", "links", "changed", "deleted", "unlinks")
               for entry in report[kind] if entry["conflict"]], [])
-        if not schema:
+        if not schema and not shared:
             other = lab.copy(lab.active, "other")
             lab.run_script(lab.salvage(*options), other)
             assert_same_rows(comparable(lab, other), expected)
@@ -152,6 +159,7 @@ EVERYTHING = ["insert", "update", "delete", "insert", "update"]
 if __name__ == "__main__":
     main([("%s, seed %d: nothing is lost in a round trip" % (name, SEED), functools.partial(round_trip, *arguments))
           for name, *arguments in (("Northbound", "nb", EVERYTHING),
+                                   ("UUIDs in several tables", "nb", EVERYTHING, [], None, 0.3),
                                    ("IC Northbound", "ic-nb", EVERYTHING),
                                    ("Southbound", "sb", ["insert", "insert", "update"], ["--all"]),
                                    ("IC Southbound", "ic-sb", ["insert", "insert", "update"], ["--all"]),

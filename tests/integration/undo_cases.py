@@ -456,6 +456,20 @@ def a_damaged_old_file_does_not_hide_the_rest(lab, node):
 
 
 @case
+def a_backup_may_have_one_uuid_in_two_tables(lab, node):
+    shared, backup = node.nbctl("get", "Logical_Switch", "sw", "_uuid"), lab.directory + "/backup"
+    node.transact({"op": "insert", "table": "Logical_Router", "uuid": shared, "row": {"name": "twin"}})
+    before = lab.dump(node)
+    node.ovnha("backup", "--to", backup)
+    for command in "lr-del twin", "ls-del sw":
+        mistake(node, command)
+        node.ovnha("salvage", "--apply", "--yes", backup)
+        assert_same_rows(lab.dump(node), before)
+        node.undo(*mistake(node, command), "--yes")
+        assert_same_rows(lab.dump(node), before)
+
+
+@case
 def times_are_echoed_with_their_zone(lab, node):
     says(node.undo("2020-01-31 14:03", "2020-01-31T13:05Z", codes=[2], TZ="CET-1"),
          "Window: 2020-01-31 14:03:00 CET (+01:00) to 2020-01-31 14:05:00 CET (+01:00)")

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <string.h>
 
 #include "active_writer.h"
 #include "cli/base/container.h"
@@ -236,7 +237,13 @@ static void print_preview(const struct job *job)
 
 static int fail(const struct job *job, const struct ovnha_err *err, const char *next)
 {
-    fprintf(stderr, "ovnha: %s: %s%s\n", job->request.entry->name, err->text, next);
+    const struct ovnha_aside_entry *entry = job->request.entry;
+
+    if (strstr(err->text, entry->path)) {
+        fprintf(stderr, "ovnha: %s%s\n", err->text, next);
+    } else {
+        fprintf(stderr, "ovnha: %s: %s%s\n", entry->name, err->text, next);
+    }
     return EXIT_CRITICAL;
 }
 

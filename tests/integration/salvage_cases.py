@@ -982,6 +982,14 @@ def a_child_of_a_namesake_is_not_the_lost_row(lab):
 
 
 @case
+def an_error_names_the_file_once(lab):
+    lab.fork()
+    lab.preserve()
+    append_record(lab, {"Logical_Switch": {FIRST: None}})
+    same(lab.salvage(code=2).count(lab.name), 1)
+
+
+@case
 def previous_files_are_listed(lab):
     lab.fork()
     lab.preserve()

@@ -38,12 +38,11 @@ size_t ovnha_undo_count_unplaced(const struct ovnha_undo_report *report)
 /* Clients choose comments and names, so both are quoted. */
 static void print_quoted(json_t *text)
 {
-    char *quoted = json_dumps(text, JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
+    char *quoted = json_dumps(text, JSON_ENCODE_ANY);
 
     if (quoted) {
-        ovnha_make_printable(quoted); /* DEL */
-        printf(" %.*s%s", COMMENT_SHOWN, quoted,
-               strlen(quoted) > COMMENT_SHOWN ? "..." : "");
+        putchar(' ');
+        ovnha_write_json_excerpt(quoted, COMMENT_SHOWN, stdout);
     }
     free(quoted);
 }

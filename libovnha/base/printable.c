@@ -78,3 +78,11 @@ int ovnha_write_printable_json(const char *json, size_t size, void *file)
     }
     return ferror(file) ? -1 : 0;
 }
+
+void ovnha_write_json_excerpt(const char *json, size_t limit, FILE *file)
+{
+    const size_t length = ovnha_text_cut(json, limit);
+
+    ovnha_write_printable_json(json, length, file);
+    fputs(json[length] ? "..." : "", file);
+}

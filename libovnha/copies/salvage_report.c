@@ -201,14 +201,12 @@ void ovnha_salvage_print_json(struct salvage *s, json_t *head, FILE *out)
  * Text.
  */
 
-/* In ASCII, so that it can be cut anywhere. */
 static void print_value(json_t *value, FILE *out)
 {
-    char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
+    char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
 
     if (text) {
-        ovnha_make_printable(text); /* DEL */
-        fprintf(out, "%.*s%s", SHOWN_MAX, text, strlen(text) > SHOWN_MAX ? "..." : "");
+        ovnha_write_json_excerpt(text, SHOWN_MAX, out);
     }
     free(text);
 }

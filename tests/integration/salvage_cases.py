@@ -68,7 +68,7 @@ def control_characters_are_escaped_and_restored(lab):
     lab.former.nbctl("create", "Logical_Switch", "name=" + text, "--", *set_type("p2", text), "--",
                      "set", "Logical_Switch", "sw", "other_config:%s=%s" % (text, text))
     lab.preserve()
-    for output in lab.salvage(), lab.salvage("--json"):
+    for output in lab.salvage(), lab.salvage("--json"), lab.salvage("--apply"):
         assert "\u00e9" in output and not set(controls) & set(output), ascii(output)
     restores_everything(lab)
 

@@ -456,6 +456,18 @@ def a_damaged_old_file_does_not_hide_the_rest(lab, node):
 
 
 @case
+def a_preview_shows_names_in_any_script(lab, node):
+    since, names = now(), ["交换机", "сеть", "שלום", "é😀"]
+    # One of the long names is cut at each byte of a character.
+    for name in names + ["x" * n + "😀" * 60 for n in range(4)] + ["a\x7f\x9b\u202e"]:
+        node.nbctl("ls-add", name)
+    text = node.undo(since)
+    for name in names:
+        says(text, 'ls-add %s"' % name, 'inserted Logical_Switch "%s"' % name, '{"name":"%s"}' % name)
+    says(text, "😀...", r'"a\u007F\u009B\u202E"')
+
+
+@case
 def a_backup_may_have_one_uuid_in_two_tables(lab, node):
     shared, backup = node.nbctl("get", "Logical_Switch", "sw", "_uuid"), lab.directory + "/backup"
     node.transact({"op": "insert", "table": "Logical_Router", "uuid": shared, "row": {"name": "twin"}})

@@ -18,7 +18,7 @@ static void log_to_file(const char *path, int priority)
 
     if (target >= 0) {
         qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*", priority);
-        qb_log_format_set(target, "%T %H %-20N[%P] (%n) \t%p: %b");
+        qb_log_format_set(target, "%T %H %N[%P] (%n) \t%p: %b");
         qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
     }
 }
@@ -55,7 +55,8 @@ void ovnha_log_qb_init(const struct ovnha_invocation *invocation)
     const int priority = ovnha_log_priority(invocation);
     const int facility = qb_log_facility2int(invocation->log_facility);
 
-    snprintf(ident, sizeof ident, "%s(%s)", invocation->agent, invocation->resource);
+    /* libqb expands this and the host's name into 256 bytes, without a check. */
+    snprintf(ident, sizeof ident, "%s(%.128s)", invocation->agent, invocation->resource);
     qb_log_init(ident, facility < 0 ? LOG_DAEMON : facility, priority);
     qb_log_format_set(QB_LOG_SYSLOG, "%b");
     if (strcmp(invocation->log_facility, "none") == 0) {

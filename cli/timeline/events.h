@@ -12,7 +12,7 @@
  * a log says of an operation is finer than what the CIB says (whole seconds, the last of
  * each kind only); ovnha_events_settle() leaves one event of it. */
 
-#define OVNHA_LOG_WORD 64
+#define OVNHA_LOG_WORD OVNHA_NODE_SIZE
 
 /* No line of interest is longer, and matching a line against formats takes a power of its
  * length. */
@@ -55,7 +55,7 @@ struct ovnha_event {
     char attempt[OVNHA_LOG_WORD]; /* who attempts to take its place; "": nobody */
     /* Of an operation, else "": */
     char resource[OVNHA_LOG_WORD];
-    char action[OVNHA_LOG_WORD];
+    char action[64];
     bool failed;
     bool of_cib; /* from the CIB: whole seconds */
     bool open;   /* its end is not known */

@@ -276,6 +276,9 @@ static void read_own(struct ovnha_events *events, const struct ovnha_log_entry *
     }
 }
 
+/* agent/base/log_qb.c writes at most 128 bytes of the resource's name. */
+#define TAG_COMPARED (strlen("ovndb-servers(") + 128)
+
 void ovnha_events_add_line(struct ovnha_events *events, const char *line, time_t now)
 {
     struct ovnha_log_entry entry;
@@ -286,7 +289,7 @@ void ovnha_events_add_line(struct ovnha_events *events, const char *line, time_t
         return;
     }
     snprintf(own, sizeof own, "ovndb-servers(%s)", events->resource);
-    if (strcmp(entry.program, own) == 0) {
+    if (strncmp(entry.program, own, TAG_COMPARED) == 0) {
         read_own(events, &entry);
     } else {
         read_foreign(events, &entry);

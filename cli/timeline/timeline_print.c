@@ -269,7 +269,7 @@ static void draw_event(FILE *out, const struct ovnha_event *event,
 
 static void draw_head(FILE *out, const struct ovnha_failover *failover)
 {
-    char title[300], at[40];
+    char title[2 * OVNHA_LOG_WORD + 64], at[40];
 
     snprintf(title, sizeof title, "%s: %s to %s", clock_of(failover->zero, true, at),
              failover->knows_former ? former_of(failover) : "unknown", failover->now);

@@ -91,6 +91,21 @@ static void a_line_goes_to_syslog_and_to_the_detail_log(void **state)
     write_one("daemon");
     assert_int_equal(lines, 1);
     assert_true(is_in_file("a line"));
+
+    /* "ovnha timeline" finds a resource's lines by their tag. */
+    for (size_t length = 1; length < OVNHA_NODE_SIZE; length++) {
+        struct ovnha_invocation invocation = logging_to("none");
+        char tag[OVNHA_NODE_SIZE];
+
+        invocation.agent = "ovndb-servers";
+        memset(invocation.resource, 'x', length);
+        assert_int_equal(truncate(path, 0), 0);
+        ovnha_log_qb_init(&invocation);
+        ovnha_log_qb_write(LOG_NOTICE, __func__, __FILE__, __LINE__, "a line");
+        ovnha_log_qb_fini();
+        snprintf(tag, sizeof tag, " ovndb-servers(%.128s)[", invocation.resource);
+        assert_true(is_in_file(tag));
+    }
 }
 
 /* As Pacemaker itself does with PCMK_logfacility=none. */

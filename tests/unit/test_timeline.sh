@@ -55,6 +55,22 @@ says_not "kill: none of them in the words of the log" "nobody|upkeep|obeys|: don
 told=$(timeline --json --cib "$work/cib.xml" "$data"/kill-node?.txt)
 says "kill: --json keeps those words" "attached to nobody as" "upkeep: settle : done"
 
+# Names do not change which events are found.
+count_events() { # SED-SCRIPT
+	local file
+	for file in "$work/cib.xml" "$data"/kill-node?.txt; do
+		sed "s/ovndb-servers/AGENT/g; $1; s/AGENT/ovndb-servers/g" "$file" >"$work/renamed-${file##*/}"
+	done
+	timeline --all --json --cib "$work/renamed-cib.xml" "$work"/renamed-kill* | grep -o '"kind": *"[a-z]*"' | sort | uniq -c
+}
+whole=$(count_events "")
+ok "events are counted" test -n "$whole"
+for name in ovndb vip node1; do
+	for suffix in _é交换机 "$(printf %045d 0)" "$(printf %070d 0)" "$(printf %0200d 0)"; do
+		is "$name with ${#suffix} more bytes has the same events" "$(count_events "s/$name/&$suffix/g")" "$whole"
+	done
+done
+
 # An earlier log ends during a promote, long ago or just before a reboot.
 whole=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt)
 for earlier in "Aug 23 16:53" "Nov 21 16:45"; do

@@ -36,7 +36,7 @@ static bool read_target(const struct ovnha_invocation *invocation, struct target
     if (!id || !is_resource_id(id)) {
         ovnha_fail(err, OVNHA_ERR_INVALID,
                    "invalid resource '%.64s': set it to the ID of the ovndb-servers "
-                   "primitive in the bundle",
+                   "primitive in the bundle, which must be in ASCII",
                    id ? id : "");
         return false;
     }

@@ -207,6 +207,18 @@ for name in -n "a b"; do
 	refuses start 2 "^the node name '$name' begins with" "OCF_RESKEY_CRM_meta_on_node=$name"
 done
 
+# As in Pacemaker 2.1.5 on Debian 12.
+mkdir "$work/ascii"
+cat >"$work/ascii/attrd_updater" <<'END'
+#!/bin/sh
+[ -z "$(printf %s "$*" | tr -d ' -~')" ] || exit 64
+END
+chmod +x "$work/ascii/attrd_updater"
+for name in ovndé 交换机 "ü$(printf %050d 0)"; do
+	host_path=$work/ascii:$host_path refuses start 2 "reject the resource ID '$name'.*ASCII" "OCF_RESOURCE_INSTANCE=$name:0"
+	host_path=$work/ascii:$host_path refuses start 2 "reject the node name '$name'.*ASCII" "OCF_RESKEY_CRM_meta_on_node=$name"
+done
+
 expecting="other special characters"
 odd=$work/-\'\"\$x\`,\;\&=é"[1]*"\\
 odd=("OCF_RESKEY_ovn_rundir=$odd.run" "OCF_RESKEY_ovn_logdir=$odd.log" "OCF_RESKEY_ovn_dbdir=$odd d.b")

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <ovnha/condition.h>
+#include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
 #include "agent/base/database_directory.h"
@@ -70,6 +71,43 @@ static bool others_serve(const struct ovnha_context *context)
     return ovnha_condition_is_of_others(&facts);
 }
 
+static bool is_ascii(const char *text)
+{
+    while (*text && (unsigned char)*text < 0x80) {
+        text++;
+    }
+    return !*text;
+}
+
+/* Without attrd_updater, no node gets a promotion score.  Whether it accepts other
+ * characters than ASCII depends on its build and its environment. */
+static bool tools_accept(const struct ovnha_context *context, const char *what,
+                         const char *name, struct ovnha_err *err)
+{
+    const char *const argv[] = {"attrd_updater", "--name", name, "--version", NULL};
+    const struct ovnha_spawn spawn = {.argv = argv};
+    struct ovnha_spawn_result output;
+
+    if (is_ascii(name)) {
+        return true;
+    }
+    if (ovnha_spawn_run(&spawn, &output, context->deadline, NULL) != OVNHA_ERR_REFUSED) {
+        return true;
+    }
+    ovnha_fail(err, OVNHA_ERR_INVALID,
+               "Pacemaker's tools reject the %s '%s': use only ASCII characters", what,
+               name);
+    return false;
+}
+
+static bool has_usable_names(const struct ovnha_context *context, struct ovnha_err *err)
+{
+    const struct ovnha_invocation *invocation = context->invocation;
+
+    return tools_accept(context, "resource ID", invocation->resource, err) &&
+           tools_accept(context, "node name", invocation->attribute_node, err);
+}
+
 /* The plan refuses to start beside others.  Nobody is advised to mask their units before:
  * that would end them. */
 static enum ovnha_ocf check_start(const struct ovnha_context *context,
@@ -86,6 +124,9 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
                    "the node name '%s' begins with '-', or has a space or an apostrophe: "
                    "rename the node",
                    node);
+        return OVNHA_OCF_ERR_ARGS;
+    }
+    if (!has_usable_names(context, err)) {
         return OVNHA_OCF_ERR_ARGS;
     }
     if (others_serve(context)) {

@@ -2,6 +2,8 @@
 /* OCF's exit codes and exit reasons. */
 #include "ocf.h"
 
+#include <string.h>
+
 const char *ovnha_ocf_to_str(enum ovnha_ocf code)
 {
     static const char *const names[] = {
@@ -58,9 +60,17 @@ enum ovnha_ocf ovnha_ocf_from_outcome(enum ovnha_outcome outcome)
 
 void ovnha_ocf_print_reason(FILE *out, const char *prefix, const char *reason)
 {
+    /* Pacemaker 2.1.5 stops escaping an XML value at its first non-ASCII character. */
+    const char *unescaped = "";
+
     fputs(prefix && *prefix ? prefix : OVNHA_OCF_REASON_PREFIX, out);
     for (const char *p = reason; *p; p++) {
-        fputc((unsigned char)*p < ' ' ? ' ' : *p, out);
+        const int c = strchr(unescaped, *p) ? '?' : (unsigned char)*p;
+
+        fputc(c < ' ' ? ' ' : c, out);
+        if (c >= 0x80) {
+            unescaped = "\"<&";
+        }
     }
     fputc('\n', out);
 }

@@ -267,7 +267,8 @@ static int put(struct ovnha_cib *cib, const char *old, const char *value)
     xmlSetProp(nvpair, BAD_CAST "name", BAD_CAST id);
     xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST value);
     if (old) {
-        const int length = asprintf(&path, "//nvpair[@id='%s' and @value='%s']", id, old);
+        /* Pacemaker 2.1.5 does not escape the value's quotes after a non-ASCII ID. */
+        const int length = asprintf(&path, "//nvpair[@value='%s' and @id='%s']", old, id);
 
         xmlDocSetRootElement(doc, nvpair);
         rc = modify(cib, length < 0 ? NULL : path, nvpair);

@@ -3,6 +3,7 @@
 #include "publish.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include <ovnha/eligibility.h>
 #include <ovnha/spawn.h>
@@ -40,9 +41,16 @@ enum ovnha_result ovnha_publish_attribute(const struct ovnha_context *context,
                                           ovnha_msec deadline, struct ovnha_err *err)
 {
     char name[OVNHA_NODE_SIZE + 32];
+    char *ascii = strdupa(value);
 
+    /* Pacemaker's tools may reject any other argument. */
+    for (char *c = ascii; *c; c++) {
+        if ((unsigned char)*c >= 0x80) {
+            *c = '?';
+        }
+    }
     snprintf(name, sizeof name, "ovnha-%s-%s", context->invocation->resource, what);
-    return update(context, name, value, deadline, err);
+    return update(context, name, ascii, deadline, err);
 }
 
 enum ovnha_result ovnha_publish_again(ovnha_msec deadline, struct ovnha_err *err)

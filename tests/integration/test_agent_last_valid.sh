@@ -33,6 +33,8 @@ expect 1 reload-agent 0 "${typo[@]}"
 expect 1 monitor 8 "${as_promoted[@]}" "${typo[@]}"
 is "the last valid value is in use, not the default" "$(probe_interval)" 7000
 is "the attribute has both values" "$(<"$work/reported")" "inactive_probe_interval='60' (in use: '7000')"
+expect 1 reload-agent 0 "${good[@]}" OCF_RESKEY_inactive_probe_interval=60µs
+is "it is in ASCII, as attrd_updater requires" "$(<"$work/reported")" "inactive_probe_interval='60??s' (in use: '7000')"
 expect 1 validate-all 6 "^inactive_probe_interval: '60'" "${typo[@]}"
 expect 1 demote 0 "${typo[@]}"
 expect 1 stop 0 "${typo[@]}"

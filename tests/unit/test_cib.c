@@ -92,9 +92,13 @@ static int query(cib_t *asked, const char *path, xmlNode **found, int options)
 static int modify(cib_t *asked, const char *path, xmlNode *data, int options)
 {
     (void)asked;
-    (void)path;
     (void)data;
     (void)options;
+    /* Pacemaker 2.1.5 sends the rest unescaped, in an XML attribute. */
+    while (*path && !(*path & 0x80)) {
+        path++;
+    }
+    assert_null(strpbrk(path, "\"<&"));
     return refusal;
 }
 
@@ -345,6 +349,14 @@ static void test_a_failure_says_what_was_asked(void **state)
                 "cannot read whether the resource is managed in the CIB: ");
     assert_says(ovnha_cib_node_state(cib, "b", &known, &err), &err,
                 "cannot read the node's state in the CIB: ");
+
+    /* modify() checks the request for a resource ID that is not ASCII. */
+    ovnha_cib_free(cib);
+    cib = ovnha_cib_new("caf\xc3\xa9");
+    record = (struct ovnha_repl_state){.revision = 1, .generation.uuid = "g", .active = "a"};
+    assert_true(ovnha_repl_exists(&record));
+    assert_says(ovnha_cib_swap(cib, &record, &record, &err), &err,
+                "cannot change the replication state in the CIB: ");
 }
 
 static void test_only_a_cib_without_dates_has_a_version(void **state)

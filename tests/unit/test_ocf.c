@@ -74,6 +74,7 @@ static void test_the_reason_is_one_line(void **state)
     assert_printed("", "no", "ocf-exit-reason:no\n");
     assert_printed("why:", "first\nsecond\t3", "why:first second 3\n");
     assert_printed(NULL, "caf\xc3\xa9", "ocf-exit-reason:caf\xc3\xa9\n");
+    assert_printed("why:", "\"<& \xc3\xa9 \"<&'>", "why:\"<& \xc3\xa9 ???" "'>\n");
 }
 
 int main(void)

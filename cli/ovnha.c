@@ -458,7 +458,10 @@ static void ignore_unused_options(const char *name, const struct given given[N_O
         if (!given[i].is_given || is_used_by(i, name)) {
             continue;
         }
-        fprintf(stderr, "ovnha: %s does not use --%s\n", name, options[i].name);
+        fprintf(stderr, "ovnha: %s does not use --%s, and %s; see 'ovnha %s --help'\n", name,
+                options[i].name,
+                options[i].sets == &cli.json ? "prints text instead" : "continues without it",
+                name);
         if (!options[i].argument) {
             *(bool *)options[i].sets = false;
         }

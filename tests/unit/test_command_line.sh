@@ -85,7 +85,7 @@ mishandled() { # strict|lenient COMMAND [ARGUMENT...]
 			was_refused "$2 does not support $option" &&
 				ovnha "${letter[$option]}" "${value[@]}" "${@:2}" &&
 				was_refused "$2 does not support $option" && continue
-		elif [[ $said == "${plain%% *} ovnha: $2 does not use $option"$'\n'"${plain#* }" ]]; then
+		elif [[ $said == "${plain%% *} ovnha: $2 does not use $option, and "*"; see 'ovnha $2 --help'"$'\n'"${plain#* }" ]]; then
 			continue
 		fi
 		echo "$option: $said"
@@ -161,6 +161,8 @@ done
 starts "crm_mon failed" -r a switchover -r a --yes --yes
 starts "crm_mon failed" --timeout 5 switchover --time 1
 starts "no preserved databases" salvage -r a -r b
+starts "backup does not use --json, and prints text instead" backup --json
+starts "restore does not use --json, and prints text instead" restore --json backup
 # 0.1.0 and 0.2.0 ignored these.
 starts "no preserved databases" --yes --force salvage
 starts "no preserved database 'name'" --yes salvage --done name

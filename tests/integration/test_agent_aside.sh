@@ -272,6 +272,39 @@ post_promote 1 2
 ok_within 30 "with enough space, the node replicates" follows 1 nb tcp:127.0.0.2:6643
 is "what is overwritten now is marked" "$(marks 1 | grep -c '\.nb\.')" 1
 
+# --- a reverted host --------------------------------------------------------------------------
+
+# The successor has all of this generation, up to this barrier.
+generation=11111111-1111-4111-8111-111111111111 barrier=22222222-2222-4222-8222-222222222222
+
+# Settles a file in which node 1 was active in that generation, and which has a row of its own.
+settle_former_active() { # BARRIER
+	local file pair
+	file=$(dbdir 1)/former
+	ovsdb-tool create "$file" /usr/share/ovn/ovn-nb.ovsschema
+	ovsdb-tool transact "$file" '["OVN_Northbound", {"op": "insert", "table": "NB_Global", "row": {}},
+		{"op": "insert", "table": "Logical_Switch", "row": {"name": "own"}}]' >/dev/null
+	for pair in "generation=$generation" "barrier=$1"; do
+		ovsdb-tool transact "$file" '["OVN_Northbound", {"op": "mutate", "table": "NB_Global", "where": [], "mutations":
+			[["external_ids", "insert", ["map", [["ovnha-ovndb-'"${pair%=*}"'", "'"${pair#*=}"'"]]]]]}]' >/dev/null
+	done
+	mv "$file" "$(dbdir 1)/ovnha-aside.nb.$generation.20200101T000002Z.$(stat -c %s "$file").active"
+	expect 1 monitor 0 "${as_unpromoted[@]}"
+	is "$expecting: the mark is settled" "$(marks 1)" ""
+}
+
+has_barrier() { nbctl 1 get NB_Global . external_ids:ovnha-ovndb-barrier; }
+nbctl 2 set NB_Global . external_ids:ovnha-ovndb-{complete=$generation,barrier=$barrier}
+ok_within 30 "the replica learns of the handover" has_barrier
+ok_within 30 "with Southbound, too" follows 1 sb tcp:127.0.0.2:6644
+saved=$(aside 1)/nb-11111111-20200101T000002Z.db
+expecting="a host that has handed over"
+settle_former_active $barrier
+refused "$expecting: its file is dropped" test -e "$saved"
+expecting="a host that was reverted to before the handover"
+settle_former_active "${barrier//2/3}"
+is "[data-loss] $expecting: its file is kept" "$(saved_switches "$saved")" own
+
 expecting="the end"
 expect 1 stop 0
 expect 2 stop 0

@@ -93,6 +93,23 @@ static void a_refusal_needs_a_successor(void **state)
     assert_false(refuses_promotion(false));
 }
 
+static unsigned obstacles_in_cib(void)
+{
+    struct ovnha_role_facts facts = {.n_peers = 1, .peer = {{.name = "b"}}};
+
+    ovnha_takeover_add_facts(r, &facts);
+    return facts.peer[0].in_cib;
+}
+
+/* The peer may have been banned since the last read. */
+static void an_unknown_view_disqualifies_a_successor(void **state)
+{
+    (void)state;
+    assert_int_equal(obstacles_in_cib(), 0);
+    r->viewer->view.is_known = false;
+    assert_int_equal(obstacles_in_cib(), OVNHA_LACKS_FORECAST);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, free_resident)
 
 int main(void)
@@ -101,6 +118,7 @@ int main(void)
         TEST(peers_learn_of_a_changed_cause),
         TEST(a_refusal_for_tls_files_must_leave_enough_voters),
         TEST(a_refusal_needs_a_successor),
+        TEST(an_unknown_view_disqualifies_a_successor),
     };
 
     return cmocka_run_group_tests_name("resident readiness", tests, NULL, NULL);

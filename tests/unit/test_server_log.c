@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether a server's answers prove that it logs the changes that it skips. */
+/* Whether a server logs the changes that it skips. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -62,11 +66,52 @@ static void test_incomplete_list_is_unknown(void **state)
                      OVNHA_UNKNOWN);
 }
 
+static struct statvfs disk;
+
+int fstatvfs(int fd, struct statvfs *room)
+{
+    (void)fd;
+    *room = disk;
+    return 0;
+}
+
+static bool is_missing_on(struct statvfs room)
+{
+    static struct ovnha_context context;
+    struct ovnha_server_log log = {0};
+    char root[] = "/tmp/ovnha-server-log-XXXXXX", path[OVNHA_PATH_SIZE];
+    char table[OVNHA_LOGGED_TABLE_SIZE];
+
+    assert_non_null(mkdtemp(root));
+    context.params.settings.db[0].database = ovnha_database_find("nb");
+    context.params.ovn_logdir = root;
+    snprintf(context.paths.state_dir, sizeof context.paths.state_dir, "%s", root);
+    snprintf(path, sizeof path, "%s/ovsdb-server-nb.log", root);
+    assert_int_equal(mknod(path, S_IFREG | 0600, 0), 0);
+    disk = room;
+    assert_false(ovnha_server_log_read(&context, 0, 0, &log, table));
+    close(log.fd);
+    unlink(path);
+    ovnha_context_db_path(&context, OVNHA_STATE_LOG_POSITION, 0, path);
+    unlink(path);
+    assert_int_equal(rmdir(root), 0);
+    return log.is_missing;
+}
+
+static void test_log_on_a_full_disk_is_missing(void **state)
+{
+    (void)state;
+    assert_false(is_missing_on((struct statvfs){.f_blocks = 100, .f_bavail = 1}));
+    assert_true(is_missing_on((struct statvfs){.f_blocks = 100, .f_bfree = 5}));
+    assert_false(is_missing_on((struct statvfs){.f_blocks = 0})); /* without a limit */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_level_and_pattern_must_show_the_message),
         cmocka_unit_test(test_incomplete_list_is_unknown),
+        cmocka_unit_test(test_log_on_a_full_disk_is_missing),
     };
 
     return cmocka_run_group_tests_name("server_log", tests, NULL, NULL);

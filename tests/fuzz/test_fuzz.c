@@ -8,10 +8,15 @@
 
 #include "agent/base/params.h"
 #include "agent/base/relay_params.h"
+#include "agent/cib/bans.h"
+#include "agent/cib/managed.h"
 #include "agent/cib/node_status.h"
+#include "agent/cib/xml.h"
 #include "cli/timeline/failover.h"
 #include "cli/view/cluster.h"
 #include "tests/unit/pacemaker_data.h"
+
+#define NOW 1795280320
 
 /* What comes out of a stream does not depend on the pieces in which it comes in. */
 static size_t read_stream(const char *bytes, size_t length, bool in_pieces,
@@ -138,6 +143,105 @@ static void seed_cib(void)
     fuzz_seed_files("", "data/pacemaker/plain.cib.xml");
 }
 
+static bool is_banned(const struct ovnha_config *config, const char *node)
+{
+    json_t *bans = ovnha_bans_read(config, "ovndb");
+    const bool found = json_object_get(bans, node) != NULL;
+
+    assert_non_null(bans);
+    assert_true(!found || ovnha_xml_find(config->root, "rsc_location"));
+    json_decref(bans);
+    return found;
+}
+
+/* Asks what the daemon asks about a node. */
+static bool may_promote(const struct ovnha_config *config, const char *node)
+{
+    const bool is_managed = ovnha_managed_in_cib(config, "ovndb", node);
+
+    assert_true(is_managed || ovnha_xml_find(config->root, "nvpair"));
+    (void)ovnha_promoted_max(config, "ovndb");
+    (void)ovnha_node_status_read(config, "ovndb", node);
+    return !is_banned(config, node) && is_managed;
+}
+
+static bool may_promote_at(xmlDoc *doc, time_t now)
+{
+    struct ovnha_config config;
+
+    ovnha_config_open(&config, xmlDocGetRootElement(doc), now);
+    const bool may = may_promote(&config, "node1");
+
+    ovnha_config_close(&config);
+    return may;
+}
+
+/* Accepts a CIB that keeps the role from node1 now, but did not in 2001.  Every seed must
+ * be accepted, which proves that its rule is evaluated. */
+static bool check_cib_rules(const char *bytes, size_t length)
+{
+    xmlDoc *doc = ovnha_xml_parse(bytes);
+    const bool before = may_promote_at(doc, 1000000000), now = may_promote_at(doc, NOW);
+
+    (void)length;
+    xmlFreeDoc(doc);
+    return before && !now;
+}
+
+struct cib_parts {
+    char properties[512], node[512], clone[512], constraints[1024], defaults[512];
+};
+
+static void seed_parts(const struct cib_parts *parts)
+{
+    fuzz_seed("<cib><configuration><crm_config>%s</crm_config><nodes>"
+              "<node id='1' uname='node1'>%s</node></nodes><resources><clone id='c'>%s"
+              "<primitive id='ovndb'/></clone></resources><constraints>%s</constraints>"
+              "<rsc_defaults>%s</rsc_defaults></configuration></cib>",
+              parts->properties, parts->node, parts->clone, parts->constraints,
+              parts->defaults);
+}
+
+#define SINCE                                                                            \
+    "<date_expression id='d' operation='gt' start='2020-01-31 09:30:00 +01:00'/>"
+#define DURING                                                                           \
+    "<date_expression id='d' operation='in_range' start='2026-W01-1'>"                   \
+    "<duration id='u' years='2' hours='3'/></date_expression>"
+#define IN_YEARS                                                                         \
+    "<date_expression id='d' operation='date_spec'>"                                     \
+    "<date_spec id='s' years='2020-2030' weekdays='1-7'/></date_expression>"
+#define ON_NODE "<expression id='e' attribute='#uname' operation='eq' value='node1'/>"
+#define WITH_ID                                                                          \
+    "<rule id='n' boolean-op='or'><expression id='e' attribute='#id' "                   \
+    "operation='lt' type='version' value='2.1'/></rule>"
+#define SET(ELEMENT, TESTS, NAME, VALUE)                                                 \
+    "<" ELEMENT " id='a' score='5'><rule id='r' score='0'>" TESTS "</rule>"              \
+    "<nvpair id='v' name='" NAME "' value='" VALUE "'/></" ELEMENT ">"
+#define BAN(TESTS) "<rule id='b' role='Promoted' score='-INFINITY'>" TESTS "</rule>"
+#define LOCATION(ATTRIBUTES, CONTENT)                                                    \
+    "<rsc_location id='l' " ATTRIBUTES ">" CONTENT "</rsc_location>"
+
+static void seed_cib_rules(void)
+{
+    static const struct cib_parts seeds[] = {
+        {.properties = SET("cluster_property_set", SINCE, "maintenance-mode", "true")},
+        {.node = SET("instance_attributes", DURING, "maintenance", "on")},
+        {.clone = SET("meta_attributes", IN_YEARS, "is-managed", "false")},
+        {.defaults = SET("meta_attributes", SINCE, "maintenance", "yes")},
+        {.constraints = LOCATION("rsc='c'", BAN(ON_NODE DURING))},
+        {.constraints = LOCATION("rsc-pattern='^(c|d)[0-9]*$'", BAN(WITH_ID SINCE))},
+        {.constraints = LOCATION(
+             "",
+             "<resource_set id='t'><resource_ref id='c'/></resource_set>" BAN(IN_YEARS))},
+        {.clone = SET("meta_attributes", SINCE, "promoted-max", "1"),
+         .constraints = LOCATION("rsc='c'", BAN("<rule id-ref='r'/>"))},
+    };
+
+    for (size_t i = 0; i < sizeof seeds / sizeof seeds[0]; i++) {
+        seed_parts(&seeds[i]);
+    }
+}
+
 static bool check_fencings(const char *bytes, size_t length)
 {
     json_t *fencings = ovnha_fencings_read(bytes);
@@ -154,8 +258,6 @@ static void seed_fencings(void)
               "client='stonith_admin.591' origin='node2' status='success' "
               "completed='2027-01-03 08:52:46Z'/></list></pacemaker-result>");
 }
-
-#define NOW 1795280320
 
 static bool check_log_line(const char *bytes, size_t length)
 {
@@ -225,6 +327,7 @@ const struct fuzz_target fuzz_targets[] = {
     {"node_addresses", check_addresses, seed_addresses, 2000},
     {"relay_source", check_source, seed_source, 2000},
     {"cib", check_cib, seed_cib, 2000},
+    {"cib_rules", check_cib_rules, seed_cib_rules, 10000},
     {"fencings", check_fencings, seed_fencings, 500},
     {"log_line", check_log_line, seed_log_line, 4000},
     {"timeline", check_timeline, seed_timeline, 200},

@@ -147,8 +147,7 @@ static void print_copies(const struct ovnha_overview *overview)
     }
 }
 
-/* What there is to lose, and how to go on; unless there is nothing to accept.  With
- * --yes, it only checks, and returns EXIT_OK if the loss may be accepted. */
+/* What there is to lose, and how to go on; unless there is nothing to accept. */
 static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
                    const char *resource)
 {
@@ -159,11 +158,11 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
 
     if (ask_when_idle(waiting, resource, "ovnha/object-to-loss", &objection, &err) !=
         OVNHA_OK) {
-        fprintf(stderr, "ovnha: %s%s\n", cli->yes ? "not done: " : "", err.text);
-        return cli->yes ? EXIT_CRITICAL : EXIT_UNKNOWN;
+        fprintf(stderr, "ovnha: %s\n", err.text);
+        return EXIT_UNKNOWN;
     }
     if (objection[0]) {
-        fprintf(stderr, "ovnha: %s: %s\n", cli->yes ? "not done" : "refused", objection);
+        fprintf(stderr, "ovnha: refused: %s\n", objection);
         free(objection);
         return EXIT_CRITICAL;
     }
@@ -175,10 +174,6 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     if (ovnha_refuse_worse_copy(stderr, overview)) {
         ovnha_overview_free(overview);
         return EXIT_CRITICAL;
-    }
-    if (cli->yes) {
-        ovnha_overview_free(overview);
-        return EXIT_OK;
     }
     const int code = ovnha_cli_show(stdout, cli, overview);
 
@@ -228,10 +223,19 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
     if (!ovnha_cli_choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;
     }
-    const int code = explain(cli, &waiting, resource);
+    if (!cli->yes) {
+        return explain(cli, &waiting, resource);
+    }
+    /* Only to wait until the daemon has heard its peers.  The request repeats any error. */
+    (void)ask_when_idle(&waiting, resource, "ovnha/object-to-loss", &reply, &err);
+    free(reply);
+    reply = NULL;
+    struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+    const bool is_refused = ovnha_refuse_worse_copy(stderr, overview);
 
-    if (code != EXIT_OK) {
-        return code;
+    ovnha_overview_free(overview);
+    if (is_refused) {
+        return EXIT_CRITICAL;
     }
     const enum ovnha_result result =
         ask_when_idle(&waiting, resource, "ovnha/accept-loss", &reply, &err);

@@ -103,8 +103,11 @@ bool ovnha_refuse_worse_copy(FILE *out, const struct ovnha_overview *o)
 {
     const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
 
-    if (!better || better->serving) {
-        return false; /* the daemon refuses while a node is active */
+    if (!better || !o->helper_known) {
+        return false;
+    }
+    if (better->serving) {
+        return false; /* the daemon has a better reason to refuse */
     }
     fprintf(
         out,

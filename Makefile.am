@@ -114,6 +114,7 @@ include feeder/automake.mk
 include cli/automake.mk
 include man/automake.mk
 include debian/automake.mk
+include selinux/automake.mk
 include tests/automake.mk
 include tests/packaging/automake.mk
 include tests/released/automake.mk

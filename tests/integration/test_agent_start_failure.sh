@@ -47,6 +47,27 @@ fails_without northd /var/log/ovn/ovn-northd.log "ovn-northd exited during its s
 fails_without northd /run/ovn/ovn-northd.pid.tmp "ovn-northd exited during its start: .*ovn-northd.pid"
 fails_without relay /run/ovn/relay-sb.pid.tmp "ovsdb-server exited during its start: .*relay-sb.pid"
 
+# An imitation of selinuxfs.  Like a policy that lacks a type, oom_score_adj answers a context with
+# EINVAL.
+mount -t tmpfs tmpfs /sys/fs
+mkdir /sys/fs/selinux
+ln -s /proc/self/oom_score_adj /sys/fs/selinux/context
+diag "SELinux is permissive, without the module"
+printf 0 >/sys/fs/selinux/enforce
+fails_without relay /run/ovn/relay-sb.pid.tmp "^[^(]*ovsdb-server exited"
+
+diag "SELinux is enforcing, without the module"
+printf 1 >/sys/fs/selinux/enforce
+fails_without databases /run/ovn/ovnsb_db.pid.tmp "SELinux .*install ovnha-selinux.*ovnsb_db.pid"
+fails_without databases /var/log/ovn/ovsdb-server-nb.log "SELinux .*install ovnha-selinux.*nb.log"
+fails_without relay /run/ovn/relay-sb.pid.tmp "SELinux .*install ovnha-selinux.*relay-sb.pid"
+fails_without northd /run/ovn/ovn-northd.pid.tmp "^[^(]*ovn-northd exited"
+
+diag "SELinux is enforcing, with the module"
+ln -sf /dev/null /sys/fs/selinux/context
+fails_without relay /run/ovn/relay-sb.pid.tmp "^[^(]*ovsdb-server exited"
+umount /sys/fs
+
 expecting="after the repair"
 databases start 0
 databases stop 0

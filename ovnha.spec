@@ -6,6 +6,9 @@
 # The agent loads a module of its own, which nobody else may link.
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
+%global selinuxtype targeted
+%global selinuxmodule %{_datadir}/selinux/packages/%{selinuxtype}/ovnha.cil
+
 Name:           ovnha
 Version:        1.3.0
 Release:        1%{?dist}
@@ -30,6 +33,7 @@ BuildRequires:  pkgconfig(nettle) >= 3.4
 BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.2
 BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.2
 BuildRequires:  pkgconfig(uuid)
+BuildRequires:  selinux-policy-devel
 # By file, because the Fast Datapath has the version in the name, as in ovn24.03-central.
 Recommends:     /usr/bin/ovsdb-client
 Recommends:     pacemaker
@@ -46,6 +50,7 @@ restores the databases, and recovers changes from preserved databases.
 Summary:        Pacemaker resource agent for highly available OVN databases
 Requires:       (pacemaker or pacemaker-remote)
 Requires:       pacemaker-cli
+Requires:       (ovnha-selinux = %{version}-%{release} if selinux-policy-%{selinuxtype})
 Recommends:     corosync
 Recommends:     ovnha = %{version}-%{release}
 Recommends:     /usr/bin/ovn-northd
@@ -59,6 +64,17 @@ node fails, a replica is promoted, provided that its data is current.
 This package contains that agent and its daemon, agents for a standalone
 ovn-northd and for OVSDB relays, an alert agent, and their manual pages.
 Installing the package starts no service.
+
+%package selinux
+Summary:        SELinux policy module for highly available OVN databases
+BuildArch:      noarch
+Requires:       selinux-policy-%{selinuxtype}
+Requires(post): selinux-policy-%{selinuxtype}
+%{?selinux_requires}
+
+%description selinux
+This policy module labels OVN's ports and directories, so that the database
+servers that ovnha starts can run confined under enforcing SELinux.
 
 %package -n libovnha
 Summary:        Client library for highly available OVN databases
@@ -86,9 +102,26 @@ libovnha.
 %make_install
 rm %{buildroot}%{_libdir}/libovnha.la
 rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
+install -D -p -m 0644 selinux/ovnha.cil %{buildroot}%{selinuxmodule}
 
 %check
 %make_build check-pure
+
+%pre selinux
+%selinux_relabel_pre -s %{selinuxtype}
+
+%post selinux
+%selinux_modules_install -s %{selinuxtype} %{selinuxmodule}
+
+%postun selinux
+if [ $1 -eq 0 ]; then
+    %selinux_modules_uninstall -s %{selinuxtype} ovnha
+fi
+
+%posttrans selinux
+%selinux_relabel_post -s %{selinuxtype}
+# A start without the module leaves these directories with Pacemaker's label.
+restorecon -Ri /run/ovn /run/ovnha || :
 
 %files
 %license LICENSE
@@ -119,6 +152,11 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 %{_mandir}/man7/ovnha_ovn-northd.7*
 %{_mandir}/man7/ovnha_ovn-relay.7*
 %{_mandir}/man7/ovnha_ovndb-servers.7*
+
+%files selinux
+%license LICENSE
+%{selinuxmodule}
+%ghost %verify(not md5 size mode mtime) %{_sharedstatedir}/selinux/%{selinuxtype}/active/modules/200/ovnha
 
 %files -n libovnha
 %license LICENSE

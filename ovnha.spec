@@ -147,6 +147,10 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_libexecdir}/ovnha/ovnha-helper
 %{_libexecdir}/ovnha/ovnha_cluster.so
 %{_libexecdir}/ovnha/ovnha_tls.so
+%{_mandir}/man7/ocf_ovnha_cluster-proxy.7*
+%{_mandir}/man7/ocf_ovnha_ovn-northd.7*
+%{_mandir}/man7/ocf_ovnha_ovn-relay.7*
+%{_mandir}/man7/ocf_ovnha_ovndb-servers.7*
 %{_mandir}/man7/ovnha-alert.7*
 %{_mandir}/man7/ovnha_cluster-proxy.7*
 %{_mandir}/man7/ovnha_ovn-northd.7*

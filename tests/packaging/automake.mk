@@ -3,4 +3,4 @@
 # What a clone becomes: something that can be built, and packages.
 TESTS += tests/unit/test_bootstrap.sh
 EXTRA_DIST += tests/unit/test_bootstrap.sh
-EXTRA_DIST += tests/packaging/build.sh tests/packaging/test-rpm
+EXTRA_DIST += tests/packaging/build.sh tests/packaging/test-rpm tests/packaging/test-selinux

@@ -15,9 +15,11 @@ static struct resident *r;
 static ovnha_msec now;
 static const char *gate_state;
 static int64_t held_ms;
+static int tick_ms; /* for each reading of the clock */
 
 MOCK(ovnha_msec, ovnha_now, void)
 {
+    now += tick_ms;
     return now;
 }
 
@@ -110,6 +112,19 @@ static void a_stalled_daemon_is_no_witness(void **state)
     assert_int_equal(judge_after(1000), OVNHA_PORT_NOT_SERVED);
 }
 
+static void a_report_can_expire_while_it_is_read(void **state)
+{
+    json_t *report = json_pack("{s:b}", "no-address", true);
+
+    (void)state;
+    ovnha_reachability_hear(r, 0, report);
+    json_decref(report);
+    tick_ms = 3000;
+    assert_true(ovnha_reports_lacks_address(r, 0));
+    assert_false(ovnha_reports_lacks_address(r, 0));
+    tick_ms = 0;
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, free_resident)
 
 int main(void)
@@ -119,6 +134,7 @@ int main(void)
         TEST(a_port_is_busy_for_as_long_as_its_gate_holds_replies),
         TEST(a_port_is_busy_while_strict_mode_blocks_writes),
         TEST(a_stalled_daemon_is_no_witness),
+        TEST(a_report_can_expire_while_it_is_read),
     };
 
     return cmocka_run_group_tests_name("resident ports", tests, NULL, NULL);

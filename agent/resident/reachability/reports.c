@@ -218,14 +218,20 @@ bool ovnha_reachability_peer_has_relay(const struct resident *r)
     return false;
 }
 
+/* Jansson's macros evaluate their argument twice, and a report can expire in between. */
+static bool has_value(const json_t *object, const char *key, const json_t *value)
+{
+    return json_object_get(object, key) == value;
+}
+
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
 {
-    return json_is_true(json_object_get(fresh_report(r, p), "tls-doubt"));
+    return has_value(fresh_report(r, p), "tls-doubt", json_true());
 }
 
 bool ovnha_reports_lacks_address(const struct resident *r, size_t p)
 {
-    return json_is_true(json_object_get(fresh_report(r, p), "no-address"));
+    return has_value(fresh_report(r, p), "no-address", json_true());
 }
 
 static bool is_current(const struct resident *r, size_t p)
@@ -251,7 +257,7 @@ bool ovnha_reports_was_served_first(const struct resident *r,
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (ovnha_reachability_peer_trial(r, p).turn == 1 &&
             r->reachability->search.trial.turn != 1) {
-            return json_is_false(json_object_get(find_port(r, p, port), "failed"));
+            return has_value(find_port(r, p, port), "failed", json_false());
         }
     }
     return false;

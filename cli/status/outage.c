@@ -159,17 +159,40 @@ static bool by_evidence(const struct ovnha_overview *o,
     return may_lack_evidence && ovnha_by_unknown_node(o, f);
 }
 
+/* The address may be on an unclean node, so Pacemaker starts it nowhere else. */
+static bool by_unclean_node(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].seen->unclean) {
+            return ovnha_find_absence(f, OVNHA_CRITICAL, &o->cluster, o->node[i].seen);
+        }
+    }
+    return false;
+}
+
+static bool find_step(const struct ovnha_overview *o, const struct ovnha_finding *outage,
+                      struct ovnha_findings *f)
+{
+    if (outage->kind == OVNHA_FINDING_VIP_DOWN) {
+        return !outage->pcs[0] && by_unclean_node(o, f);
+    }
+    if (!ovnha_finding_has(outage, OVNHA_AWAITS_PACEMAKER)) {
+        return false;
+    }
+    if (!outage->node[0] && ovnha_reason_has_remedy(o->reason_code)) {
+        return false;
+    }
+    return by_absent_node(o, f) || by_cluster(o, outage, f) ||
+           by_barred_node(o, outage, f) || by_evidence(o, outage, f);
+}
+
 void ovnha_advise_on_outages(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     for (size_t i = 0; i < f->n && o->cluster_known && o->cluster.quorate; i++) {
         struct ovnha_finding *outage = &f->finding[i];
         struct ovnha_findings found = {.n = 1};
 
-        if (outage->severity == OVNHA_CRITICAL &&
-            ovnha_finding_has(outage, OVNHA_AWAITS_PACEMAKER) &&
-            (outage->node[0] || !ovnha_reason_has_remedy(o->reason_code)) &&
-            (by_absent_node(o, &found) || by_cluster(o, outage, &found) ||
-             by_barred_node(o, outage, &found) || by_evidence(o, outage, &found))) {
+        if (outage->severity == OVNHA_CRITICAL && find_step(o, outage, &found)) {
             const struct ovnha_finding *step = &found.finding[found.n - 1];
 
             memcpy(outage->advice, step->advice, sizeof step->advice);

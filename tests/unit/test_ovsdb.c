@@ -303,7 +303,7 @@ static void converse_tcp(struct peer *peer, int family, const char *format)
     struct ovnha_ovsdb *db;
     struct ovnha_err err;
     json_t *results;
-    uint16_t port;
+    uint16_t port = 0;
     char method[64];
     int listener = bind_tcp(family, &port);
 

@@ -217,7 +217,8 @@ static void test_a_bad_night(void **state)
         "\n"
         "CRITICAL     the virtual IP 10.77.0.100 is not running on any node: clients "
         "are not served\n"
-        "next step    to find out why resource vip is stopped: crm_mon -1 -rf\n"
+        "next step    wait up to 120 s for fencing (pcs stonith history); if it does not "
+        "come, power node1 off, verify that it is off, and run: pcs stonith confirm node1\n"
         PLACE("vip-down")
         "\n"
         "CRITICAL     node2 is promoted in Pacemaker, but its nb server is in backup "

@@ -138,7 +138,7 @@ static void control(const struct server *server, const char *method, const char 
 
 static struct ovnha_file_sync *start_syncing(const struct server *server)
 {
-    const struct ovnha_files place = {1, {"nb"}, {server->database}, {NULL}, notes};
+    const struct ovnha_files place = {1, {"nb"}, {server->database}, .notes = notes};
     struct ovnha_file_sync *files;
 
     assert_int_equal(ovnha_file_sync_start(&place, sync_and_tell, &files, NULL),
@@ -251,7 +251,7 @@ static void test_what_is_not_new_is_not_synced(void **state)
     struct place *place = *state;
     struct server *calm = &place->servers[0], *busy = &place->servers[1];
     const struct ovnha_files place_of_both = {
-        2, {"calm", "busy"}, {calm->database, busy->database}, {NULL}, notes};
+        2, {"calm", "busy"}, {calm->database, busy->database}, .notes = notes};
     struct ovnha_file_sync *files;
 
     SKIP_WITHOUT_SERVERS();

@@ -599,6 +599,8 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/parameters \
 	tests/lib/systemctl \
 	tests/packaging/booted_hosts.sh \
+	tests/packaging/platform.sh \
+	tests/packaging/test-arm64 \
 	tests/packaging/test-container \
 	tests/packaging/test-debian \
 	tests/packaging/test-systemd \

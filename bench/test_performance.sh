@@ -48,7 +48,7 @@ def rows(path):
         if not block.startswith("|"):
             continue
         head, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines())
-        systems = ["ovnha" if name in ("Asynchronous", "Floating addresses") else name for name in head[1:]]
+        systems = ["ovnha" if name in ("Asynchronous", "Durable", "Floating addresses") else name for name in head[1:]]
         for label, *cells in body:
             yield label, {(system, cell) for system, cell in zip(systems, cells) if any(map(str.isdigit, cell))}
 

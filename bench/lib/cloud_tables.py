@@ -65,7 +65,7 @@ def stream_table(samples: Samples) -> str:
 def sync_table(samples: Samples, software: str) -> str:
     """The README's configuration at the largest size."""
     ports = max(sizes(samples, SYSTEMS), default=0)
-    rows = [("One change", "start", "change_ms"),
+    rows = [("One change", "start", "change_ms"), ("One new network", "start", "network_ms"),
             *((f"{name}: first replica in sync", f"{event}_stream", "first_in_sync_ms") for event, name in EVENTS.items()),
             *((f"{name}: share of one CPU", "cloud_idle", metric) for metric, name in IDLE_NODES.items())]
     return measured_table([f"{ports:,} ports ({software})", "ovnha"], [
@@ -177,9 +177,9 @@ class Column:
     def against(self, baseline: str, event: str, metric: str) -> float | None:
         return quotient(self.value(event, metric), self.value(event, metric, baseline))
 
-    def in_changes(self, event: str, metric: str) -> float | None:
+    def in_changes(self, event: str, metric: str, change: str = "change_ms") -> float | None:
         return quotient(self.value(event, metric),
-                        self.samples.median(self.system, f"start-{self.sizes[-1]}", "change_ms"))
+                        self.samples.median(self.system, f"start-{self.sizes[-1]}", change))
 
     def growth(self, what: str) -> float | None:
         return quotient(*(self.value("cloud_switchover", f"replica_{what}_{when}_kib") for when in ("after", "before")))
@@ -243,8 +243,9 @@ def targets_table(samples: Samples) -> str:
 
 def sync_targets(samples: Samples) -> str:
     busy, idle = Column(samples, "ours", "_stream"), Column(samples, "ours", "")
-    rows = [*(target(f"{name}{LOADS['_stream']}: first replica in sync / one change", 0.4,
-                     [busy.in_changes(event, "first_in_sync_ms")]) for event, name in EVENTS.items()),
+    rows = [*(target(f"{name}{LOADS['_stream']}: first replica in sync / {unit}", 0.4,
+                     [busy.in_changes(event, "first_in_sync_ms", change)]) for event, name in EVENTS.items()
+              for unit, change in (("one change", "change_ms"), ("one new network", "network_ms"))),
             *(target(f"{name}: CPU use / 2% of a CPU", 1, [quotient(idle.value("cloud_idle", metric), IDLE_LIMIT_PPM)])
               for metric, name in IDLE_NODES.items())]
     return measured_table([f"Ratio at {busy.sizes[-1]:,} ports", "Target", "ovnha"], [row for row in rows if row[2] != "-"])

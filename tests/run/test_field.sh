@@ -12,6 +12,7 @@ on_exit rm -rf "$work"
 
 # A part is a function of the test, an option, parameter or file system that it handles, or a file in crm-examples.
 has_part() { # TEST PART
+	if grep '^# Options: ' "$1" | grep -qwF -- "$2"; then return 0; fi
 	case $2 in
 	--*) grep -qF -- "== $2 ]]" "$1" ;;
 	[0-9]*) ;; # the value of an option

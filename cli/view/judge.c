@@ -328,6 +328,13 @@ void ovnha_by_vip_elsewhere(struct ovnha_findings *f,
             return;
         }
     }
+    const struct ovnha_cli_node *holder = ovnha_cli_cluster_node(cluster, node);
+
+    if (holder && holder->maintenance) {
+        ovnha_by_managing(f, cluster, holder);
+        ovnha_advise(f, "let Pacemaker move %s away from %s", vip, node);
+        return;
+    }
     ovnha_advise(f, "check that %s is colocated with the active role: ovnha doctor", vip);
 }
 

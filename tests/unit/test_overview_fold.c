@@ -262,6 +262,7 @@ static const struct {
      "pcs cluster start node1"},
     {"synchronous; node1 holds-writes; node2 lost; node2 fencing-failed",
      "pcs stonith confirm node2"},
+    {"vip node2; node2 maintenance", "pcs node unmaintenance node2"},
     {"vip nowhere; node3 lost; node3 fencing-failed", "pcs stonith confirm node3"},
     {"synchronous; node1 holds-writes; node2 joining", "pcs cluster start node2"},
     {"synchronous; node1 holds-writes; node2 maintenance",

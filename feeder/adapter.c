@@ -30,9 +30,9 @@ static void format_id(const struct gate_token *members, char id[GATE_TOKEN_SIZE 
 static void reply(struct gate_buffer *output, const char *id, json_t *result,
                   const char *error)
 {
-    feeder_json_append(output, json_pack("{s:o?, s:o?, s:s?}", "id",
-                                         json_loads(id, JSON_DECODE_ANY, NULL), "result",
-                                         result, "error", error));
+    gate_buffer_append_json(output, json_pack("{s:o?, s:o?, s:s?}", "id",
+                                              json_loads(id, JSON_DECODE_ANY, NULL),
+                                              "result", result, "error", error));
 }
 
 /*
@@ -42,7 +42,7 @@ static void reply(struct gate_buffer *output, const char *id, json_t *result,
 static void send_request(const struct feeder_adapter *adapter, const char *id,
                          const char *method, json_t *params)
 {
-    feeder_json_append(
+    gate_buffer_append_json(
         adapter->to_session,
         json_pack("{s:s, s:s, s:o}", "id", id, "method", method, "params", params));
 }

@@ -13,9 +13,10 @@
 static void send_request(const struct feeder_fetch *fetch, const char *id,
                          const char *method, json_t *params)
 {
-    feeder_json_append(fetch->to_active, json_pack("{s:o, s:s, s:o}", "id",
-                                                   json_loads(id, JSON_DECODE_ANY, NULL),
-                                                   "method", method, "params", params));
+    gate_buffer_append_json(fetch->to_active,
+                            json_pack("{s:o, s:s, s:o}", "id",
+                                      json_loads(id, JSON_DECODE_ANY, NULL), "method",
+                                      method, "params", params));
 }
 
 void feeder_fetch_monitor(struct feeder_fetch *fetch, bool initial)

@@ -69,14 +69,6 @@ char *feeder_json_to_line(json_t *json)
     return text;
 }
 
-void feeder_json_append(struct gate_buffer *output, json_t *json)
-{
-    char *text = feeder_json_to_line(json);
-
-    gate_buffer_append_text(output, text);
-    free(text);
-}
-
 json_t *feeder_prefix_to_json(struct feeder_prefix prefix)
 {
     return json_pack("{s:I, s:o}", "offset", (json_int_t)prefix.offset, "mac",

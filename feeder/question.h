@@ -46,7 +46,4 @@ uint8_t *feeder_bytes_from_json(const json_t *json, size_t *size);
 /* Takes over `json`, and returns it as one line of ASCII, which the caller frees. */
 char *feeder_json_to_line(json_t *json);
 
-/* Takes over `json`. */
-void feeder_json_append(struct gate_buffer *output, json_t *json);
-
 #endif

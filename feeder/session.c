@@ -123,7 +123,7 @@ static void present_schema(struct feeder_session *session, json_t *reply)
     if (session->is_widened) {
         json_object_set_new(reply, "result", presented);
         clear(&session->active.message);
-        feeder_json_append(&session->active.message, json_incref(reply));
+        gate_buffer_append_json(&session->active.message, json_incref(reply));
     }
     json_decref(own);
 }

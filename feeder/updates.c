@@ -101,11 +101,11 @@ static void put_header(const struct feeder_updates *updates)
 
     if (updates->has_replied) {
         put(updates, "{\"id\":null,\"method\":\"update3\",\"params\":[");
-        feeder_json_append(updates->output, json_incref(json_array_get(params, 1)));
+        gate_buffer_append_json(updates->output, json_incref(json_array_get(params, 1)));
     } else {
         put(updates, "{\"error\":null,\"id\":");
-        feeder_json_append(updates->output,
-                           json_incref(json_object_get(updates->request, "id")));
+        gate_buffer_append_json(updates->output,
+                                json_incref(json_object_get(updates->request, "id")));
         put(updates, ",\"result\":[false");
     }
     format_id(updates->ledger, id);

@@ -65,9 +65,8 @@ bool gate_address_parse_backend(const char *text, struct gate_address *address)
         return gate_address_parse(text, address) && is_loopback(address);
     }
     *address =
-        (struct gate_address){.length = sizeof address->un, .un.sun_family = AF_UNIX};
-    return text[5] &&
-           ovnha_text_copy(address->un.sun_path, sizeof address->un.sun_path, text + 5);
+        (struct gate_address){.length = sizeof address->any, .any.sa_family = AF_UNIX};
+    return text[5] != '\0';
 }
 
 static struct gate_host_port describe(const struct gate_address *address)

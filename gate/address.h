@@ -5,7 +5,6 @@
 #include <netinet/in.h>
 #include <stdbool.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 
 struct gate_address {
     socklen_t length;
@@ -13,7 +12,6 @@ struct gate_address {
         struct sockaddr any;
         struct sockaddr_in in;
         struct sockaddr_in6 in6;
-        struct sockaddr_un un;
     };
 };
 
@@ -25,7 +23,7 @@ struct gate_host_port {
 /* Parses "IPV4:PORT" or "[IPV6]:PORT". */
 bool gate_address_parse(const char *text, struct gate_address *address);
 
-/* Parses "unix:PATH" or a loopback address and port. */
+/* Parses a loopback address and port, or "unix:PATH", which sets only the family. */
 bool gate_address_parse_backend(const char *text, struct gate_address *address);
 
 /* The two ends of a TCP connection.  An IPv4-mapped address is reported as IPv4. */

@@ -27,6 +27,8 @@ gate_libgate_a_SOURCES = \
 	gate/commands.h \
 	gate/control.c \
 	gate/control.h \
+	gate/database_list.c \
+	gate/database_list.h \
 	gate/database_name.c \
 	gate/database_name.h \
 	gate/drain.c \
@@ -43,6 +45,8 @@ gate_libgate_a_SOURCES = \
 	gate/hold.h \
 	gate/ids.c \
 	gate/ids.h \
+	gate/inactivity.c \
+	gate/inactivity.h \
 	gate/listener.c \
 	gate/listener.h \
 	gate/log.c \
@@ -55,6 +59,8 @@ gate_libgate_a_SOURCES = \
 	gate/process.h \
 	gate/random.c \
 	gate/random.h \
+	gate/read_filter.c \
+	gate/read_filter.h \
 	gate/replica.c \
 	gate/replica.h \
 	gate/round.c \

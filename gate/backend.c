@@ -9,6 +9,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <ovnha/unix_connect.h>
+
+#include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
 #include "socket_file.h"
 #include "tcp.h"
@@ -29,18 +32,25 @@ void gate_backend_note_output(void)
 
 void gate_backend_prepare(struct gate_backend *backend, uid_t user)
 {
-    struct sockaddr_un *handle = &backend->handle.un;
     const int fd =
-        backend->address.any.sa_family == AF_UNIX
-            ? gate_socket_file_give(backend->address.un.sun_path, user, (gid_t)-1)
-            : -1;
+        backend->path ? gate_socket_file_give(backend->path, user, (gid_t)-1) : -1;
 
-    if (fd < 0) {
-        return;
+    if (fd >= 0) {
+        snprintf(backend->handle, sizeof backend->handle, "/proc/self/fd/%d", fd);
     }
-    backend->handle.length = sizeof *handle;
-    handle->sun_family = AF_UNIX;
-    snprintf(handle->sun_path, sizeof handle->sun_path, "/proc/self/fd/%d", fd);
+}
+
+bool gate_backend_is_open(const struct gate_backend *backend)
+{
+    char method[sizeof "unix:" + sizeof backend->handle];
+
+    snprintf(method, sizeof method, "unix:%s", backend->handle);
+    return ovnha_socket_is_bound(method);
+}
+
+static int try_path(int fd, const char *path)
+{
+    return ovnha_unix_connect(fd, path) == 0 ? 0 : errno;
 }
 
 static int try_address(int fd, const struct gate_address *address)
@@ -51,15 +61,15 @@ static int try_address(int fd, const struct gate_address *address)
 
 static int connect_unix(const struct gate_backend *backend, int fd)
 {
-    const struct gate_address *address = &backend->handle;
-    int error = address->length ? try_address(fd, address) : ENOENT;
+    const char *path = backend->handle;
+    int error = path[0] ? try_path(fd, path) : ENOENT;
 
     if (error != 0 && error != EAGAIN) {
-        address = &backend->address;
-        error = try_address(fd, address);
+        path = backend->path;
+        error = try_path(fd, path);
     }
     if (error == 0 || error == EAGAIN) {
-        last_path = address->un.sun_path;
+        last_path = path;
     }
     if (error == EACCES) {
         gate_fatal("cannot connect to %s: %s; start the gate again after the server",

@@ -10,7 +10,8 @@
 struct gate_backend {
     const char *name;
     struct gate_address address;
-    struct gate_address handle; /* another path to a unix socket, or of length 0 */
+    const char *path; /* of a unix socket, of any length; or NULL */
+    char handle[32];  /* another path to that socket, or "" */
 };
 
 /* Before privileges are dropped: makes an existing unix socket usable for `user`. */
@@ -19,6 +20,9 @@ void gate_backend_prepare(struct gate_backend *backend, uid_t user);
 /* Connects without blocking; *fd must be -1 at first.  Returns 0 and the connection in
  * *fd, EAGAIN to be called again later with the same *fd, or another errno value. */
 int gate_backend_connect(const struct gate_backend *backend, int *fd);
+
+/* Whether the server still listens on the unix socket that was prepared. */
+bool gate_backend_is_open(const struct gate_backend *backend);
 
 /* Shows that the server makes progress, by the modification time of its socket, because
  * the kernel does not count what is sent through a Unix socket. */

@@ -40,6 +40,16 @@ void gate_buffer_append_text(struct gate_buffer *buffer, const char *text)
     gate_buffer_append(buffer, text, strlen(text));
 }
 
+void gate_buffer_append_json(struct gate_buffer *buffer, json_t *json)
+{
+    char *text = gate_check_memory(
+        json_dumps(json, JSON_COMPACT | JSON_ENSURE_ASCII | JSON_ENCODE_ANY));
+
+    gate_buffer_append_text(buffer, text);
+    free(text);
+    json_decref(json);
+}
+
 void gate_buffer_move(struct gate_buffer *buffer, struct gate_buffer *from)
 {
     if (from->length > 0) {

@@ -4,6 +4,8 @@
 
 #include <stddef.h>
 
+#include <jansson.h>
+
 /* A queue of bytes.  All zeros is an empty queue, and an empty queue owns no memory. */
 struct gate_buffer {
     char *memory;
@@ -17,6 +19,9 @@ static inline const char *gate_buffer_data(const struct gate_buffer *buffer)
 
 void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t size);
 void gate_buffer_append_text(struct gate_buffer *buffer, const char *text);
+
+/* Takes over `json`, and appends it as ASCII. */
+void gate_buffer_append_json(struct gate_buffer *buffer, json_t *json);
 
 /* Appends all of `from`, which is then empty. */
 void gate_buffer_move(struct gate_buffer *buffer, struct gate_buffer *from);

@@ -2,6 +2,7 @@
 #include "channel.h"
 
 #include <errno.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 
 #include <openssl/err.h>
@@ -29,15 +30,37 @@ static ssize_t tls_read(struct gate_channel *channel, char *bytes, size_t size)
     return n > 0 ? n : tls_read_failed(channel, SSL_get_error(channel->tls, n));
 }
 
-ssize_t gate_channel_read(struct gate_channel *channel, char *bytes, size_t size)
+static ssize_t plain_read(struct gate_channel *channel, char *bytes, size_t size)
 {
-    if (channel->tls) {
-        return tls_read(channel, bytes, size);
-    }
     const ssize_t n = recv(channel->socket.fd, bytes, size, 0);
 
     channel->eof = n == 0;
     return n < 0 && (errno == EAGAIN || errno == EINTR) ? 0 : n;
+}
+
+ssize_t gate_channel_read(struct gate_channel *channel, char *bytes, size_t size)
+{
+    const ssize_t n =
+        channel->tls ? tls_read(channel, bytes, size) : plain_read(channel, bytes, size);
+
+    if (n > 0) {
+        channel->received += (size_t)n;
+    }
+    return n;
+}
+
+size_t gate_channel_unread(const struct gate_channel *channel)
+{
+    int n;
+
+    return ioctl(channel->socket.fd, FIONREAD, &n) == 0 ? (size_t)n : 0;
+}
+
+bool gate_channel_is_delivered(const struct gate_channel *channel)
+{
+    int n;
+
+    return ioctl(channel->socket.fd, TIOCOUTQ, &n) == 0 && n == 0;
 }
 
 bool gate_channel_has_input(const struct gate_channel *channel)

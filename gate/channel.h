@@ -21,6 +21,7 @@ struct gate_channel {
     struct gate_buffer output;
     size_t held;           /* bytes at the end of `output` that must not be sent */
     uint64_t sent;         /* bytes that have left `output` */
+    uint64_t received;     /* bytes that were read */
     bool eof;              /* the other side has finished sending */
     bool shut_down;        /* we have finished sending */
     bool blocked;          /* the socket did not take all output */
@@ -29,6 +30,12 @@ struct gate_channel {
 
 /* Returns the number of bytes read, 0 if there are none (see `eof`), or -1 on failure. */
 ssize_t gate_channel_read(struct gate_channel *channel, char *bytes, size_t size);
+
+/* The number of bytes that wait in the socket. */
+size_t gate_channel_unread(const struct gate_channel *channel);
+
+/* Whether the other side has taken everything from the socket. */
+bool gate_channel_is_delivered(const struct gate_channel *channel);
 
 /* Whether input is buffered for which the socket will report no event. */
 bool gate_channel_has_input(const struct gate_channel *channel);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "commands.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,6 +24,7 @@ static void run_status(struct ovnha_request *request, const json_t *args)
     if (gate_epoch_is_watching()) {
         gate_epoch_refresh();
     }
+    gate_replicas_forward();
     gate_barrier_run();
     char *text = gate_status_text(database_name);
 
@@ -105,6 +107,19 @@ static void run_load_tls(struct ovnha_request *request, const json_t *args)
     }
 }
 
+static void run_set_probe(struct ovnha_request *request, const json_t *args)
+{
+    const char *text = gate_argument(args, 0);
+    int64_t ms;
+
+    if (!gate_parse_number(text, INT_MAX, &ms)) {
+        gate_refuse_argument(request, text, "milliseconds, or 0 for no probe");
+        return;
+    }
+    gate_replicas_set_probe((int)ms);
+    ovnha_request_reply(request, "");
+}
+
 static const struct gate_command commands[] = {
     {"gate/status", "usage: gate/status", 0, 0, run_status},
     {"gate/await", "usage: gate/await [--hold] [ID...]", 0, SIZE_MAX, run_await},
@@ -112,6 +127,7 @@ static const struct gate_command commands[] = {
     {"gate/release", "usage: gate/release EPOCH", 1, 1, run_release},
     {"gate/drain", "usage: gate/drain [MS]", 0, 1, run_drain},
     {"gate/load-tls", "usage: gate/load-tls KEY CERT CA", 3, 3, run_load_tls},
+    {"gate/set-probe", "usage: gate/set-probe MS", 1, 1, run_set_probe},
     {"exit", "usage: exit", 0, 0, gate_control_exit},
 };
 
@@ -120,7 +136,7 @@ void gate_commands_open(const char *path, const char *database)
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
         "unknown command: use gate/status, gate/await, gate/track, gate/release, "
-        "gate/drain, gate/load-tls or exit"};
+        "gate/drain, gate/load-tls, gate/set-probe or exit"};
 
     database_name = database;
     gate_drain_init();

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovnha-gate: holds the output of ovsdb-server until its replicas have confirmed it. */
+/* ovnha-gate: serves the replication port of ovsdb-server, and in synchronous mode holds
+ * its output for clients until the replicas have confirmed it. */
 #include <stdlib.h>
 
 #include "agent/loop/detach.h"
@@ -21,7 +22,24 @@
 #define RESERVED_FILES(n_listeners)                                                      \
     (2 * (size_t)GATE_MAX_REPLICAS + 5 * (n_listeners) + 96)
 
+#define SERVER_CHECK_MS 1000
+
 static struct gate_options options;
+static struct ovnha_loop_timer *server_timer;
+
+/* Without a daemon, nothing else would free the port of a server that has gone. */
+static void exit_without_server(void *aux)
+{
+    const bool is_needed =
+        gate_replicas_count() > 0 || gate_backend_is_open(&options.replica_backend);
+
+    (void)aux;
+    if (is_needed) {
+        ovnha_loop_timer_set(server_timer, SERVER_CHECK_MS);
+    } else {
+        qb_loop_stop(gate_loop());
+    }
+}
 
 static void set_client_limit(void)
 {
@@ -46,14 +64,22 @@ static void open_listeners(uid_t user)
     }
 }
 
+/* Asynchronous replication must also work in a container that has only root. */
+static struct gate_user find_user(void)
+{
+    const bool may_stay = options.replicas_only && !options.user;
+
+    return may_stay ? gate_user_nobody_if_possible() : gate_user_find(options.user);
+}
+
 /* Nothing is read from the network until this has dropped the privileges. */
 static void start(void)
 {
-    const struct gate_user user = gate_user_find(options.user);
+    const struct gate_user user = find_user();
 
     gate_lock_pidfile(options.pidfile);
     set_client_limit();
-    const char *database = gate_database_name(options.database);
+    const char *database = options.database ? gate_database_name(options.database) : "";
 
     if (options.tls_files.key) {
         gate_tls_open(&options.tls_files, &options.tls_policy);
@@ -67,7 +93,13 @@ static void start(void)
     }
     gate_barrier_init();
     gate_sessions_init();
-    gate_replicas_init(database);
+    gate_replicas_init(database, options.replicas_only ? GATE_MAX_REPLICAS_ONLY
+                                                       : GATE_MAX_REPLICAS);
+    gate_replicas_set_probe(options.probe_ms);
+    if (options.replicas_only) {
+        server_timer = gate_timer_new(exit_without_server, NULL);
+        ovnha_loop_timer_set(server_timer, SERVER_CHECK_MS);
+    }
     open_listeners(user.uid);
     gate_commands_open(options.control, database);
     gate_drop_privileges(&user);
@@ -91,5 +123,6 @@ int main(int argc, char **argv)
         gate_fatal("the process that started the gate has stopped waiting for it");
     }
     qb_loop_run(gate_loop());
+    gate_replicas_forward(); /* the last writes of an instance that no daemon waits for */
     return EXIT_SUCCESS;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "options.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "client.h"
@@ -13,26 +14,30 @@
 #define UNIX_PREFIX "unix:"
 
 static const char usage[] =
-    "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
+    "Usage: ovnha-gate {--database FILE | --replicas-only} --control SOCKET --pidfile FILE\n"
     "         [--user USER[:GROUP]] [--detach] [--no-watch] [--durable STATE]\n"
     "         [--require-only ADDR:] [--dscp N] --client ADDR:PORT=BACKEND ...\n"
     "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
-    "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
+    "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-gate --check-tls --private-key FILE --certificate FILE --ca-cert FILE\n"
     "\n"
-    "Holds the output of ovsdb-server until its replicas have confirmed it.\n"
+    "Gives replicas read-only access to ovsdb-server, and holds its output for\n"
+    "clients until the replicas have confirmed it.\n"
     "BACKEND is unix:PATH or a loopback ADDR:PORT.  ovnha starts this program for\n"
-    "each database in the parameter 'synchronous'.\n";
+    "each database on the active node.\n";
 
 static void parse_backend(const char *text, struct gate_backend *backend)
 {
     backend->name = text;
+    if (strncmp(text, UNIX_PREFIX, strlen(UNIX_PREFIX)) == 0) {
+        backend->path = text + strlen(UNIX_PREFIX);
+    }
     if (!gate_address_parse_backend(text, &backend->address)) {
-        gate_fatal("invalid backend '%s': expected unix:PATH of at most 107 bytes, or a "
-                   "loopback address and port",
-                   text);
+        gate_fatal(
+            "invalid backend '%s': expected unix:PATH, or a loopback address and port",
+            text);
     }
 }
 
@@ -104,6 +109,32 @@ static void set_dscp(void *options, const char *text)
     ((struct gate_options *)options)->dscp = (int)value;
 }
 
+static void set_probe(void *options, const char *text)
+{
+    int64_t value;
+
+    if (!gate_parse_number(text, INT_MAX, &value)) {
+        gate_fatal("invalid --probe '%s': expected milliseconds, or 0 for none", text);
+    }
+    ((struct gate_options *)options)->probe_ms = (int)value;
+}
+
+/* No client waits for such a gate, so it can wait for a port, as ovsdb-server does. */
+static void apply_replicas_only(struct gate_options *options)
+{
+    options->no_watch = true;
+    if (options->durable) {
+        gate_fatal("--durable cannot be combined with --replicas-only; remove one");
+    }
+    for (size_t i = 0; i < options->n_listeners; i++) {
+        if (options->listeners[i].service == &gate_client_service) {
+            gate_fatal("--client cannot be combined with --replicas-only; remove one");
+        }
+        options->listeners[i].is_optional = true;
+    }
+    gate_require(options->replica_backend.path, "--replica-backend unix:PATH");
+}
+
 static void check_paths(const struct gate_options *options)
 {
     gate_require_absolute(options->database);
@@ -114,10 +145,7 @@ static void check_paths(const struct gate_options *options)
     gate_require_absolute(options->tls_files.certificate);
     gate_require_absolute(options->tls_files.ca);
     for (size_t i = 0; i < options->n_listeners; i++) {
-        const struct gate_address *address = &options->listeners[i].backend->address;
-
-        gate_require_absolute(address->any.sa_family == AF_UNIX ? address->un.sun_path
-                                                                : NULL);
+        gate_require_absolute(options->listeners[i].backend->path);
     }
 }
 
@@ -126,7 +154,7 @@ static void check(const struct gate_options *options)
     const struct gate_credentials *tls = &options->tls_files;
 
     if (!options->check_tls) {
-        gate_require(options->database, "--database");
+        gate_require(options->database || options->replicas_only, "--database");
         gate_require(options->control, "--control");
         gate_require(options->pidfile, "--pidfile");
         gate_require(options->n_listeners > 0, "--client or --replica");
@@ -152,6 +180,8 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"detach", .flag = &options->detach},
         {"no-watch", .flag = &options->no_watch},
         {"check-tls", .flag = &options->check_tls},
+        {"replicas-only", .flag = &options->replicas_only},
+        {"probe", .parse = set_probe},
         {"dscp", .parse = set_dscp},
         {"access-like", .text = &options->model},
         {"require-only", .text = &options->required},
@@ -172,6 +202,9 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
     gate_parse_command_line(argc, argv, table, sizeof table / sizeof table[0], options,
                             usage);
     check(options);
+    if (options->replicas_only) {
+        apply_replicas_only(options);
+    }
     if (options->detach) {
         check_paths(options);
     }

@@ -12,6 +12,8 @@ struct gate_options {
     bool detach;
     bool no_watch;
     bool check_tls;
+    bool replicas_only;
+    int probe_ms;
     struct gate_credentials tls_files;
     struct gate_tls_policy tls_policy;
     size_t n_listeners;

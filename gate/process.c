@@ -6,9 +6,11 @@
 #include <grp.h>
 #include <linux/capability.h>
 #include <pwd.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/fsuid.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -56,6 +58,38 @@ struct gate_user gate_user_find(const char *text)
     user.uid = entry->pw_uid;
     user.gid = colon && colon[1] ? find_group(colon + 1) : entry->pw_gid;
     return user;
+}
+
+static bool has_capabilities(uint32_t wanted)
+{
+    struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
+    struct __user_cap_data_struct own[_LINUX_CAPABILITY_U32S_3] = {0};
+
+    return syscall(SYS_capget, &header, own) == 0 &&
+           (own[0].effective & wanted) == wanted;
+}
+
+/* The call has no effect for a user that the user namespace lacks. */
+static bool is_mapped(uid_t uid)
+{
+    const uid_t own = (uid_t)setfsuid(uid);
+
+    return (uid_t)setfsuid(own) == uid;
+}
+
+struct gate_user gate_user_nobody_if_possible(void)
+{
+    const struct gate_user own = {.uid = geteuid(), .gid = getegid()};
+    const struct passwd *nobody = getpwnam("nobody");
+
+    if (!nobody) {
+        return own;
+    }
+    if (!has_capabilities(CAP_TO_MASK(CAP_SETUID) | CAP_TO_MASK(CAP_SETGID) |
+                          CAP_TO_MASK(CAP_CHOWN))) {
+        return own;
+    }
+    return is_mapped(nobody->pw_uid) ? gate_user_find(NULL) : own;
 }
 
 static bool change_user(const struct gate_user *user)

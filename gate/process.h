@@ -16,6 +16,9 @@ struct gate_user {
 /* `text` is USER[:GROUP], or NULL for the default. */
 struct gate_user gate_user_find(const char *text);
 
+/* The default of gate_user_find(), or the current user if the process cannot change. */
+struct gate_user gate_user_nobody_if_possible(void);
+
 /* Changes to `user` and gives up all capabilities permanently. */
 void gate_drop_privileges(const struct gate_user *user);
 

@@ -4,8 +4,10 @@
 #include <stdlib.h>
 
 #include "flusher.h"
+#include "inactivity.h"
 #include "log.h"
 #include "random.h"
+#include "read_filter.h"
 #include "round.h"
 #include "session.h"
 #include "tcp.h"
@@ -13,13 +15,22 @@
 
 #define MAX_DEFERRED (16 * (size_t)1024)
 
+/* Backpressure does not limit the gate's own replies to a peer that never reads. */
+#define MAX_UNSENT (4 * GATE_MAX_REQUEST)
+
+#define CHECKS_PER_PROBE 16
+
 struct replica {
     struct gate_session session;
     struct qb_list_head node; /* in `replicas`, the oldest first */
     uint64_t id;
     struct gate_host_port peer, local;
+    struct gate_read_filter filter;
     struct gate_round round;
     bool awaited, tracked;
+
+    struct gate_inactivity inactivity;
+    uint64_t sent_at_check; /* at the last check for inactivity */
 
     /* The time that the current round has waited for the replica. */
     bool is_late;
@@ -32,11 +43,86 @@ struct replica {
 static QB_LIST_DECLARE(replicas);
 static const char *database_name;
 static uint64_t next_id;
+static size_t max_sessions;
+static int probe_ms;
+static struct ovnha_loop_timer *probe_timer;
 
-void gate_replicas_init(const char *database)
+static bool is_backlogged(const struct replica *replica)
+{
+    return replica->session.peer.output.length > 0 ||
+           gate_round_is_in_message(&replica->round);
+}
+
+/* A peer cannot answer a probe that is queued behind a download.  And while the server
+ * does not read, a probe would make the peer believe that it is alive. */
+static bool is_excused(const struct replica *replica)
+{
+    const struct gate_session *session = &replica->session;
+
+    if (session->peer.blocked) {
+        return session->peer.sent != replica->sent_at_check;
+    }
+    return !gate_channel_is_delivered(&session->server) ||
+           gate_round_is_in_message(&replica->round);
+}
+
+static void check_activity(struct replica *replica, ovnha_msec now)
+{
+    struct gate_session *session = &replica->session;
+
+    if (is_excused(replica)) {
+        gate_inactivity_reset(&replica->inactivity, now);
+    }
+    replica->sent_at_check = session->peer.sent;
+    switch (gate_inactivity_run(&replica->inactivity, probe_ms, now)) {
+    case GATE_KEEP_SESSION:
+        break;
+    case GATE_SEND_PROBE:
+        gate_round_probe(&replica->round);
+        session->peer.held = 0;
+        gate_session_run(session);
+        break;
+    case GATE_CLOSE_SESSION:
+        gate_warn(
+            "closed the replication session of %s port %u: no response to the inactivity probe within %d ms",
+            replica->peer.host, replica->peer.port, probe_ms);
+        gate_session_reset(session);
+        break;
+    }
+}
+
+static void check_activities(void *aux)
+{
+    const ovnha_msec now = ovnha_now();
+    struct replica *replica, *next;
+
+    (void)aux;
+    qb_list_for_each_entry_safe(replica, next, &replicas, node)
+    {
+        check_activity(replica, now);
+    }
+    gate_replicas_set_probe(probe_ms);
+}
+
+void gate_replicas_set_probe(int ms)
+{
+    probe_ms = ms;
+    if (ms > 0) {
+        ovnha_loop_timer_set(probe_timer, ms / CHECKS_PER_PROBE + 1);
+    }
+}
+
+int gate_replicas_probe_ms(void)
+{
+    return probe_ms;
+}
+
+void gate_replicas_init(const char *database, size_t limit)
 {
     database_name = database;
+    max_sessions = limit;
     next_id = 1 + gate_random() % (GATE_MAX_ID / 2);
+    probe_timer = gate_timer_new(check_activities, NULL);
 }
 
 static struct replica *replica_of(struct gate_session *session)
@@ -47,9 +133,37 @@ static struct replica *replica_of(struct gate_session *session)
 static bool check_input(const struct replica *replica, bool valid, const char *sender)
 {
     if (!valid) {
-        gate_warn("closed the replication session of %s port %u: the %s did not send "
-                  "JSON-RPC; check that both sides use the same protocol",
-                  replica->peer.host, replica->peer.port, sender);
+        gate_warn(
+            "closed the replication session of %s port %u: the %s did not send "
+            "JSON-RPC, or a request exceeds 1 MB; check that both sides use the same protocol",
+            replica->peer.host, replica->peer.port, sender);
+    }
+    return valid;
+}
+
+/* Returns false if the peer has left too much unread. */
+static bool send_refusals(struct replica *replica, struct gate_buffer *refusals)
+{
+    struct gate_channel *peer = &replica->session.peer;
+
+    if (refusals->length == 0) {
+        return true;
+    }
+    gate_round_insert(&replica->round, refusals);
+    peer->held = 0;
+    return peer->output.length + replica->round.from_server.inserted.length < MAX_UNSENT;
+}
+
+static bool admit_reads(struct replica *replica, const char *bytes, size_t size,
+                        struct gate_buffer *refusals)
+{
+    struct gate_buffer reads = {0};
+    bool valid = gate_read_filter_run(&replica->filter, bytes, size, &reads, refusals);
+
+    if (reads.length > 0) {
+        valid &= gate_round_from_replica(&replica->round, gate_buffer_data(&reads),
+                                         reads.length);
+        gate_buffer_consume(&reads, reads.length);
     }
     return valid;
 }
@@ -58,8 +172,10 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
 {
     struct replica *replica = replica_of(session);
     const uint64_t before = replica->round.confirmed;
-    const bool valid = gate_round_from_replica(&replica->round, bytes, size);
+    struct gate_buffer refusals = {0};
+    const bool valid = admit_reads(replica, bytes, size, &refusals);
 
+    gate_inactivity_reset(&replica->inactivity, ovnha_now());
     if (replica->round.confirmed != before) {
         replica->rounds++;
         replica->waited_ms +=
@@ -68,7 +184,7 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
         replica->is_late = false;
         replica->late_ms = 0;
     }
-    return check_input(replica, valid, "peer");
+    return send_refusals(replica, &refusals) && check_input(replica, valid, "peer");
 }
 
 /* For a durable database, only an answer that has waited for a flush confirms a write. */
@@ -105,7 +221,14 @@ static void destroy(struct gate_session *session)
                   replica->peer.host);
     }
     qb_list_del(&replica->node);
+    gate_read_filter_clear(&replica->filter);
+    gate_round_clear(&replica->round);
     free(replica);
+}
+
+size_t gate_replicas_count(void)
+{
+    return (size_t)qb_list_length(&replicas);
 }
 
 /* Connections that have never sent a request must not lock the replicas out. */
@@ -113,7 +236,7 @@ static bool make_room(void)
 {
     struct replica *replica;
 
-    if (qb_list_length(&replicas) < GATE_MAX_REPLICAS) {
+    if (gate_replicas_count() < max_sessions) {
         return true;
     }
     qb_list_for_each_entry(replica, &replicas, node)
@@ -123,9 +246,9 @@ static bool make_room(void)
             return true;
         }
     }
-    gate_warn("refused a connection: the replication port has %d sessions; connect "
+    gate_warn("refused a connection: the replication port has %zu sessions; connect "
               "clients to the client port",
-              GATE_MAX_REPLICAS);
+              max_sessions);
     return false;
 }
 
@@ -141,6 +264,7 @@ static void open_replica(int peer, int server)
     qb_list_add_tail(&replica->node, &replicas);
     gate_round_init(&replica->round, database_name, &session->peer.output,
                     &session->server.output);
+    gate_inactivity_reset(&replica->inactivity, ovnha_now());
     gate_tcp_keep_alive(peer);
     gate_session_open(session, &class, peer, server, gate_tls_accept(peer));
 }
@@ -174,14 +298,14 @@ static bool is_open(const struct replica *replica)
 
 /* A replica that does not read also delays the server's answer, which is queued behind
  * the updates. */
-static void update_lateness(struct replica *replica, uint64_t epoch, ovnha_msec now)
+static void update_lateness(struct replica *replica, ovnha_msec now)
 {
     if (replica->is_late) {
         replica->late_ms += now - replica->late_updated_at;
     }
     replica->late_updated_at = now;
     replica->is_late =
-        gate_round_waits_for_replica(&replica->round, epoch) ||
+        replica->round.stage == GATE_ASKED_REPLICA ||
         (replica->round.stage != GATE_IDLE && replica->session.peer.blocked);
 }
 
@@ -205,7 +329,7 @@ static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_ms
             return false;
         }
     }
-    update_lateness(replica, due, now);
+    update_lateness(replica, now);
     return has_output && postpone;
 }
 
@@ -220,6 +344,16 @@ bool gate_replicas_run(uint64_t epoch, bool postpone)
         postponed |= run(replica, epoch, postpone, now);
     }
     return postponed;
+}
+
+void gate_replicas_forward(void)
+{
+    struct replica *replica, *next;
+
+    qb_list_for_each_entry_safe(replica, next, &replicas, node)
+    {
+        gate_session_forward(&replica->session);
+    }
 }
 
 size_t gate_replicas_confirmed(uint64_t *epoch)
@@ -257,12 +391,14 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
     const uint64_t confirmed = replica->round.confirmed;
 
     /* clang-format off */
-    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:I, s:b, s:I, s:I, s:I, s:I}",
+    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:b, s:I, s:b, s:I, s:I,"
+                     " s:I, s:I}",
                      "id", (json_int_t)replica->id,
                      "peer_address", replica->peer.host,
                      "peer_port", (int)replica->peer.port,
                      "local_address", replica->local.host,
                      "local_port", (int)replica->local.port,
+                     "backlogged", is_backlogged(replica),
                      "monitoring", replica->round.monitoring,
                      "tracked", replica->tracked,
                      "awaited", replica->awaited,

@@ -12,12 +12,24 @@
 
 /* Sessions on the replication port. */
 
-#define GATE_MAX_REPLICAS 64
+/* Beside clients, and with --replicas-only. */
+#define GATE_MAX_REPLICAS      64
+#define GATE_MAX_REPLICAS_ONLY 1024
 
 extern const struct gate_service gate_replica_service;
 
 /* `database` is the name that replicas monitor, and must remain valid. */
-void gate_replicas_init(const char *database);
+void gate_replicas_init(const char *database, size_t limit);
+
+size_t gate_replicas_count(void);
+
+/* The interval of the inactivity probe, or 0 for none. */
+void gate_replicas_set_probe(int ms);
+int gate_replicas_probe_ms(void);
+
+/* Afterwards, everything that the server had sent is in the TCP sockets, except for
+ * sessions whose status says "backlogged". */
+void gate_replicas_forward(void);
 
 /* These mark exactly the listed sessions.  One that opens later is not marked. */
 void gate_replicas_await(const struct gate_ids *ids);

@@ -27,8 +27,7 @@ static void append_echo(struct gate_buffer *buffer, const char *id)
 
 bool gate_round_can_start(const struct gate_round *round, uint64_t epoch)
 {
-    return round->monitoring && round->stage == GATE_IDLE && round->confirmed < epoch &&
-           !round->from_replica.streaming;
+    return round->monitoring && round->stage == GATE_IDLE && round->confirmed < epoch;
 }
 
 void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_nonce,
@@ -43,11 +42,34 @@ void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_
     append_echo(round->from_replica.output, round->server_id);
 }
 
-bool gate_round_waits_for_replica(const struct gate_round *round, uint64_t epoch)
+bool gate_round_is_in_message(const struct gate_round *round)
 {
-    return round->stage == GATE_ASKED_REPLICA ||
-           (round->stage == GATE_IDLE && round->confirmed < epoch &&
-            round->from_replica.streaming);
+    return round->from_server.framer.nesting.depth > 0;
+}
+
+static void send_inserted(struct gate_direction *direction)
+{
+    if (!direction->streaming) {
+        gate_buffer_move(direction->output, &direction->inserted);
+    }
+}
+
+void gate_round_insert(struct gate_round *round, struct gate_buffer *messages)
+{
+    gate_buffer_move(&round->from_server.inserted, messages);
+    send_inserted(&round->from_server);
+}
+
+/* ovsdb-server discards the answer, because of this ID. */
+void gate_round_probe(struct gate_round *round)
+{
+    append_echo(&round->from_server.inserted, "\"echo\"");
+    send_inserted(&round->from_server);
+}
+
+void gate_round_clear(struct gate_round *round)
+{
+    gate_buffer_consume(&round->from_server.inserted, round->from_server.inserted.length);
 }
 
 /* The padding moves the echo out of the batch that contains the last update. */
@@ -161,6 +183,7 @@ static void end_message(struct gate_round *round, struct gate_direction *directi
     }
     forward_head(direction);
     direction->streaming = false;
+    send_inserted(direction);
 }
 
 static bool filter(struct gate_round *round, struct gate_direction *direction,

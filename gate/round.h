@@ -38,6 +38,7 @@ enum gate_stage { GATE_IDLE, GATE_ASKED_SERVER, GATE_ASKED_REPLICA };
 struct gate_direction {
     struct gate_framer framer;
     struct gate_buffer *output;
+    struct gate_buffer inserted; /* waits for the end of the current message */
     bool streaming; /* a part of the current message is in the output already */
     size_t head_length;
     char head[GATE_SHORT_MESSAGE];
@@ -58,7 +59,8 @@ void gate_round_init(struct gate_round *round, const char *database,
                      struct gate_buffer *to_replica, struct gate_buffer *to_server);
 
 /* These forward their input, except for the answers to a round.  They return false if the
- * input is not JSON-RPC, and the session must then be closed. */
+ * input is not JSON-RPC, and the session must then be closed.  A round must not start
+ * within a message of the replica. */
 bool gate_round_from_replica(struct gate_round *round, const char *bytes, size_t size);
 bool gate_round_from_server(struct gate_round *round, const char *bytes, size_t size);
 
@@ -69,7 +71,14 @@ bool gate_round_can_start(const struct gate_round *round, uint64_t epoch);
 void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_nonce,
                       uint64_t replica_nonce);
 
-/* Whether the round for `epoch` cannot start or end until the replica sends something. */
-bool gate_round_waits_for_replica(const struct gate_round *round, uint64_t epoch);
+/* Whether the server has sent only a part of a message. */
+bool gate_round_is_in_message(const struct gate_round *round);
+
+/* These send the gate's own messages to the replica, between two of the server.  The
+ * first empties `messages`, and the second sends an inactivity probe. */
+void gate_round_insert(struct gate_round *round, struct gate_buffer *messages);
+void gate_round_probe(struct gate_round *round);
+
+void gate_round_clear(struct gate_round *round);
 
 #endif

@@ -4,6 +4,7 @@
 #include <malloc.h>
 
 #include "backend.h"
+#include "database_list.h"
 
 #define READ_SIZE (64 * (size_t)1024)
 
@@ -144,23 +145,63 @@ bool gate_session_run(struct gate_session *session)
     return true;
 }
 
+static bool queue_from_peer(struct gate_session *session, const char *bytes, size_t size)
+{
+    const bool is_first = session->peer.received == size;
+
+    session->lists_databases = is_first && gate_asks_for_databases(bytes, size);
+    return session->class->from_peer(session, bytes, size);
+}
+
+static bool queue_from_server(struct gate_session *session, const char *bytes,
+                              size_t size)
+{
+    struct gate_buffer list = {0};
+
+    gate_backend_note_output();
+    if (!session->lists_databases) {
+        return session->class->from_server(session, bytes, size);
+    }
+    session->lists_databases = false;
+    gate_copy_database_list(&list, bytes, size);
+    const bool ok =
+        session->class->from_server(session, gate_buffer_data(&list), list.length);
+
+    gate_buffer_consume(&list, list.length);
+    return ok;
+}
+
 static bool receive(struct gate_session *session, struct gate_channel *from)
 {
     static char bytes[READ_SIZE];
     bool (*const queue)(struct gate_session *, const char *, size_t) =
-        from == &session->peer ? session->class->from_peer : session->class->from_server;
+        from == &session->peer ? queue_from_peer : queue_from_server;
     ssize_t n;
 
     do {
         n = gate_channel_read(from, bytes, is_over_budget() ? GATE_MIN_READ : READ_SIZE);
-        if (n > 0 && from == &session->server) {
-            gate_backend_note_output();
-        }
         if (n > 0 && !queue(session, bytes, (size_t)n)) {
             return false;
         }
     } while (n > 0 && gate_channel_has_input(from));
     return n >= 0;
+}
+
+/* Output that arrives meanwhile is left to the event loop, so that this call ends. */
+void gate_session_forward(struct gate_session *session)
+{
+    struct gate_channel *server = &session->server;
+    const uint64_t end = server->received + gate_channel_unread(server);
+
+    while (server->received < end && may_read(server, &session->peer)) {
+        if (!receive(session, server)) {
+            gate_session_reset(session);
+            return;
+        }
+        if (!gate_session_run(session)) {
+            return;
+        }
+    }
 }
 
 static void handle_events(struct gate_session *session, struct gate_channel *from,

@@ -28,6 +28,7 @@ struct gate_session {
     struct qb_list_head timed; /* in the list of sessions that have a deadline */
     ovnha_msec deadline;
     uint64_t sent_at_deadline; /* the progress when the deadline was set */
+    bool lists_databases;      /* the next output answers an initial list_dbs */
 };
 
 void gate_sessions_init(void);
@@ -39,6 +40,10 @@ void gate_session_open(struct gate_session *session,
 
 /* Sends what is queued and not held.  May destroy the session, and then returns false. */
 bool gate_session_run(struct gate_session *session);
+
+/* Relays what the server has sent so far, until the peer's queue is full.  May destroy
+ * the session. */
+void gate_session_forward(struct gate_session *session);
 
 /* Destroys the session and discards its output. */
 void gate_session_reset(struct gate_session *session);

@@ -445,6 +445,7 @@ script_tests = \
 	tests/integration/test_gate_durable.sh \
 	tests/integration/test_gate_limits.sh \
 	tests/integration/test_gate_ovs.sh \
+	tests/integration/test_gate_replication.sh \
 	tests/integration/test_gate_tls.sh \
 	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \
@@ -511,6 +512,7 @@ tests_environment = \
 	OVNHA_SRCDIR='$(abs_top_srcdir)'; export OVNHA_SRCDIR; \
 	OVNHA_BUILDDIR='$(abs_top_builddir)'; export OVNHA_BUILDDIR; \
 	OVNHA_HELPER='$(abs_top_builddir)/agent/ovnha-helper'; export OVNHA_HELPER; \
+	OVNHA_GATE='$(abs_top_builddir)/gate/ovnha-gate'; export OVNHA_GATE; \
 	OVNHA_MODULE='$(abs_top_builddir)/tests/lib/ovnha_cluster.so'; export OVNHA_MODULE;
 TEST_EXTENSIONS = .sh
 LOG_DRIVER = env AM_TAP_AWK='$(AWK)' $(SHELL) $(top_srcdir)/build-aux/tap-driver.sh
@@ -569,6 +571,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/gate_durable_cases.py \
 	tests/integration/gate_limit_cases.py \
 	tests/integration/gate_ovs_cases.py \
+	tests/integration/gate_replication_cases.py \
 	tests/integration/gate_tls_cases.py \
 	tests/integration/real_server.h \
 	tests/integration/on_terminal.py \

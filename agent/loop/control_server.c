@@ -3,17 +3,19 @@
 #include "control_server.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <ovnha/json_stream.h>
 #include <ovnha/text.h>
+
+#include "libovnha/ovsdb/unix_bind.h"
 
 /* Each client has one, and mostly for milliseconds. */
 #define CONNECTIONS_MAX 64
@@ -39,7 +41,7 @@ struct ovnha_request {
 struct ovnha_control_server {
     qb_loop_t *loop;
     int fd;
-    struct sockaddr_un address;
+    char path[PATH_MAX];
     dev_t device; /* of our socket */
     ino_t inode;
     ovnha_control_command *command;
@@ -245,19 +247,16 @@ static int listen_on(struct ovnha_control_server *server, const char *path)
 {
     struct stat st;
 
-    server->address.sun_family = AF_UNIX;
     server->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (server->fd < 0) {
         return errno;
     }
-    if (!ovnha_text_copy(server->address.sun_path, sizeof server->address.sun_path,
-                         path)) {
+    if (!ovnha_text_copy(server->path, sizeof server->path, path)) {
         return ENAMETOOLONG;
     }
     unlink(path);
     const mode_t mask = umask(0077);
-    const int rc =
-        bind(server->fd, (struct sockaddr *)&server->address, sizeof server->address);
+    const int rc = ovnha_unix_bind(server->fd, path);
 
     umask(mask);
     if (rc != 0 || listen(server->fd, 16) != 0) {
@@ -276,14 +275,14 @@ bool ovnha_control_server_is_found(const struct ovnha_control_server *server)
 {
     struct stat st;
 
-    return lstat(server->address.sun_path, &st) == 0 && st.st_dev == server->device &&
+    return lstat(server->path, &st) == 0 && st.st_dev == server->device &&
            st.st_ino == server->inode;
 }
 
 static void free_server(struct ovnha_control_server *server)
 {
     if (ovnha_control_server_is_found(server)) {
-        unlink(server->address.sun_path);
+        unlink(server->path);
     }
     if (server->fd >= 0) {
         close(server->fd);

@@ -9,6 +9,9 @@
  * The server does not listen on these rows.  The gate serves those on the client ports,
  * with their restrictions, and nothing serves the others. */
 
+/* The database of the server's listeners for the gate's clients. */
+#define OVNHA_GATE_DB "OVNHA_Gate"
+
 /* Whether the gate serves `rows[i]`.  `privileged_port` may be 0.  Of rows that compete
  * for an address, it serves the most restrictive one. */
 bool ovnha_gated_row_is_served(json_t *rows, size_t i, uint16_t port,

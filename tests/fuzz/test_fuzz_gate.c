@@ -8,6 +8,7 @@
 
 #include "gate/address.h"
 #include "gate/ids.h"
+#include "gate/read_filter.h"
 #include "gate/round.h"
 #include "gate/tls_context.h"
 
@@ -140,6 +141,61 @@ static void seed_session(void)
     }
 }
 
+static void assert_only_reads(const json_t *message)
+{
+    const char *method = json_string_value(json_object_get(message, "method"));
+    const json_t *params = json_object_get(message, "params");
+
+    assert_int_equal(json_object_size(message), 3);
+    if (!method) {
+        return;
+    }
+    assert_null(strstr("convert lock steal unlock", method));
+    for (size_t k = 1; strcmp(method, "transact") == 0 && k < json_array_size(params);
+         k++) {
+        const char *op =
+            json_string_value(json_object_get(json_array_get(params, k), "op"));
+
+        assert_non_null(op);
+        assert_null(strstr("insert update mutate delete commit", op));
+    }
+}
+
+/* gate_replication_cases.py checks the filter against the server's own parser. */
+static bool check_filter(const char *bytes, size_t length)
+{
+    struct gate_buffer admitted = {0}, refusals = {0};
+    struct gate_read_filter filter = {0};
+    bool is_open = true;
+
+    for (size_t at = 0, n; at < length && is_open; at += n) {
+        n = 1 + fuzz_below(length - at);
+        is_open = gate_read_filter_run(&filter, bytes + at, n, &admitted, &refusals);
+    }
+    while (admitted.length > 0) {
+        json_error_t error;
+        json_t *message =
+            json_loadb(gate_buffer_data(&admitted), admitted.length,
+                       JSON_DISABLE_EOF_CHECK | JSON_REJECT_DUPLICATES, &error);
+
+        assert_only_reads(message);
+        json_decref(message);
+        gate_buffer_consume(&admitted, (size_t)error.position);
+    }
+    gate_buffer_consume(&refusals, refusals.length);
+    gate_read_filter_clear(&filter);
+    return is_open;
+}
+
+static void seed_filter(void)
+{
+    seed_framer();
+    fuzz_seed("{\"id\":1,\"method\":\"echo\",\"method\":\"lock\",\"params\":[\"a\"]}");
+    fuzz_seed("{\"id\":1,\"method\":\"transact\",\"params\":[\"DB\",{\"op\":\"wait\"},"
+              "{\"op\":\"delete\",\"o\\u0070\":\"select\"}]}%s",
+              messages[0]);
+}
+
 static bool check_argument(const char *text, size_t length)
 {
     struct gate_address address, backend;
@@ -215,6 +271,7 @@ static bool check_credentials(const char *text, size_t length)
 const struct fuzz_target fuzz_targets[] = {
     {"gate_framer", check_framer, seed_framer, 20000},
     {"gate_session", check_session, seed_session, 20000},
+    {"gate_filter", check_filter, seed_filter, 20000},
     {"gate_argument", check_argument, seed_argument, 20000},
     {"gate_credentials", check_credentials, seed_credentials, 100},
     {0},

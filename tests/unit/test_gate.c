@@ -90,7 +90,7 @@ static void test_round_asks_the_server_and_then_the_replica(void **state)
     start_round();
     expect_output(&to_server, "{'method':'echo','params':[],'id':'s0000000000000001'}");
     assert_false(gate_round_can_start(&session, 6));
-    assert_false(gate_round_waits_for_replica(&session, 5));
+    assert_int_equal(session.stage, GATE_ASKED_SERVER);
     from_server("{'method':'update'}" SERVER_REPLY "{'later':1}");
     expect_output(&to_replica, "{'method':'update'}");
     for (int i = 0; i < 50; i++) {
@@ -98,7 +98,7 @@ static void test_round_asks_the_server_and_then_the_replica(void **state)
     }
     expect_output(&to_replica,
                   "{'method':'echo','params':[],'id':'r0000000000000002'}{'later':1}");
-    assert_true(gate_round_waits_for_replica(&session, 5));
+    assert_int_equal(session.stage, GATE_ASKED_REPLICA);
     assert_int_equal(session.confirmed, 0);
     from_replica(CONFIRMATION);
     assert_int_equal(session.confirmed, 5);
@@ -176,20 +176,22 @@ static void test_a_canceled_monitor_voids_the_open_round(void **state)
 
 static void test_no_echo_is_inserted_into_a_long_message(void **state)
 {
+    const char *const end = "'}{'method':'echo','params':[],'id':'echo'}{'id':1}";
+
     (void)state;
     start_round();
-    from_server(SERVER_REPLY);
-    from_replica(CONFIRMATION "{'params':'");
-    discard_output();
-    assert_true(gate_round_can_start(&session, 6));
+    from_server("{'params':'");
     for (int i = 0; i < GATE_SHORT_MESSAGE; i++) {
-        from_replica("}");
+        from_server("}");
     }
-    assert_int_equal(to_server.length, GATE_SHORT_MESSAGE + strlen("{'params':'"));
-    assert_false(gate_round_can_start(&session, 6));
-    assert_true(gate_round_waits_for_replica(&session, 6));
-    from_replica("'}");
-    assert_true(gate_round_can_start(&session, 6));
+    discard_output();
+    gate_round_probe(&session);
+    assert_true(gate_round_is_in_message(&session));
+    assert_int_equal(to_replica.length, 0);
+    from_server("'}{'id':1}");
+    assert_false(gate_round_is_in_message(&session));
+    assert_int_equal(to_replica.length, strlen(end));
+    assert_memory_equal(gate_buffer_data(&to_replica), json(end), strlen(end));
 }
 
 static enum gate_frame scan(struct gate_framer *framer, const char *text)
@@ -274,7 +276,7 @@ static void test_addresses(void **state)
     assert_false(gate_address_parse_backend("[::]:1", &address));
     assert_true(gate_address_parse_backend("127.1.2.3:1", &address));
     assert_true(gate_address_parse_backend("unix:/a:1", &address));
-    assert_string_equal(address.un.sun_path, "/a:1");
+    assert_int_equal(address.any.sa_family, AF_UNIX);
 }
 
 static void test_ids(void **state)

@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_HOST_GATE_CONFIG_H
 
 #include "agent/base/context.h"
+#include "libovnha/rules/gated_rows.h"
 #include "listener_db.h"
 
 /* The configuration of the gate of database `i`, and of the server's listeners behind it
@@ -12,7 +13,6 @@
  * the gate should run.  A backend is a Unix socket, except for TLS, which ovsdb-server
  * offers only over TCP. */
 
-#define OVNHA_GATE_DB     "OVNHA_Gate"
 #define OVNHA_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
 
 struct ovnha_gate_config {
@@ -53,5 +53,13 @@ enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
                                           const struct ovnha_facts *facts, size_t i,
                                           bool *up_to_date, ovnha_msec deadline,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The configuration for ovnha_replica_gate_start().  The caller releases *config whatever
+ * the result. */
+enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
+                                            const struct ovnha_facts *facts, size_t i,
+                                            const char *first, json_t **config,
+                                            ovnha_msec deadline,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -72,6 +72,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/client_stamp.h \
 	agent/resident/peers/evidence.c \
 	agent/resident/peers/failures.c \
+	agent/resident/peers/forwarding.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/knowledge_file.c \
 	agent/resident/peers/lag.c \
@@ -161,12 +162,11 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous/flush.c \
 	agent/resident/synchronous/gate_link.c \
 	agent/resident/synchronous/gate_link.h \
-	agent/resident/synchronous/gate_status.c \
-	agent/resident/synchronous/gate_status.h \
 	agent/resident/synchronous/gate_task.c \
 	agent/resident/synchronous/gate_task.h \
 	agent/resident/synchronous/private.h \
 	agent/resident/synchronous/probe.c \
+	agent/resident/synchronous/replica_gates.c \
 	agent/resident/synchronous/replicas.c \
 	agent/resident/synchronous/report.c \
 	agent/resident/synchronous/supervise.c \

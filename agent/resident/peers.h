@@ -263,4 +263,24 @@ void ovnha_resident_carry_replicas(struct resident *r, bool continues,
 /* A node serves, so earlier failed promotions no longer matter. */
 void ovnha_peers_forget_failures(struct resident *r);
 
+/* The active node's end of the streams.  These may wait briefly for a replica gate. */
+
+struct resident_gate_answer {
+    enum ovnha_result result;
+    json_t *status;        /* or NULL */
+    ovnha_msec checked_at; /* the check of the servers before the request */
+    uint64_t stamp;        /* ovnha_peers_stamp() before the request */
+};
+
+/* The answer is valid until the next call. */
+const struct resident_gate_answer *ovnha_peers_ask_replica_gate(const struct resident *r,
+                                                                size_t i);
+
+/* As ovnha_stream_look() for a replica's `stream` of database `i`.  `backlogged` also
+ * covers output that has yet to pass a replica gate. */
+enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
+                                             const char *stream,
+                                             struct ovnha_stream_position *position,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -7,7 +7,8 @@
 
 /* Synchronous mode: supervises the gates of the active node, and tells them which
  * replicas to await (libovnha/protocol/awaited.h).  Plans start and stop the gates
- * (agent/host/service/gate_process.h).  With the mode off, these functions do nothing. */
+ * (agent/host/service/gate_process.h).  With the mode off, only the replica gates are
+ * supervised. */
 
 enum ovnha_result ovnha_synchronous_start(struct resident *r,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
@@ -35,6 +36,9 @@ int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute
  * must not be written. */
 const char *ovnha_synchronous_attribute(const struct resident *r);
+
+/* Why replicas cannot reach the replica gate of database `i`, or "". */
+const char *ovnha_replica_gate_trouble(const struct resident *r, size_t i);
 
 /* Events. */
 

@@ -38,7 +38,7 @@ set_probe_interval() { # HOST MILLISECONDS
 observe_without_probes() { # HOST
 	set_probe_interval "$1" 0
 	sleep 1 # for the replies to the last probes
-	begin_idle quiet_gate "$1" '^[^ ]*ovnha-gate'
+	begin_idle quiet_gate "$1" '^[^ ]*ovnha-gate .*--database'
 	sleep "$IDLE_SECONDS"
 	end_idle quiet_gate
 	set_probe_interval "$1" 5000
@@ -51,7 +51,7 @@ event_gate() {
 	"$HERE/sandbox" client "$LOAD" idle "$GATE_CLIENTS" "$VIP" 6641 </dev/null >"$scratch/idle" &
 	clients=$!
 	await test -s "$scratch/idle"
-	begin_idle gate "$host" '^[^ ]*ovnha-gate'
+	begin_idle gate "$host" '^[^ ]*ovnha-gate .*--database'
 	begin_idle server "$host" '^ovsdb-server.*ovnnb_db\.db'
 	[[ ${pids[gate]-} ]] || give_up "no gate runs on $host"
 	sleep "$IDLE_SECONDS"

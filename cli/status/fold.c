@@ -387,7 +387,7 @@ static const struct rule {
      source_is_down},
 
     {{F(GATE_DOWN)}, {F(NOT_LISTENING)}, same_server},
-    {{F(GATE_DOWN)}, {F(NOT_REPLICATING)}, source_is_down},
+    {{F(GATE_DOWN), F(REPLICATION_PORT_CLOSED)}, {F(NOT_REPLICATING)}, source_is_down},
     {{F(SERVER_ABSENT)}, {F(GATE_DOWN)}, same_server},
     {{F(NO_PROXY)}, {F(NO_HELPER), F(SILENT_HELPER), F(NOT_IN_SYNC)}, same_node},
 

@@ -108,6 +108,7 @@ enum ovnha_finding_trait {
     X(RBAC_BYPASS, "rbac-bypass", 0)                                                     \
     X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE)                 \
     X(GATE_DOWN, "gate-down", 0)                                                         \
+    X(REPLICATION_PORT_CLOSED, "replication-port-closed", 0)                             \
     X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0)                                     \
     X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", OVNHA_AWAITS_PACEMAKER)                \
     X(SYNCHRONOUS_DEGRADED, "synchronous-degraded", OVNHA_SHOWS_IMPACT)                  \

@@ -365,6 +365,16 @@ static void judge_listeners(struct ovnha_findings *f,
                         "client port or the default socket, and do not use "
                         "ovsdb-server/add-remote");
     }
+    if (db->gate_trouble[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_REPLICATION_PORT_CLOSED,
+                           node->name, "replicas cannot connect to %s on %s: %s",
+                           db->name, node->name, db->gate_trouble);
+        set_db(f, db);
+        ovnha_advise(
+            f,
+            "correct that on %s, where 'ss -ltnp' shows the ports in use; ovnha keeps trying, and clients are not affected",
+            node->name);
+    }
     if (db->gate.tls_rejected) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_GATE_TLS, node->name,
                            "ovnha-gate for %s on %s has rejected the changed TLS files, "

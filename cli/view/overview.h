@@ -103,6 +103,7 @@ struct ovnha_overview_db {
     char replicas[OVNHA_METHOD_SIZE];   /* ... and to replicas */
     char trouble[OVNHA_ERR_SIZE];
     char file_trouble[OVNHA_OVERVIEW_TEXT];
+    char gate_trouble[OVNHA_OVERVIEW_TEXT]; /* why the replication port is closed */
     char mismatch[OVNHA_OVERVIEW_TEXT]; /* why the server needs a restart on its file */
     bool unwritable; /* its server cannot write: that is what the trouble is */
     int64_t pid, sessions, bytes, synced_bytes, compactions;

@@ -130,6 +130,10 @@ static void ask_gate(struct ovnha_overview *overview, const char *db)
 
     ovnha_state_directory(ovnha_env_state_dir(ovnha_env_variable, NULL),
                           overview->resource, directory);
+    ovnha_state_path(directory, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, db, path);
+    if (access(path, F_OK) == 0) {
+        return; /* that gate holds no replies */
+    }
     ovnha_state_path(directory, OVNHA_STATE_GATE_CONTROL, db, path);
     if (ovnha_unixctl_open(path, deadline, &ctl, NULL) != OVNHA_OK) {
         return;

@@ -299,6 +299,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(from, "replicas", db->replicas);
     WORD(from, "stream", db->stream);
     WORD(from, "trouble", db->trouble);
+    WORD(from, "gate-trouble", db->gate_trouble);
     WORD(file, "trouble", db->file_trouble);
     WORD(file, "mismatch", db->mismatch);
     db->unwritable = json_is_false(json_object_get(file, "writable"));

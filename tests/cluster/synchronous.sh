@@ -223,15 +223,22 @@ lose_host() { # HOST
 }
 
 # The name is not enough: replicas briefly run "ovnha-gate --check-tls".  Nor is the command line, which a flusher shares.
-gate_pids() { # HOST
+gate_pids() { # HOST [OPTION]: of those with that option, by default the synchronous ones
 	local table
 	table=$(on "$1" ps -ww -C ovnha-gate -o pid=,args=) || return
-	awk '/ --database=/ { print $1; found = 1 } END { exit !found }' <<<"$table"
+	awk -v option=" ${2---database}" 'index($0, option) { print $1; found = 1 } END { exit !found }' <<<"$table"
 }
 
-kill_gates() { # HOST
+all_gate_pids() { gate_pids "$1" --pidfile; } # HOST
+
+has_no_synchronous_gate() { # HOST
+	gate_pids "$1" && return 1
+	(($? == 1))
+}
+
+kill_gates() { # HOST [OPTION]
 	local pids
-	pids=$(gate_pids "$1") || return
+	pids=$(gate_pids "$@") || return
 	# shellcheck disable=SC2086 # one word each
 	on "$1" kill -KILL $pids
 }

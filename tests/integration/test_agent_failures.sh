@@ -352,7 +352,7 @@ expecting="its address is known now"
 expect 1 monitor 8 "${as_promoted[@]}" OCF_RESKEY_node_addresses=node1:127.0.0.1
 is "it listens" "$(listening)" "$vip:6641 $vip:6642 127.0.0.1:6643 127.0.0.1:6644"
 for db in nb sb; do
-	ok "and $db has the row" answers "*:127.0.0.1,*" replica_listeners 1 $db
+	ok "and $db has the listener" answers "127.0.0.1:*" replica_listeners 1 $db
 done
 
 # As when a cluster of one node, at 127.0.0.1, is given an address that others can reach.
@@ -363,7 +363,7 @@ expecting="its address in the cluster has changed"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "it listens there" "$(listening)" "$vip:6641 $vip:6642 127.0.0.9:6643 127.0.0.9:6644"
 for db in nb sb; do
-	ok "and $db has another row" answers "*:127.0.0.9,*" replica_listeners 1 $db
+	ok "and $db has another listener" answers "127.0.0.9:*" replica_listeners 1 $db
 done
 rm "$(state_dir 1)/ovndb/nodes.json"
 host_path=${host_path#*:}

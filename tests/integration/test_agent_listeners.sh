@@ -4,6 +4,8 @@
 # The active server's listeners beside an administrator's Connection rows and those of earlier
 # versions.  Replication ports stay read-only, and no client listener becomes weaker.
 
+# shellcheck disable=SC2317 # the faults are called by name
+
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
@@ -55,30 +57,46 @@ restart
 
 expecting="replication ports"
 is "[split-brain] the Northbound replication port takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
-# Where a schema has RBAC, the listener's role is checked first.
-is "[split-brain] the Southbound replication port takes no write" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+is "[split-brain] the Southbound replication port takes no write" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" read-only
 refused "nor a schema conversion" \
 	ovsdb-client convert tcp:127.0.0.1:6643 /usr/share/ovn/ovn-nb.ovsschema
 add_row sb ptcp:6644:127.0.0.1
 add_row nb ptcp:6643
 monitor
 is "a user's row with the same target does not make it writable" \
-	"$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+	"$(write tcp:127.0.0.1:6644 OVN_Southbound)" read-only
 restart
-is "nor after a promotion" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+is "nor after a promotion" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" read-only
 is "[split-brain] nor does a row for all addresses" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
 nbctl 1 del-connection
 sbctl 1 del-connection
-ovsdb-client transact "$(socket 1 nb)" \
-	'["OVNHA_Listeners",{"op":"update","table":"Connection","where":[],"row":{"read_only":false}}]' >reply
-ok "[split-brain] not even a privileged client can clear the read-only flag" grep -q 'constraint violation' reply
-ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",{"op":"delete","table":"Config","where":[]}]' >reply
 monitor
-is "[split-brain] a monitor restores a deleted listener" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+
+expecting="an instance without a daemon"
+backend=$(state_dir 1)/ovndb/nb-gate/replicas
+kill_gate() { kill -KILL "$(gate_pid 1 nb)"; }
+stall_gate() { kill -STOP "$(gate_pid 1 nb)"; }
+remove_remote() { ctl 1 nb ovsdb-server/remove-remote "punix:$backend"; }
+delete_socket() { rm "$backend"; }
+delete_gate_files() { rm -r "$(state_dir 1)"/ovndb/nb-*gate*; }
+for fault in kill_gate stall_gate remove_remote delete_socket delete_gate_files; do
+	"$fault"
+	is "[outage] $fault: clients write" "$(write "tcp:$vip:6641" OVN_Northbound)" written
+	monitor
+	ok_within 30 "$fault: a monitor restores the port" answers read-only write tcp:127.0.0.1:6643 OVN_Northbound
+done
+pid=$(gate_pid 1 nb)
+expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval_to_master=7000
+is "a new probe interval needs no new gate" "$(gate_pid 1 nb) $(replica_listeners 1 nb)" "$pid 127.0.0.1:6643,7000"
+
+expecting="ovsdb-client without a database name"
+for server in "$(socket 1 nb)" "$(socket 1 sb)" "tcp:$vip:6641"; do
+	ok "$server: backup, restore, dump and get-schema work" has_default_database "$server"
+done
 
 expecting="a server that version 0.2.0 promoted"
-ctl 1 nb ovsdb-server/remove-remote db:OVNHA_Listeners,Config,connections
-ctl 1 nb ovsdb-server/remove-db OVNHA_Listeners
+remove_remote
+wait_for 30 gone "$pid"
 ctl 1 nb ovsdb-server/add-remote ptcp:6643:127.0.0.1
 add_row nb ptcp:6643:127.0.0.1 external_ids:ovnha-owner=ovndb/replicas
 add_row nb ptcp:6643:127.0.0.11 external_ids:ovnha-owner=ovndb/replicas-2
@@ -153,9 +171,6 @@ config+=("${use_tls[@]}" OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_pr
 restart
 is "the client port is restricted" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 is "the privileged port is not" "$(write "ssl:$vip:16642" OVN_Southbound)" written
-ovsdb-client "${tls[@]}" transact "ssl:$vip:6642" \
-	'["OVNHA_Listeners",{"op":"delete","table":"Config","where":[]}]' >reply
-ok "a chassis cannot write to the listener database" grep -q 'RBAC rules' reply
 sbctl 1 set-connection pssl:6642
 is "a user's row without a role is unrestricted" "$(write "ssl:$vip:6642" OVN_Southbound)" written
 monitor
@@ -179,5 +194,13 @@ restart
 is "one unrestricted row is left" "$(rows sb target,role)" "ptcp:6642:$vip,"
 run 1 demote
 expect 1 stop 0
+
+expecting="a state directory that is too long for a socket address"
+config+=(OVNHA_STATE_DIR="$work/$(printf %090d 0)")
+expect 1 start 0
+expect 1 promote 0
+is "the replication port works" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+expect 1 stop 0
+is "nothing listens after a stop" "$(listening)" ""
 
 finish

@@ -29,7 +29,7 @@ tester() { # NAME=VALUE...: ocf-tester with these parameters
 	env -i PATH="$host_path" LD_LIBRARY_PATH="$work/ocf" OVNHA_STATE_DIR="$(state_dir 1)" \
 		OVNHA_DURABLE_DIR="$(state_dir 1)" \
 		OVNHA_HELPER="$work/ocf/ovnha-helper" \
-		OVNHA_MODULE="$module" \
+		OVNHA_MODULE="$module" OVNHA_GATE="$OVNHA_BUILDDIR/gate/ovnha-gate" \
 		ocf-tester -n ovndb "${options[@]}" "$work/ocf/ovndb-servers" >"$work/tester" 2>&1 || true
 	grep '^\* rc=' "$work/tester" | grep -vF "$old_dtd" || true
 }

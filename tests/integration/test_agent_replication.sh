@@ -79,7 +79,7 @@ for node in 1 3; do
 	expect $node monitor 0 "${as_unpromoted[@]}"
 done
 is "only node2 listens" "$(listening)" "$vip:6641 $vip:6642 127.0.0.2:6643 127.0.0.2:6644"
-is "and only its replication listener is configured" "$(replica_listeners 2 nb)" ptcp:06643:127.0.0.2,60000
+is "and only its replication listener is configured" "$(replica_listeners 2 nb)" 127.0.0.2:6643,60000
 is "the former active has detached its listener database" \
 	"$(ctl 1 nb ovsdb-server/list-dbs | paste -sd' ')" "OVN_Northbound _Server"
 

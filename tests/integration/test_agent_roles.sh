@@ -58,11 +58,8 @@ ok "Northbound accepts writes at master_ip" \
 	ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add sw0
 ok "so does Southbound" \
 	ovn-sbctl --timeout=30 --db="tcp:$vip:6642" chassis-add ch0 geneve 192.0.2.1
-# Attaching or detaching the listener database ends sessions that do not watch for such changes.
-is "the session of before promote is over" \
-	"$(session_word early OVN_Northbound "$(insert_switch no)")" lost
-opens unix "$(socket 1 nb)"
-is "a new one can write" "$(session_word unix OVN_Northbound "$(insert_switch early)")" ok
+is "the session of before promote can write now" \
+	"$(session_word early OVN_Northbound "$(insert_switch early)")" ok
 is "northd is active" "$(northd_status 1)" "Status: active"
 ok_within 60 "northd fills Southbound" has_datapath 1 sw0
 
@@ -110,10 +107,10 @@ expecting="from active"
 expect 1 demote 0
 is "both are backups" "$(state 1 nb) $(state 1 sb)" "backup backup"
 is "no TCP listener is left" "$(listening)" ""
-is "a unix session of before demote is over" \
-	"$(session_word unix OVN_Northbound "$(insert_switch late)")" lost
+is "a unix session of before demote is refused" \
+	"$(session_word early OVN_Northbound "$(insert_switch late)")" refused
 is "so is one with Southbound" \
-	"$(session_word south-unix OVN_Southbound "$(insert_zone late)")" lost
+	"$(session_word south-unix OVN_Southbound "$(insert_zone late)")" refused
 refused "a new one cannot write" nbctl 1 ls-add late
 for name in tcp replica; do
 	is "the TCP session '$name' of before demote is over" \
@@ -154,7 +151,7 @@ is "it is in our clients' rows, and in no other" "$(rows 1 nb) $(rows 1 sb)" \
 ptcp:7001:127.0.0.7,7000,mine=yes ptcp:6642:$vip,17000,ovnha-owner=ovndb/clients"
 expecting="a changed probe interval towards replicas"
 expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval_to_master=23000
-is "it is in the replicas' row" "$(replica_listeners 1 nb)" ptcp:06643:127.0.0.1,23000
+is "the gate has it" "$(replica_listeners 1 nb)" 127.0.0.1:6643,23000
 
 # A row at all addresses serves ours, too; two listeners on one port there cannot be.
 nbctl 1 -- --id=@c create Connection 'target="ptcp:6641"' -- add NB_Global . connections @c \

@@ -18,7 +18,7 @@ touch "$work/probe"
 chown nobody "$work/probe" 2>/dev/null || skip_all "a user namespace has no second user"
 make_ca chassis1
 tls=(--private-key="$work/chassis1.key" --certificate="$work/chassis1.pem" --ca-cert="$work/chassis1.pem")
-config+=(OVNHA_GATE="$OVNHA_BUILDDIR/gate/ovnha-gate" OCF_RESKEY_sb_master_protocol=ssl
+config+=(OCF_RESKEY_sb_master_protocol=ssl
 	OCF_RESKEY_ovn_sb_db_privkey="$work/chassis1.key" OCF_RESKEY_ovn_sb_db_cert="$work/chassis1.pem"
 	OCF_RESKEY_ovn_sb_db_cacert="$work/chassis1.pem")
 both="OCF_RESKEY_synchronous=nb sb"
@@ -26,12 +26,11 @@ state=$(state_dir 1)/ovndb
 declare -A schema=([nb]=OVN_Northbound [sb]=OVN_Southbound [ic-nb]=OVN_IC_Northbound)
 
 gate() { ovs-appctl --timeout=30 --target="$state/$1-gate.ctl" "${@:2}"; } # DB COMMAND...
-gate_pid() { cat "$state/$1-gate.pid"; }                                   # DB
 
 release() {
 	local file
 	for file in "$state"/*-gate.json; do
-		[[ ! -e $file ]] || gate "$(basename "$file" -gate.json)" gate/await >/dev/null
+		[[ ! -e $file || $file == *-replica-gate.json ]] || gate "$(basename "$file" -gate.json)" gate/await >/dev/null
 	done
 }
 
@@ -124,7 +123,7 @@ check_gate_beside() { # ADDRESS PORT CODE [REASON] [NAME=VALUE...]
 cluster_says_promoted 2 1
 
 expecting="no cluster"
-expect 1 start 5 "^synchronous: '/nowhere' cannot be executed" "$both" OVNHA_GATE=/nowhere
+expect 1 start 5 "^the gate '/nowhere' cannot be executed" "$both" OVNHA_GATE=/nowhere
 expect 1 start 0
 expect 1 promote 1 "^synchronous requires a guarded instance" "$both"
 is "nothing listens" "$(listening)" ""
@@ -202,7 +201,7 @@ is "until it is released" "$(<reply)" written
 is "the client port has RBAC" "$(write sb "ssl:$vip:6642")" denied
 is "the privileged port does not" "$(write sb "ssl:$vip:16642")" written
 is "[split-brain] the replication ports take no write" \
-	"$(write nb tcp:127.0.0.1:6643) $(write sb ssl:127.0.0.1:6644)" "read-only denied"
+	"$(write nb tcp:127.0.0.1:6643) $(write sb ssl:127.0.0.1:6644)" "read-only read-only"
 is "nor plain TCP instead of TLS" "$(write sb tcp:127.0.0.1:6644)" unreachable
 refused "other users cannot reach a backend" \
 	setpriv --reuid=nobody ovsdb-client list-dbs "unix:$state/nb-gate/clients0"
@@ -253,7 +252,7 @@ for type in ovn-northd ovn-relay; do
 done
 
 expecting="listeners beside the gate"
-pid=$(gate_pid nb)
+pid=$(gate_pid 1 nb)
 add_row nb ptcp:7641
 add_row nb tcp:127.0.0.1:7642
 ctl 1 nb ovsdb-server/add-remote ptcp:7643:127.0.0.1
@@ -266,12 +265,8 @@ nbctl 1 del-connection
 ctl 1 nb ovsdb-server/add-remote tcp:127.0.0.1:7642
 ctl 1 nb ovsdb-server/add-remote "punix:$work/socket:7645"
 ctl 1 nb ovsdb-server/add-remote db:OVN_Northbound,NB_Global,connections
-ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",
-	{"op":"insert","table":"Connection","uuid-name":"c",
-	 "row":{"target":"ptcp:7644","role":"ovnha-replica","read_only":true}},
-	{"op":"mutate","table":"Config","where":[],"mutations":[["connections","insert",["named-uuid","c"]]]}]' >reply
 is "every kind is reported" "$(audit nb | grep -o ':764[2345]\|NB_Global' | sort | paste -sd' ')" \
-	":7642 :7643 :7644 :7645 NB_Global"
+	":7642 :7643 :7645 NB_Global"
 monitor
 is "[data-loss] a monitor removes them" "$(audit nb) $(listeners_of ovsdb-server)" \
 	'{"bypassing":[],"unserved":[]} 127.0.0.1:* 127.0.0.1:*'
@@ -280,8 +275,9 @@ ovsdb-client transact "$(socket 1 nb)" \
 ok "[data-loss] no client can move a backend" grep -q 'constraint violation' reply
 plan reload-agent 0 OCF_RESKEY_inactive_probe_interval=7000
 ok "a probe interval reaches the backend" \
-	grep -qx 7000 <(ovsdb-client --data=bare dump "$(socket 1 nb)" OVNHA_Gate Connection inactivity_probe | tr -d ' ')
-is "none of this has restarted the gate" "$(gate_pid nb)" "$pid"
+	grep -qx 7000 <(ovsdb-client --data=bare dump unix:/run/ovn/ovnnb_db.priv OVNHA_Gate Connection inactivity_probe | tr -d ' ')
+is "none of this has restarted the gate" "$(gate_pid 1 nb)" "$pid"
+ok "ovsdb-client needs no database name" has_default_database "$(socket 1 nb)"
 is "the replication port still works" "$(write nb tcp:127.0.0.1:6643)" read-only
 
 expecting="a user's rows cannot be bound"
@@ -294,10 +290,10 @@ ok "the gate reports both rows" answers \
 	'*"unbound":?"127.0.0.9:6641: Address already in use","?fe80::1?:6641: *' gate nb gate/status
 plan restart-gate 0
 release
-pid=$(gate_pid nb)
+pid=$(gate_pid 1 nb)
 vacate
 ok_within 30 "the gate listens once the address is free" listens 127.0.0.9:6641
-is "it serves that row, without a restart" "$(write nb tcp:127.0.0.9:6641) $(gate_pid nb)" "written $pid"
+is "it serves that row, without a restart" "$(write nb tcp:127.0.0.9:6641) $(gate_pid 1 nb)" "written $pid"
 ok "it reports only the other row" answers '*"unbound":?"?fe80::1?:6641: *' gate nb gate/status
 nbctl 1 del-connection
 
@@ -335,7 +331,7 @@ rm "$state/nodes.json"
 monitor
 
 expecting="a dead gate"
-pid=$(gate_pid nb)
+pid=$(gate_pid 1 nb)
 kill -9 "$pid"
 wait_for 30 gone "$pid"
 is "[data-loss] the default socket does not fall back to the server" "$(write nb "$(socket 1 nb)")" unreachable
@@ -343,7 +339,7 @@ plan restart-gate 0
 release
 ok "[data-loss] a new gate holds the default socket" is_held add_switch restarted
 is "the daemon can start it again" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
-pid=$(gate_pid sb)
+pid=$(gate_pid 1 sb)
 kill -9 "$pid"
 wait_for 30 gone "$pid"
 monitor
@@ -351,7 +347,7 @@ is "and so can a monitor" "$(write sb "ssl:$vip:16642")" written
 
 expecting="the server's file is replaced by a copy"
 ok "a gate normally watches it" grep -q '"watching": *true' <(gate nb gate/status)
-file=$(tr '\0' '\n' <"/proc/$(gate_pid nb)/cmdline" | sed -n 's/^--database=//p')
+file=$(tr '\0' '\n' <"/proc/$(gate_pid 1 nb)/cmdline" | sed -n 's/^--database=//p')
 mv "$file" "$file.original"
 cp -p "$file.original" "$file"
 plan restart-gate 0
@@ -370,7 +366,7 @@ release
 expecting="the mode changes without a restart"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
-	"/written denied"
+	"127.0.0.1:6643 127.0.0.1:6644/written denied"
 is "off: also on the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
 expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "$both"
@@ -387,7 +383,7 @@ refused "version 0.3.0 would keep the servers" grep -q '"synchronous":' "$state/
 promote
 
 expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
-kill "$(gate_pid nb)"
+kill "$(gate_pid 1 nb)"
 rm "$state/nb-gate.json"
 expect 1 demote 0
 is "nothing listens" "$(listening)" ""
@@ -440,7 +436,7 @@ state=$(state_dir 1)/ovnic
 expect 1 start 0
 promote OCF_RESKEY_synchronous=ic-nb
 is "it is served" "$(write ic-nb "tcp:$vip:6645") $(write ic-nb tcp:127.0.0.1:6647)" "written read-only"
-kill -STOP "$(gate_pid ic-nb)"
+kill -STOP "$(gate_pid 1 ic-nb)"
 expect 1 stop 0
 is "a stop ends its hung gate, and no other" "$(listeners_of ovnha-gate)" \
 	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"

@@ -80,8 +80,8 @@ expect 1 monitor 8 OCF_RESKEY_manage_northd=yes "${as_user[@]}" "${as_promoted[@
 is "the servers run as the user" "$(server_users 1)" "$account"
 is "northd does" "$(owners "/proc/$(northd_pid 1)")" "$account"
 is "the user owns databases and logs" "$(owners /var/lib/ovn{,/*} /var/log/ovn{,/*})" "$account"
-is "root keeps /etc/ovn and the agent's state" \
-	"$(find /etc/ovn "$(state_dir 1)" ! -type l ! -user root)" ""
+is "root keeps /etc/ovn and the agent's state, except for the servers' sockets" \
+	"$(find /etc/ovn "$(state_dir 1)" ! -type l ! -user root ! -name '?b-gate' ! -path '*-gate/replicas')" ""
 ok "a compaction works" compacts 1
 mv /var/log/ovn/ovsdb-server-nb.log{,.1}
 ctl 1 nb vlog/reopen

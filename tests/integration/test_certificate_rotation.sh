@@ -17,9 +17,9 @@ set -eu
 
 readonly RELOAD="touch /etc/ovn/ovn.pem /etc/ovn/ovn.key"
 
-serves() { # FILE [PORT]: the server presents this certificate
+serves() { # FILE [PORT [ADDRESS]]: the server presents this certificate
 	local presented
-	presented=$(openssl s_client -connect "$vip:${2-6641}" -cert old.pem -key old.key </dev/null | openssl x509)
+	presented=$(openssl s_client -connect "${3-$vip}:${2-6641}" -cert old.pem -key old.key </dev/null | openssl x509)
 	[[ $presented == "$(<"$1")" ]]
 }
 
@@ -90,6 +90,7 @@ ok_within 30 "[outage] a new certificate for the same key is loaded" serves rene
 
 replace second.pem ovn.pem
 is_renewed "the same key, without a touch" second.pem
+ok "the replication port presents it too" serves second.pem 6643 127.0.0.1
 times=$(stat -c %y /etc/ovn/*)
 ok "another monitor finds no trouble" monitor_says
 is "and leaves the files alone" "$(stat -c %y /etc/ovn/*)" "$times"

@@ -5,8 +5,8 @@
 # certificate and a node certificate can do at each.  The log has the tables in full:
 #
 #   connect      open a session              write      insert any other row
-#   read         select rows                 listeners  write to OVNHA_Listeners
-#   lock         take an OVSDB lock          convert    convert the schema
+#   read         select rows                 convert    convert the schema
+#   lock         take an OVSDB lock
 #   own-chassis  create and delete the Chassis row that has the certificate's name
 #
 # A restart in place needs corosync, so tests/field/test-rbac covers it.
@@ -25,8 +25,8 @@ set -eu
 readonly NOTHING=-
 readonly READ="connect read"
 readonly RBAC="connect read lock own-chassis"
-readonly ALL="connect read lock write listeners convert"
-readonly ALL_SB="connect read lock own-chassis write listeners convert"
+readonly ALL="connect read lock write convert"
+readonly ALL_SB="connect read lock own-chassis write convert"
 
 # --- expected: ADDRESS:PORT|plain client|chassis certificate|node certificate ----------------
 

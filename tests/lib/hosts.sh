@@ -96,7 +96,7 @@ run() {
 	# The limit only ends a hopeless wait: it is well beyond the operation's own timeout.
 	timeout -k 5 180 env -i PATH="$host_path" LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" \
 		OCF_RESKEY_CRM_meta_on_node="node$node" OVNHA_STATE_DIR="$(state_dir "$node")" \
-		OVNHA_HELPER="$helper" OVNHA_MODULE="$module" \
+		OVNHA_HELPER="$helper" OVNHA_MODULE="$module" OVNHA_GATE="$OVNHA_BUILDDIR/gate/ovnha-gate" \
 		OVNHA_DURABLE_DIR="$(state_dir "$node")" \
 		"${place[@]}" "${config[@]}" "$@" "$agent" "$action" \
 		>"$work/out" 2>"$work/err" </dev/null || code=$?
@@ -183,9 +183,17 @@ sbctl() { # NODE COMMAND...
 	ovn-sbctl --timeout=30 --no-leader-only --db="$db" "$@"
 }
 
-replica_listeners() { # NODE nb|sb: TARGET,PROBE of each, sorted, in one line
-	ovsdb-client --format=csv --data=bare --no-headings dump "$(socket "$1" "$2")" OVNHA_Listeners \
-		Connection inactivity_probe target | awk -F, 'NF == 2 { print $2 "," $1 }' | sort | paste -sd' '
+has_default_database() { # SERVER
+	ovsdb-client backup "$1" >"$work/backup" && ovsdb-client restore "$1" <"$work/backup" &&
+		answers '*_Global table*' ovsdb-client dump "$1" && answers '*"OVN_*' ovsdb-client get-schema "$1"
+}
+
+gate_pid() { cat "$(state_dir "$1")/ovndb/$2-gate.pid"; } # NODE nb|sb
+
+replica_listeners() { # NODE nb|sb: ADDRESS:PORT,PROBE of each of the gate's listeners, sorted, in one line
+	local probe
+	probe=$(ovs-appctl -t "$(state_dir "$1")/ovndb/$2-gate.ctl" gate/status | grep -oP '"probe_ms":\K[0-9]+')
+	ss -Hltnp | awk -v probe="$probe" "/pid=$(gate_pid "$1" "$2"),/"' { print $4 "," probe }' | sort | paste -sd' '
 }
 
 switches() { # NODE: the names of all logical switches, sorted, in one line

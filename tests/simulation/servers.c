@@ -361,10 +361,14 @@ MOCK(enum ovnha_result, ovnha_client_listeners_check, const struct ovnha_context
 
 MOCK(enum ovnha_result, ovnha_replica_listeners_check,
      const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
-     const char *first, bool *up_to_date, ovnha_msec deadline, struct ovnha_err *err)
+     const char *first, enum ovnha_replica_repair *repair, ovnha_msec deadline,
+     struct ovnha_err *err)
 {
+    bool up_to_date;
+
     (void)first;
-    return ovnha_client_listeners_check(context, facts, i, up_to_date, deadline, err);
+    *repair = OVNHA_REPLICAS_INTACT;
+    return ovnha_client_listeners_check(context, facts, i, &up_to_date, deadline, err);
 }
 
 /* There are no files that a tail could be read from, so it stands for all rows. */

@@ -308,6 +308,8 @@ downgrade() {
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
 	ok_within "$LIMIT" "[split-brain] and up: its replication port takes no write" replication_is_read_only "$first"
+	ok_within "$LIMIT" "and up: ovsdb-client needs no database name" \
+		on "$first" ovsdb-client get-schema unix:/run/ovn/ovnsb_db.sock
 	under_way "back: $second, a replica that runs" "$second" released
 	fails_over_and_returns "back: $first, the active, loses power" "$first"
 	in_maintenance "back: $first, the active" "$first" released

@@ -20,6 +20,8 @@
 #include <ovnha/text.h>
 
 #include "agent/base/server_user.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
 #include "libovnha/base/hash.h"
 #include "tls_check.h"
 
@@ -450,6 +452,9 @@ struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *co
 
             due = one.due && (!due || one.due < due) ? one.due : due;
             worst = rank(&one) < rank(&worst) ? one : worst;
+            if (ovnha_replica_gate_is_wanted(context, i)) {
+                ovnha_gate_offer_credentials(context, i);
+            }
         }
     }
     worst.due = due;

@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/rows.h>
-
 #include "agent/host/database/ask.h"
 #include "gate_config.h"
 #include "agent/host/service/gate_process.h"
@@ -35,7 +33,7 @@ enum ovnha_result ovnha_gate_remotes_read(const struct ovnha_context *context, s
     for (const char *line = strsep(&rest, "\n"); line; line = strsep(&rest, "\n")) {
         if (strcmp(line, OVNHA_GATE_REMOTE) == 0) {
             remotes->has_clients = true;
-        } else if (strcmp(line, OVNHA_REPLICA_LISTENERS_REMOTE) == 0) {
+        } else if (ovnha_replica_listeners_use(context, i, line)) {
             remotes->has_replicas = true;
         } else if (line[0] && !is_remote(line, "p", context->paths.private_socket[i])) {
             json_array_append_new(remotes->bypassing, json_string(line));
@@ -58,29 +56,6 @@ static enum ovnha_result read_rows(const struct ovnha_context *context, size_t i
 
     *rows = json_incref(json_object_get(json_array_get(results, 0), "rows"));
     json_decref(results);
-    return result;
-}
-
-/* They are read-only, but their clients would see writes that no replica has. */
-static enum ovnha_result add_direct_replica_listeners(const struct ovnha_context *context,
-                                                      size_t i, json_t *bypassing,
-                                                      ovnha_msec deadline,
-                                                      struct ovnha_err *err)
-{
-    char backend[OVNHA_PATH_SIZE];
-    json_t *rows;
-    const enum ovnha_result result =
-        read_rows(context, i, OVNHA_REPLICA_LISTENERS_DB, &rows, deadline, err);
-
-    ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, backend);
-    for (size_t k = 0; k < json_array_size(rows); k++) {
-        const char *target = ovnha_rows_target(json_array_get(rows, k));
-
-        if (target && !is_remote(target, "punix:", backend)) {
-            json_array_append_new(bypassing, json_string(target));
-        }
-    }
-    json_decref(rows);
     return result;
 }
 
@@ -116,10 +91,6 @@ enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i
     enum ovnha_result result =
         ovnha_gate_remotes_read(context, i, &remotes, deadline, err);
 
-    if (result == OVNHA_OK && remotes.has_replicas) {
-        result =
-            add_direct_replica_listeners(context, i, remotes.bypassing, deadline, err);
-    }
     if (result == OVNHA_OK) {
         result = add_unserved(context, i, unserved, deadline, err);
     }

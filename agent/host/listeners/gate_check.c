@@ -98,7 +98,7 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
     }
     const struct ovnha_server_facts *server = &facts->server[i];
     const bool holds_ports = server->clients_open || server->replicas_open[0] ||
-                             ovnha_gate_is_wanted(context, i);
+                             ovnha_any_gate_is_wanted(context, i);
     char first[OVNHA_METHOD_SIZE];
     struct ovnha_gate_config config;
     enum ovnha_result result = OVNHA_OK;

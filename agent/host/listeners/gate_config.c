@@ -112,6 +112,18 @@ static void add_tls(json_t *arguments, const struct ovnha_params *params, size_t
     }
 }
 
+/* `method` is "PROTOCOL:PORT:ADDR".  The address is copied, because it may have a zone.
+ */
+static void add_replica(json_t *arguments, const char *method)
+{
+    const char *port = strchr(method, ':') + 1;
+    const int length = (int)strcspn(port, ":");
+    const char *addr = port[length] ? port + length + 1 : "0.0.0.0";
+
+    json_array_append_new(arguments,
+                          json_sprintf("--replica=%s:%.*s", addr, length, port));
+}
+
 static void add_replicas(json_t *arguments, const struct ovnha_context *context,
                          const struct ovnha_facts *facts, size_t i, const char *first)
 {
@@ -119,18 +131,36 @@ static void add_replicas(json_t *arguments, const struct ovnha_context *context,
     char socket[OVNHA_PATH_SIZE];
 
     for (size_t k = 0; k < json_array_size(methods); k++) {
-        struct ovnha_connection row;
-
-        ovnha_connection_parse_target(json_string_value(json_array_get(methods, k)),
-                                      &row);
-        json_t *address = endpoint(row.addr, row.port);
-
-        add_option(arguments, "replica", json_string_value(address));
-        json_decref(address);
+        add_replica(arguments, json_string_value(json_array_get(methods, k)));
     }
     ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
     json_array_append_new(arguments, json_sprintf("--replica-backend=unix:%s", socket));
     json_decref(methods);
+}
+
+enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
+                                            const struct ovnha_facts *facts, size_t i,
+                                            const char *first, json_t **config,
+                                            ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *arguments = json_array();
+
+    *config = json_pack("{s:o}", "arguments", arguments);
+    add_replicas(arguments, context, facts, i, first);
+    if (facts->settings.db[i].protocol != OVNHA_SSL) {
+        return OVNHA_OK;
+    }
+    json_t *query =
+        json_pack("[{s:s,s:s,s:[]}]", "op", "select", "table", "SSL", "where");
+    json_t *results;
+    const enum ovnha_result result = ovnha_ask_database(
+        ovnha_context_socket(context, i), facts->settings.db[i].database->schema, query,
+        &results, deadline, err);
+    const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
+
+    add_tls(arguments, &context->params, i, json_array_get(rows, 0));
+    json_decref(results);
+    return result;
 }
 
 /*
@@ -235,8 +265,7 @@ ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
                       ovnha_json_string_or_empty(client, "role"),
                       json_is_true(json_object_get(client, "read_only"))));
     }
-    return (struct ovnha_listener_db){
-        .name = OVNHA_GATE_DB, .rows = rows, .has_fixed_targets = true};
+    return (struct ovnha_listener_db){.name = OVNHA_GATE_DB, .rows = rows};
 }
 
 bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,

@@ -39,22 +39,19 @@ static void add_fixed_column(json_t *columns, const struct ovnha_listener_db *db
                                   "enum", "set", values));
 }
 
-/* The schema admits no other role or read-only flag, not even from a privileged client.
- */
+/* The schema admits no other target, role or read-only flag, not even from a privileged
+ * client. */
 static json_t *make_schema(const struct ovnha_listener_db *db)
 {
     json_t *config =
         json_pack("{s:b,s:i,s:{s:{s:{s:{s:s,s:s},s:i,s:s}}}}", "isRoot", true, "maxRows",
                   1, "columns", "connections", "type", "key", "type", "uuid", "refTable",
                   "Connection", "min", 0, "max", "unlimited");
-    json_t *columns = json_pack("{s:{s:s},s:{s:s}}", "target", "type", "string",
-                                "inactivity_probe", "type", "integer");
+    json_t *columns = json_pack("{s:{s:s}}", "inactivity_probe", "type", "integer");
 
     add_fixed_column(columns, db, "role", "string");
     add_fixed_column(columns, db, "read_only", "boolean");
-    if (db->has_fixed_targets) {
-        add_fixed_column(columns, db, "target", "string");
-    }
+    add_fixed_column(columns, db, "target", "string");
     json_object_set_new(columns, "status",
                         json_pack("{s:b,s:{s:s,s:s,s:i,s:s}}", "ephemeral", true, "type",
                                   "key", "string", "value", "string", "min", 0, "max",

@@ -21,8 +21,7 @@
 
 struct ovnha_listener_db {
     const char *name;
-    json_t *rows;           /* an array of ovnha_listener_db_row() */
-    bool has_fixed_targets; /* the schema admits no other target */
+    json_t *rows; /* an array of ovnha_listener_db_row() */
 };
 
 /* Takes `target`, a passive connection method.  `role` is "" for none. */

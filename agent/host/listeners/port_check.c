@@ -87,7 +87,7 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all
         const uint16_t privileged =
             ovnha_params_of_db(&context->params, i)->privileged_port;
         const bool is_ours = ovnha_daemon_has_database(context->paths.file[i]) ||
-                             ovnha_gate_is_wanted(context, i);
+                             ovnha_any_gate_is_wanted(context, i);
 
         if (privileged && !is_ours) {
             result = ovnha_port_check_one(settings, db, "", privileged,

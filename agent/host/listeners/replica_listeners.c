@@ -1,27 +1,43 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Maintains the read-only replication listeners of the active server. */
+/* Maintains the replication port of the active server. */
 #include "replica_listeners.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
+#include "agent/base/log.h"
 #include "agent/base/server_user.h"
 #include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
 #include "agent/state/writer.h"
+#include "gate_config.h"
+#include "libovnha/base/socket_diag.h"
+#include "libovnha/ovsdb/private_socket.h"
 
-/* Open vSwitch 3.1 lets a read-only session convert a database unless it has a role. */
-#define ROLE "ovnha-replica"
+/* The kernel doubles it, which gives the default maximum of net.ipv4.tcp_wmem. */
+#define SEND_BUFFER_SIZE (2 * 1024 * 1024)
 
-/* The server merges remotes that have the same target string, in no defined order.  A
- * leading zero in the port keeps a row in the Connection table from overriding ours. */
-static json_t *distinct_target(const char *method)
+void ovnha_replica_listeners_remote(const struct ovnha_context *context, size_t i,
+                                    char remote[OVNHA_BACKEND_REMOTE_SIZE])
 {
-    const char *port = strchr(method, ':') + 1;
+    char path[OVNHA_PATH_SIZE];
 
-    return json_sprintf("%.*s0%s", (int)(port - method), method, port);
+    ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, path);
+    snprintf(remote, OVNHA_BACKEND_REMOTE_SIZE, "punix:%s", path);
+}
+
+bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
+                                 const char *remote)
+{
+    char backend[OVNHA_BACKEND_REMOTE_SIZE];
+
+    ovnha_replica_listeners_remote(context, i, backend);
+    return strcmp(remote, backend) == 0 ||
+           strcmp(remote, OVNHA_RELEASED_LISTENERS_REMOTE) == 0;
 }
 
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
@@ -40,72 +56,21 @@ json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
     return methods;
 }
 
-/* The caller releases `rows`. */
-static struct ovnha_listener_db describe(const struct ovnha_context *context,
-                                         const struct ovnha_facts *facts, size_t i,
-                                         const char *first)
-{
-    const int probe_ms = facts->settings.replica_probe_ms;
-    const struct ovnha_listener_db db = {.name = OVNHA_REPLICA_LISTENERS_DB,
-                                         .rows = json_array()};
-    char socket[OVNHA_PATH_SIZE];
-
-    if (ovnha_params_is_synchronous(&context->params, i)) {
-        ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
-        json_array_append_new(db.rows,
-                              ovnha_listener_db_row(json_sprintf("punix:%s", socket),
-                                                    probe_ms, ROLE, true));
-        return db;
-    }
-    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
-
-    for (size_t k = 0; k < json_array_size(methods); k++) {
-        json_t *target = distinct_target(json_string_value(json_array_get(methods, k)));
-
-        json_array_append_new(db.rows,
-                              ovnha_listener_db_row(target, probe_ms, ROLE, true));
-    }
-    json_decref(methods);
-    return db;
-}
-
-/* Finds the server's user, and creates the directory of the socket if there is one. */
-static enum ovnha_result prepare(const struct ovnha_context *context, size_t i,
-                                 struct ovnha_server_user *user, struct ovnha_err *err)
-{
-    const enum ovnha_result result = ovnha_listener_db_user(context, i, user, err);
-
-    return result == OVNHA_OK && ovnha_params_is_synchronous(&context->params, i)
-               ? ovnha_gate_make_directory(context, i, user, err)
-               : result;
-}
-
 /* A symbolic link holds the first method, so that one system call reads it. */
-enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *context,
-                                                 const struct ovnha_facts *facts,
-                                                 size_t i, const char *first,
-                                                 char path[OVNHA_PATH_SIZE],
-                                                 struct ovnha_err *err)
+enum ovnha_result ovnha_replica_listeners_prepare(const struct ovnha_context *context,
+                                                  size_t i, const char *first,
+                                                  struct ovnha_err *err)
 {
     char note[OVNHA_PATH_SIZE];
     struct ovnha_server_user user;
-    enum ovnha_result result = prepare(context, i, &user, err);
+    enum ovnha_result result = ovnha_listener_db_user(context, i, &user, err);
 
-    if (result != OVNHA_OK) {
-        return result;
+    if (result == OVNHA_OK) {
+        result = ovnha_gate_make_directory(context, i, &user, err);
     }
     ovnha_context_db_path(context, OVNHA_STATE_LISTENER, i, note);
-    result = ovnha_state_write(OVNHA_STATE_LISTENER, note, first, err);
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    const struct ovnha_listener_db db = describe(context, facts, i, first);
-
-    snprintf(path, OVNHA_PATH_SIZE, "%s/%s.listeners", context->params.ovn_rundir,
-             facts->settings.db[i].database->basename);
-    result = ovnha_listener_db_create(&db, path, user.uid, user.gid, err);
-    json_decref(db.rows);
-    return result;
+    return result == OVNHA_OK ? ovnha_state_write(OVNHA_STATE_LISTENER, note, first, err)
+                              : result;
 }
 
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
@@ -119,45 +84,118 @@ void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i
     first[n > 0 ? n : 0] = '\0';
 }
 
+/* A gate for clients starts and stops with their listeners. */
+static bool shares_gate_with_clients(const struct ovnha_context *context, size_t i)
+{
+    return ovnha_params_is_synchronous(&context->params, i) ||
+           ovnha_gate_is_wanted(context, i);
+}
+
+void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
+                                        const struct ovnha_facts *facts, size_t i,
+                                        const char *first, ovnha_msec deadline)
+{
+    struct ovnha_err err;
+    json_t *config;
+
+    if (shares_gate_with_clients(context, i)) {
+        return;
+    }
+    enum ovnha_result result =
+        ovnha_replica_gate_config(context, facts, i, first, &config, deadline, &err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_replica_gate_start(context, i, config, deadline, &err);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_log(LOG_ERR, "replicas cannot connect: %s", err.text);
+    }
+    json_decref(config);
+}
+
+static bool has_backend(const struct ovnha_context *context, size_t i)
+{
+    char remote[OVNHA_BACKEND_REMOTE_SIZE];
+
+    ovnha_replica_listeners_remote(context, i, remote);
+    return ovnha_socket_is_bound(remote + strlen("p"));
+}
+
+/* The gate of an earlier version has no probe. */
+static enum ovnha_replica_repair check_process(const struct ovnha_context *context,
+                                               size_t i, ovnha_msec deadline)
+{
+    json_t *status;
+
+    if (ovnha_gate_ask_status(context, i, &status, deadline) != OVNHA_OK) {
+        return shares_gate_with_clients(context, i) ? OVNHA_REPLICAS_INTACT
+                                                    : OVNHA_REPLICAS_NEED_GATE;
+    }
+    const json_t *probe = json_object_get(status, "probe_ms");
+    const bool differs =
+        probe && json_integer_value(probe) != context->params.settings.replica_probe_ms;
+
+    json_decref(status);
+    return differs ? OVNHA_REPLICAS_NEED_PROBE : OVNHA_REPLICAS_INTACT;
+}
+
 enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
                                                 const struct ovnha_facts *facts, size_t i,
-                                                const char *first, bool *up_to_date,
+                                                const char *first,
+                                                enum ovnha_replica_repair *repair,
                                                 ovnha_msec deadline,
                                                 struct ovnha_err *err)
 {
-    *up_to_date = true;
-    if (!first[0] || !facts->server[i].replicas_open[0]) {
+    const bool is_open = first[0] && strcmp(first, facts->server[i].replicas_open) == 0;
+
+    *repair = OVNHA_REPLICAS_INTACT;
+    if (!is_open) {
         return OVNHA_OK;
     }
-    const struct ovnha_listener_db db = describe(context, facts, i, first);
-    const enum ovnha_result result = ovnha_listener_db_check(
-        &db, ovnha_context_socket(context, i), up_to_date, deadline, err);
+    if (!has_backend(context, i)) {
+        *repair = OVNHA_REPLICAS_NEED_BACKEND;
+        return OVNHA_OK;
+    }
+    if (shares_gate_with_clients(context, i)) {
+        *repair = check_process(context, i, deadline);
+        return OVNHA_OK;
+    }
+    json_t *stored = ovnha_replica_gate_load(context, i), *wanted;
+    const enum ovnha_result result =
+        ovnha_replica_gate_config(context, facts, i, first, &wanted, deadline, err);
 
-    json_decref(db.rows);
-    *up_to_date = *up_to_date || result != OVNHA_OK;
-    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result; /* "unknown database" */
+    if (result == OVNHA_OK) {
+        *repair = json_equal(stored, wanted) ? check_process(context, i, deadline)
+                                             : OVNHA_REPLICAS_NEED_GATE;
+    }
+    json_decref(stored);
+    json_decref(wanted);
+    return result;
 }
 
-enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *context,
-                                                 const struct ovnha_facts *facts,
-                                                 size_t i, const char *first,
-                                                 ovnha_msec deadline,
-                                                 struct ovnha_err *err)
+/* Only the last component is compared, because the server shortens a long path. */
+static bool belongs_to_backend(int fd)
 {
-    struct ovnha_server_user user;
-    bool up_to_date;
-    enum ovnha_result result = ovnha_replica_listeners_check(context, facts, i, first,
-                                                             &up_to_date, deadline, err);
+    struct sockaddr_un address = {0};
+    socklen_t size = sizeof address - 1;
 
-    if (result == OVNHA_OK && !up_to_date) {
-        result = prepare(context, i, &user, err);
-    }
-    if (result == OVNHA_OK && !up_to_date) {
-        const struct ovnha_listener_db db = describe(context, facts, i, first);
+    (void)getsockname(fd, (struct sockaddr *)&address, &size);
+    const char *name =
+        address.sun_family == AF_UNIX ? strrchr(address.sun_path, '/') : NULL;
 
-        result = ovnha_listener_db_update(&db, ovnha_context_socket(context, i), deadline,
-                                          err);
-        json_decref(db.rows);
+    return name && strcmp(name, OVNHA_GATE_REPLICA_SOCKET) == 0;
+}
+
+void ovnha_replica_listeners_enlarge_buffers(pid_t server)
+{
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(server);
+    const int size = SEND_BUFFER_SIZE;
+
+    for (int fd; (fd = ovnha_socket_walk_borrow(&walk, OVNHA_ANY_SOCKET)) >= 0;
+         close(fd)) {
+        if (belongs_to_backend(fd)) {
+            (void)setsockopt(fd, SOL_SOCKET, SO_SNDBUFFORCE, &size, sizeof size);
+        }
     }
-    return result;
+    ovnha_socket_walk_end(&walk);
 }

@@ -5,47 +5,64 @@
 #include "agent/base/context.h"
 #include "listener_db.h"
 
-/* The read-only listeners for replicas of database `i`, one for each corosync link.  They
- * are in a listener database that is attached only while they are open: from Open vSwitch
- * 3.3 on, a replica makes itself active if its source lacks one of its databases.
- *
- * The server of a synchronous database has one Unix socket instead, and its gate listens
- * on the links.
+/* The replication port of database `i`.  Its gate listens on each corosync link, admits
+ * only reads, and connects to a Unix socket of the server, the backend.
  *
  * `first` is the passive method on the first link. */
 
-#define OVNHA_REPLICA_LISTENERS_DB "OVNHA_Listeners"
-#define OVNHA_REPLICA_LISTENERS_REMOTE                                                   \
-    OVNHA_LISTENER_DB_REMOTE(OVNHA_REPLICA_LISTENERS_DB)
+/* A server that was promoted before version 1.3.0 has its listeners in this database. */
+#define OVNHA_RELEASED_LISTENERS_DB "OVNHA_Listeners"
+#define OVNHA_RELEASED_LISTENERS_REMOTE                                                  \
+    OVNHA_LISTENER_DB_REMOTE(OVNHA_RELEASED_LISTENERS_DB)
+
+#define OVNHA_BACKEND_REMOTE_SIZE (OVNHA_PATH_SIZE + sizeof "punix:")
+
+enum ovnha_replica_repair {
+    OVNHA_REPLICAS_INTACT,
+    OVNHA_REPLICAS_NEED_PROBE,
+    OVNHA_REPLICAS_NEED_GATE,
+    OVNHA_REPLICAS_NEED_BACKEND, /* and then a new gate */
+};
+
+/* The server's remote for the backend. */
+void ovnha_replica_listeners_remote(const struct ovnha_context *context, size_t i,
+                                    char remote[OVNHA_BACKEND_REMOTE_SIZE]);
+
+/* Whether `remote` is that one, or that of an earlier version. */
+bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
+                                 const char *remote);
 
 /* The passive methods on all links, as a new array. */
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
                                         const struct ovnha_facts *facts, size_t i,
                                         const char *first);
 
-/* Writes the database file for the running server to attach, and returns its path. */
-enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *context,
-                                                 const struct ovnha_facts *facts,
-                                                 size_t i, const char *first,
-                                                 char path[OVNHA_PATH_SIZE],
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+/* Creates the directory of the backend, and notes `first`. */
+enum ovnha_result ovnha_replica_listeners_prepare(const struct ovnha_context *context,
+                                                  size_t i, const char *first,
+                                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The `first` that the file was last written with, or "" if unknown.  It does not query
- * the server. */
+/* The `first` that was noted last, or "" if unknown.  It does not query the server. */
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
                                    char first[OVNHA_METHOD_SIZE]);
 
-/* These two compare or update the attached database.  If none is attached, or `first` is
- * "", there is nothing to update. */
+/* Starts the replica gate, unless the database has a gate for its clients.  A failure is
+ * only logged: clients do not need that gate, and the start is repeated. */
+void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
+                                        const struct ovnha_facts *facts, size_t i,
+                                        const char *first, ovnha_msec deadline);
+
+/* A port that is closed, or open on another address than `first`, needs no repair: the
+ * plan opens it. */
 enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
                                                 const struct ovnha_facts *facts, size_t i,
-                                                const char *first, bool *up_to_date,
+                                                const char *first,
+                                                enum ovnha_replica_repair *repair,
                                                 ovnha_msec deadline,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *context,
-                                                 const struct ovnha_facts *facts,
-                                                 size_t i, const char *first,
-                                                 ovnha_msec deadline,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Lets the process `server` queue as much in each session of the backend as TCP would.
+ * Otherwise a busy server sends only 200 kB in each pass of its loop. */
+void ovnha_replica_listeners_enlarge_buffers(pid_t server);
 
 #endif

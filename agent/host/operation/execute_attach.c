@@ -21,13 +21,13 @@ static bool was_active(const char *sync_status)
 static enum ovnha_result fail_not_active(const struct execution *x, struct ovnha_err *err)
 {
     return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                      "%s: not opening the replication port: the server is not active",
+                      "%s: not opening a port: the server is not active",
                       ovnha_execute_database(x)->name);
 }
 
 /* Open vSwitch 3.3 and later keep a replication state for each database. */
-static enum ovnha_result check_active(const struct execution *x, bool *per_database,
-                                      struct ovnha_err *err)
+enum ovnha_result ovnha_execute_check_active(const struct execution *x,
+                                             bool *per_database, struct ovnha_err *err)
 {
     static const struct ovnha_unixctl_command command = {SYNC_STATUS, {NULL}};
     char *reply;
@@ -37,7 +37,9 @@ static enum ovnha_result check_active(const struct execution *x, bool *per_datab
     if (result == OVNHA_ERR_REFUSED || (result == OVNHA_OK && !was_active(reply))) {
         result = fail_not_active(x, err);
     }
-    *per_database = reply && strstr(reply, "database: ");
+    if (per_database) {
+        *per_database = reply && strstr(reply, "database: ");
+    }
     free(reply);
     return result;
 }
@@ -76,7 +78,7 @@ enum ovnha_result ovnha_execute_attach(struct execution *x, const char *path,
                                        const char *remote, struct ovnha_err *err)
 {
     bool per_database = false;
-    const enum ovnha_result result = check_active(x, &per_database, err);
+    const enum ovnha_result result = ovnha_execute_check_active(x, &per_database, err);
 
     return result == OVNHA_OK ? attach(x, path, remote, per_database, err) : result;
 }

@@ -13,6 +13,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_listeners.h"
+#include "agent/host/service/gate_requests.h"
 
 /* The gate's share of the time that is left for a stop. */
 #define STOP_PERCENT 30

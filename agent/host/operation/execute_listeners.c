@@ -12,6 +12,8 @@
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_listeners.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
 
 #define ADD_REMOTE    "ovsdb-server/add-remote"
 #define REMOVE_REMOTE "ovsdb-server/remove-remote"
@@ -21,15 +23,21 @@
  */
 
 /* Also closes bare TCP remotes, which an earlier version or an administrator opened. */
-static enum ovnha_result close_replicas(const struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
+                                               struct ovnha_err *err)
 {
-    static const struct ovnha_unixctl_command commands[] = {
+    const size_t db = x->step->db;
+    char backend[OVNHA_BACKEND_REMOTE_SIZE];
+    const struct ovnha_unixctl_command commands[] = {
         {"ovsdb-server/list-remotes", {NULL}},
-        {REMOVE_REMOTE, {OVNHA_REPLICA_LISTENERS_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_REPLICA_LISTENERS_DB}},
+        {REMOVE_REMOTE, {backend}},
+        {REMOVE_REMOTE, {OVNHA_RELEASED_LISTENERS_REMOTE}},
+        {"ovsdb-server/remove-db", {OVNHA_RELEASED_LISTENERS_DB}},
     };
     char *reply;
-    enum ovnha_result result = ovnha_execute_send(x, commands, 3, &reply, err);
+
+    ovnha_replica_listeners_remote(x->context, db, backend);
+    enum ovnha_result result = ovnha_execute_send(x, commands, 4, &reply, err);
     char *rest = reply;
 
     for (char *line = strsep(&rest, "\n"); line && result == OVNHA_OK;
@@ -40,12 +48,17 @@ static enum ovnha_result close_replicas(const struct execution *x, struct ovnha_
         }
     }
     free(reply);
-    return result;
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    return ovnha_replica_gate_is_wanted(x->context, db)
+               ? ovnha_gate_stop(x->context, db, x->deadline, err)
+               : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_step_close_replicas(struct execution *x, struct ovnha_err *err)
 {
-    const enum ovnha_result result = close_replicas(x, err);
+    const enum ovnha_result result = ovnha_execute_close_replicas(x, err);
 
     return result == OVNHA_OK
                ? ovnha_execute_verify(x, &(struct awaited){.replicas = ""}, err)
@@ -57,29 +70,60 @@ enum ovnha_result ovnha_substep_attach_replicas(struct step_run *s, struct ovnha
     struct execution *x = s->x;
     const size_t db = x->step->db;
     const char *first = x->step->text;
-    char path[OVNHA_PATH_SIZE];
-    enum ovnha_result result = close_replicas(x, err);
+    char backend[OVNHA_BACKEND_REMOTE_SIZE];
+    const struct ovnha_unixctl_command add = {ADD_REMOTE, {backend}};
+    enum ovnha_result result = ovnha_execute_close_replicas(x, err);
 
+    ovnha_replica_listeners_remote(x->context, db, backend);
     if (result == OVNHA_OK) {
-        result =
-            ovnha_replica_listeners_create(x->context, x->facts, db, first, path, err);
+        result = ovnha_execute_check_active(x, NULL, err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_execute_attach(x, path, OVNHA_REPLICA_LISTENERS_REMOTE, err);
+        result = ovnha_replica_listeners_prepare(x->context, db, first, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_send(x, &add, 1, NULL, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.replicas = first}, err);
     }
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, first);
+        ovnha_replica_listeners_start_gate(x->context, x->facts, db, first, x->deadline);
     }
     return result;
 }
 
+/* Earlier steps of a promotion close what the job's facts show as open. */
+static enum ovnha_result reopen_replicas(struct step_run *s, struct ovnha_err *err)
+{
+    struct ovnha_server_facts server;
+
+    ovnha_gather_server(s->context, s->db, s->x->deadline, &server);
+    return server.replicas_open[0] ? ovnha_substep_attach_replicas(s, err) : OVNHA_OK;
+}
+
 enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_replica_listeners_update(s->context, s->x->facts, s->db,
-                                          s->x->step->text, s->context->deadline, err);
+    const struct execution *x = s->x;
+    const ovnha_msec deadline = s->context->deadline;
+    enum ovnha_replica_repair repair;
+    const enum ovnha_result result = ovnha_replica_listeners_check(
+        s->context, x->facts, s->db, x->step->text, &repair, deadline, err);
+
+    switch (repair) {
+    case OVNHA_REPLICAS_INTACT:
+        break;
+    case OVNHA_REPLICAS_NEED_PROBE:
+        return ovnha_gate_set_probe(s->context, s->db, deadline, err);
+    case OVNHA_REPLICAS_NEED_GATE:
+        ovnha_replica_listeners_start_gate(s->context, x->facts, s->db, x->step->text,
+                                           deadline);
+        break;
+    case OVNHA_REPLICAS_NEED_BACKEND:
+        return reopen_replicas(s, err);
+    }
+    return result;
 }
 
 /*

@@ -18,7 +18,6 @@
 #include "agent/host/service/gate_process.h"
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
-#include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/preserve/set_aside.h"
 
 /* Between two looks at a server that is about to change. */
@@ -182,8 +181,7 @@ enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *re
 enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
                                            struct ovnha_err *err)
 {
-    const enum ovnha_result result = ovnha_execute_detach(
-        x, OVNHA_REPLICA_LISTENERS_REMOTE, OVNHA_REPLICA_LISTENERS_DB, err);
+    const enum ovnha_result result = ovnha_execute_close_replicas(x, err);
 
     return result == OVNHA_OK
                ? ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err)

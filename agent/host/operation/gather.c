@@ -92,7 +92,8 @@ static void gather_rows(const struct ovnha_context *context, ovnha_msec deadline
         struct ovnha_server_facts *server = &facts->server[i];
         char listener[OVNHA_METHOD_SIZE];
         struct ovnha_err err = {""};
-        bool clients, replicas;
+        enum ovnha_replica_repair replicas;
+        bool clients;
 
         if (!server->answered || server->sync.state != OVNHA_SYNC_ACTIVE ||
             ovnha_deadline_passed(deadline, ovnha_now())) {
@@ -103,7 +104,8 @@ static void gather_rows(const struct ovnha_context *context, ovnha_msec deadline
                 OVNHA_OK &&
             ovnha_replica_listeners_check(context, facts, i, listener, &replicas, deadline,
                                           &err) == OVNHA_OK) {
-            server->rows_in_place = clients && replicas ? OVNHA_YES : OVNHA_NO;
+            server->rows_in_place =
+                clients && replicas == OVNHA_REPLICAS_INTACT ? OVNHA_YES : OVNHA_NO;
         } else {
             ovnha_text_copy(server->trouble, sizeof server->trouble, err.text);
         }

@@ -28,7 +28,7 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
         } else if (!has_gate && (strncmp(remote, "ptcp:", 5) == 0 ||
                                  strncmp(remote, "pssl:", 5) == 0)) {
             ovnha_replica_port_set(server, OVNHA_REPLICA_PORT_WRITABLE, "");
-        } else if (strcmp(remote, OVNHA_REPLICA_LISTENERS_REMOTE) == 0 &&
+        } else if (ovnha_replica_listeners_use(context, i, remote) &&
                    !server->replicas_open[0]) {
             char first[OVNHA_METHOD_SIZE];
 
@@ -40,12 +40,15 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
     }
 }
 
-/* A gate outlives its server.  A stop does not rely on the state directory. */
+/* A gate for clients outlives its server, and a replica gate does so briefly.  A stop
+ * does not rely on the state directory. */
 static bool may_have_gate(const struct ovnha_context *context, size_t i)
 {
-    return ovnha_gate_is_wanted(context, i) ||
-           (ovnha_params_is_synchronous(&context->params, i) &&
-            strcmp(context->invocation->action, "stop") == 0);
+    if (strcmp(context->invocation->action, "stop") != 0) {
+        return ovnha_gate_is_wanted(context, i);
+    }
+    return ovnha_any_gate_is_wanted(context, i) ||
+           ovnha_params_is_synchronous(&context->params, i);
 }
 
 void ovnha_gather_server(const struct ovnha_context *context, size_t i,

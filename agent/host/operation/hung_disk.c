@@ -261,7 +261,7 @@ void ovnha_hung_disk_stop_gates(const struct ovnha_context *context)
     struct ovnha_err err;
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (ovnha_gate_is_wanted(context, i) &&
+        if (ovnha_any_gate_is_wanted(context, i) &&
             ovnha_gate_stop(context, i, ovnha_deadline_after(ovnha_now(), GATE_MS),
                             &err) != OVNHA_OK) {
             ovnha_log(LOG_WARNING, "%s", err.text);

@@ -79,9 +79,9 @@ struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *cont
         }
         n[ask(&probe, patience)]++;
     }
-    /* An unmanaged node misses a change of the replication ports, and the address of a
-     * removed node is unknown. */
-    if (n[NO_SERVER] == settings->n_dbs && is_patient && settings->master_ip[0]) {
+    /* An unmanaged node misses a change of the replication ports, the address of a
+     * removed node is unknown, and asynchronous servers outlive their gates. */
+    if (n[NO_SERVER] == settings->n_dbs && settings->master_ip[0]) {
         probe.db = settings->n_dbs - 1;
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);

@@ -10,6 +10,10 @@ agent_libagent_a_SOURCES += \
 	agent/host/service/feeder_process.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
+	agent/host/service/gate_requests.c \
+	agent/host/service/gate_requests.h \
+	agent/host/service/gate_status.c \
+	agent/host/service/gate_status.h \
 	agent/host/service/hang_check.c \
 	agent/host/service/hang_check.h \
 	agent/host/service/northd_connection.c \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Starts, finds and stops the gate of a synchronous database. */
+/* Starts, finds and stops the gate of a database. */
 #include "gate_process.h"
 
 #include <errno.h>
@@ -9,24 +9,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "agent/base/log.h"
-#include "agent/host/database/ask.h"
 #include "agent/host/database/durable.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "agent/host/database/open_file.h"
 #include "agent/state/writer.h"
 #include "service.h"
 #include "start_settings.h"
-#include "libovnha/base/earlier.h"
-
-#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_GATE_ARGUMENTS)
 
 /* A gate that is not hung exits at once on SIGTERM. */
 #define TERM_MS 200
-
-/* Replicas that respond confirm within milliseconds; others are not worth an outage. */
-#define DRAIN_MS      "1000"
-#define DRAIN_WAIT_MS 1500
 
 /* Resolving a host name could block a failover, so that row gets the usual address. */
 const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings)
@@ -80,11 +71,11 @@ enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context
     json_t *program = program_path(context);
     const char *path = program ? json_string_value(program) : "";
     const enum ovnha_result result =
-        !context->params.synchronous || access(path, X_OK) == 0
+        access(path, X_OK) == 0
             ? OVNHA_OK
             : ovnha_fail(err, OVNHA_ERR_MISSING,
-                         "synchronous: '%s' cannot be executed (%s): reinstall ovnha",
-                         path, strerror(errno));
+                         "the gate '%s' cannot be executed (%s): reinstall ovnha", path,
+                         strerror(errno));
 
     json_decref(program);
     return result;
@@ -94,40 +85,72 @@ enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context
  * The stored configuration.
  */
 
-bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i)
+static bool exists(const struct ovnha_context *context, enum ovnha_state_file file,
+                   size_t i)
 {
     char path[OVNHA_PATH_SIZE];
 
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
-    return access(path, F_OK) == 0;
+    return access(ovnha_context_db_path(context, file, i, path), F_OK) == 0;
 }
 
-json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i)
+static json_t *load(const struct ovnha_context *context, enum ovnha_state_file file,
+                    size_t i)
 {
     char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
-    json_t *stored = json_load_file(path, 0, NULL);
-    json_t *config = json_integer_value(json_object_get(stored, "format")) == FORMAT
-                         ? json_incref(json_object_get(stored, "gate"))
-                         : NULL;
+    json_t *stored =
+        json_load_file(ovnha_context_db_path(context, file, i, path), 0, NULL);
+    json_t *config =
+        json_integer_value(json_object_get(stored, "format")) == OVNHA_STATE_FORMAT(file)
+            ? json_incref(json_object_get(stored, "gate"))
+            : NULL;
 
     json_decref(stored);
     return config;
 }
 
-static enum ovnha_result store(const struct ovnha_context *context, size_t i,
-                               json_t *config, struct ovnha_err *err)
+static enum ovnha_result store(const struct ovnha_context *context,
+                               enum ovnha_state_file file, size_t i, json_t *config,
+                               struct ovnha_err *err)
 {
     char path[OVNHA_PATH_SIZE];
-    json_t *stored = json_pack("{s:i,s:O}", "format", FORMAT, "gate", config);
+    json_t *stored =
+        json_pack("{s:i,s:O}", "format", OVNHA_STATE_FORMAT(file), "gate", config);
 
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
-    const enum ovnha_result result = ovnha_state_write_json(
-        OVNHA_STATE_GATE_ARGUMENTS, path, stored, JSON_COMPACT, err);
+    ovnha_context_db_path(context, file, i, path);
+    const enum ovnha_result result =
+        ovnha_state_write_json(file, path, stored, JSON_COMPACT, err);
 
     json_decref(stored);
     return result;
+}
+
+/* Returns whether the file existed. */
+static bool forget(const struct ovnha_context *context, enum ovnha_state_file file,
+                   size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    return unlink(ovnha_context_db_path(context, file, i, path)) == 0;
+}
+
+bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i)
+{
+    return exists(context, OVNHA_STATE_GATE_ARGUMENTS, i);
+}
+
+bool ovnha_replica_gate_is_wanted(const struct ovnha_context *context, size_t i)
+{
+    return exists(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
+}
+
+json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i)
+{
+    return load(context, OVNHA_STATE_GATE_ARGUMENTS, i);
+}
+
+json_t *ovnha_replica_gate_load(const struct ovnha_context *context, size_t i)
+{
+    return load(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
 }
 
 /*
@@ -172,22 +195,16 @@ static bool may_be_detached(const struct ovnha_context *context, size_t i)
            ovnha_server_has_open(context->paths.pidfile[i], &file) != OVNHA_YES;
 }
 
-/* A new reference.  A Connection row for another address must not stop the gate. */
-static json_t *command_line(const struct ovnha_context *context, size_t i, json_t *config)
+/* A Connection row for another address must not stop the gate. */
+static void add_synchronous_options(const struct ovnha_context *context, size_t i,
+                                    json_t *words)
 {
     const char *own = ovnha_gate_address("", &context->params.settings);
-    char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
 
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
-    json_t *words = json_pack(
-        "[o,o,o,o,s,o]", program_path(context),
-        json_sprintf("--database=%s", context->paths.file[i]),
-        json_sprintf("--control=%s", control), json_sprintf("--pidfile=%s", pidfile),
-        "--detach",
-        json_sprintf(strchr(own, ':') ? "--require-only=[%s]:" : "--require-only=%s:",
-                     own));
-
+    json_array_append_new(words, json_sprintf("--database=%s", context->paths.file[i]));
+    json_array_append_new(words, json_sprintf(strchr(own, ':') ? "--require-only=[%s]:"
+                                                               : "--require-only=%s:",
+                                              own));
     if (may_be_detached(context, i)) {
         json_array_append_new(words, json_string("--no-watch"));
     }
@@ -196,6 +213,26 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
 
         ovnha_context_db_path(context, OVNHA_STATE_FLUSH, i, state);
         json_array_append_new(words, json_sprintf("--durable=%s", state));
+    }
+}
+
+/* A new reference. */
+static json_t *command_line(const struct ovnha_context *context, size_t i, json_t *config)
+{
+    char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
+
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
+    json_t *words = json_pack(
+        "[o,o,o,o,s]", program_path(context), json_sprintf("--control=%s", control),
+        json_sprintf("--pidfile=%s", pidfile),
+        json_sprintf("--probe=%d", context->params.settings.replica_probe_ms),
+        "--detach");
+
+    if (json_object_get(config, "clients")) {
+        add_synchronous_options(context, i, words);
+    } else {
+        json_array_append_new(words, json_string("--replicas-only"));
     }
     json_array_extend(words, json_object_get(config, "arguments"));
     return words;
@@ -264,7 +301,20 @@ enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i
                                    struct ovnha_err *err)
 {
     ovnha_start_settings_note_gate(context, i, true);
-    const enum ovnha_result result = store(context, i, config, err);
+    (void)forget(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
+    const enum ovnha_result result =
+        store(context, OVNHA_STATE_GATE_ARGUMENTS, i, config, err);
+
+    return result == OVNHA_OK ? replace_process(context, i, config, deadline, err)
+                              : result;
+}
+
+enum ovnha_result ovnha_replica_gate_start(const struct ovnha_context *context, size_t i,
+                                           json_t *config, ovnha_msec deadline,
+                                           struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        store(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i, config, err);
 
     return result == OVNHA_OK ? replace_process(context, i, config, deadline, err)
                               : result;
@@ -273,7 +323,9 @@ enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *config = ovnha_gate_load(context, i);
+    json_t *config = ovnha_gate_is_wanted(context, i)
+                         ? ovnha_gate_load(context, i)
+                         : ovnha_replica_gate_load(context, i);
     const enum ovnha_result result =
         config ? replace_process(context, i, config, deadline, err)
                : ovnha_fail(err, OVNHA_ERR_MISSING,
@@ -284,30 +336,11 @@ enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t
     return result;
 }
 
-void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline)
-{
-    static const struct ovnha_unixctl_command drain = {"gate/drain", {DRAIN_MS}};
-    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), DRAIN_WAIT_MS);
-    char control[OVNHA_PATH_SIZE];
-    struct ovnha_err err;
-
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, control);
-    const enum ovnha_result result = ovnha_ask_daemon(
-        control, &drain, 1, NULL, ovnha_deadline_earlier(limit, deadline), &err);
-
-    if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
-        ovnha_log(LOG_NOTICE, "%s: some clients will get no reply: %s",
-                  context->params.settings.db[i].database->name, err.text);
-    }
-}
-
 enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
                                   ovnha_msec deadline, struct ovnha_err *err)
 {
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
-    const bool was_wanted = unlink(path) == 0;
+    (void)forget(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
+    const bool was_wanted = forget(context, OVNHA_STATE_GATE_ARGUMENTS, i);
     const enum ovnha_result result = end_process(context, i, deadline, err);
 
     if (was_wanted) {

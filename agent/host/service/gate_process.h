@@ -7,7 +7,8 @@
 #include "agent/base/context.h"
 #include "agent/base/server_user.h"
 
-/* The ovnha-gate process of synchronous database `i`.
+/* The ovnha-gate process of database `i`.  That of a synchronous database serves clients
+ * and replicas.  Any other database has a replica gate, which serves only the latter.
  *
  * The plan steps that open and close listeners start and stop the gate, and so does the
  * step that stops a server.  They store the gate's arguments in the state directory for
@@ -32,7 +33,7 @@ enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context,
                                             const struct ovnha_server_user *user,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* OVNHA_ERR_MISSING if a database is synchronous and the program is not installed. */
+/* OVNHA_ERR_MISSING if the program is not installed. */
 enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
@@ -41,16 +42,30 @@ enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
                                        json_t *arguments, ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* In each of these pairs, the first function is for a gate that serves clients. */
+
 /* Stores `config` (gate_config.h), and replaces a running gate. */
 enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i,
                                    json_t *config, ovnha_msec deadline,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_replica_gate_start(const struct ovnha_context *context, size_t i,
+                                           json_t *config, ovnha_msec deadline,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The stored configuration as a new reference, or NULL. */
 json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i);
+json_t *ovnha_replica_gate_load(const struct ovnha_context *context, size_t i);
 
 /* Whether the listeners are open, so that the gate should be running. */
 bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i);
+bool ovnha_replica_gate_is_wanted(const struct ovnha_context *context, size_t i);
+
+/* The rest is for both kinds. */
+
+static inline bool ovnha_any_gate_is_wanted(const struct ovnha_context *context, size_t i)
+{
+    return ovnha_gate_is_wanted(context, i) || ovnha_replica_gate_is_wanted(context, i);
+}
 
 /* Finds the process, without blocking.  See ovnha_daemon_look(). */
 enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
@@ -63,9 +78,6 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Gives clients a moment to receive the replies that the server has already sent. */
-void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline);
 
 /* Ends the gate, whose held output is lost, and marks it as not wanted.  Succeeds if
  * there is none, whatever the parameters say. */

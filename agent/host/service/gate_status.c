@@ -19,6 +19,7 @@ struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t i
                 .id = id,
                 .awaited = ovnha_gate_status_flag(session, "awaited"),
                 .caught_up = ovnha_gate_status_flag(session, "caught_up"),
+                .backlogged = ovnha_gate_status_flag(session, "backlogged"),
                 .confirmed = ovnha_gate_status_number(session, "confirmed"),
                 .late_ms = ovnha_gate_status_number(session, "late_ms"),
                 .rounds = ovnha_gate_status_number(session, "rounds"),

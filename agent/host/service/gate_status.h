@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_STATUS_H
-#define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_STATUS_H
+#ifndef OVNHA_AGENT_HOST_GATE_STATUS_H
+#define OVNHA_AGENT_HOST_GATE_STATUS_H
 
 #include <jansson.h>
 #include <stdbool.h>
@@ -9,7 +9,7 @@
 
 struct gate_session {
     json_int_t id; /* 0: there is no such session */
-    bool awaited, caught_up;
+    bool awaited, caught_up, backlogged;
     json_int_t confirmed, late_ms;
     json_int_t rounds, waited_ms, lost_packets; /* 0 from the gates of older versions */
 };

@@ -248,7 +248,7 @@ static void step(const struct resident *r, struct resident_peer *peer, size_t i,
     if (!told->name[0]) {
         return;
     }
-    if (ovnha_stream_look(told->name, true, &position, &err) != OVNHA_OK) {
+    if (ovnha_peers_look_at_stream(r, i, told->name, &position, &err) != OVNHA_OK) {
         qb_log(LOG_DEBUG, "%s", err.text);
         return;
     }

@@ -197,7 +197,7 @@ static struct ovnha_lag_sample sample(const struct resident *r,
     struct ovnha_stream_position position = {.found = false};
 
     if (told->name[0] &&
-        ovnha_stream_look(told->name, true, &position, NULL) != OVNHA_OK) {
+        ovnha_peers_look_at_stream(r, i, told->name, &position, NULL) != OVNHA_OK) {
         position.found = false;
     }
     if (attached && position.found && !confirmed[0]) {

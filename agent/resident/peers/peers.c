@@ -20,6 +20,9 @@ void ovnha_peers_destroy(struct resident_peers *peers)
     ovnha_task_kill(&peers->fencer.task);
     json_decref(peers->saved_knowledge);
     json_decref(peers->earlier_lags);
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        json_decref(peers->gate_answer[i].status);
+    }
 }
 
 size_t ovnha_peers_count(const struct resident *r)

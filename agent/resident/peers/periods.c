@@ -184,7 +184,8 @@ static json_t *positions_to_json(const struct resident *r, size_t i)
         const char *stream = r->peers->peer[k].beat.stream[i].name;
         struct ovnha_stream_position position;
 
-        if (stream[0] && ovnha_stream_look(stream, true, &position, NULL) == OVNHA_OK &&
+        if (stream[0] &&
+            ovnha_peers_look_at_stream(r, i, stream, &position, NULL) == OVNHA_OK &&
             position.found && !position.backlogged) {
             json_object_set_new(positions, stream,
                                 json_integer((json_int_t)position.sent));

@@ -63,6 +63,7 @@ struct resident_peers {
     struct resident_placement placement;
     struct resident_beat beat;
     struct resident_periods periods;
+    struct resident_gate_answer gate_answer[OVNHA_DB_MAX];
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     uint64_t opened_stamp[OVNHA_DB_MAX]; /* when this node last opened a generation */
 };

@@ -161,6 +161,8 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     add_position(r, i, database);
     add_open_files(server->pid, database);
     add_schema_mismatch(r, i, database);
+    json_object_set_new(database, "gate-trouble",
+                        json_string(ovnha_replica_gate_trouble(r, i)));
     json_object_set_new(database, "service", ovnha_reachability_describe(r, i));
     json_object_set_new(database, "resync", ovnha_feeders_to_json(r, i));
     return database;

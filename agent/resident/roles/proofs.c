@@ -108,7 +108,7 @@ static bool follow_sessions(struct resident *r, size_t p, bool is_new_check,
             is_complete = false;
             continue;
         }
-        if (ovnha_stream_look(stream->name, true, &position, NULL) != OVNHA_OK ||
+        if (ovnha_peers_look_at_stream(r, i, stream->name, &position, NULL) != OVNHA_OK ||
             !position.found) {
             return false;
         }

@@ -10,7 +10,7 @@
 
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/state/record_file.h"
+#include "agent/host/service/gate_requests.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
 #define POLL_MS      200
@@ -19,8 +19,6 @@
 
 /* An ID has at most 16 digits. */
 #define LIST_SIZE (OVNHA_NODES_MAX * 18)
-
-#define PEM_SIZE (4 * 1024 * 1024 + 1) /* the gate's limit for a file */
 
 static void be_eager(struct resident *r)
 {
@@ -49,14 +47,6 @@ static void send_command(struct resident_gate *gate,
     }
 }
 
-/* The gate rejects the empty text of an unreadable file, and the reply is logged. */
-static const char *read_pem(const char *path, char text[PEM_SIZE])
-{
-    text[0] = '\0';
-    (void)!ovnha_text_file_read(path, text, PEM_SIZE, NULL);
-    return text;
-}
-
 /* Sends renewed TLS files to a gate that has no permission to read them itself. */
 static void send_credentials(struct resident_gate *gate)
 {
@@ -70,20 +60,13 @@ static void send_credentials(struct resident_gate *gate)
     const uint64_t stamp = ovnha_file_stamp(tls->privkey) +
                            3 * ovnha_file_stamp(tls->cert) +
                            5 * ovnha_file_stamp(tls->cacert);
-    struct {
-        char key[PEM_SIZE], certificate[PEM_SIZE], ca[PEM_SIZE];
-    } *pem = stamp == gate->connection.tls_stamp ? NULL : malloc(sizeof *pem);
+    struct ovnha_unixctl_command *command =
+        stamp == gate->connection.tls_stamp ? NULL : ovnha_gate_credentials_read(tls);
 
-    if (pem) {
-        const struct ovnha_unixctl_command command = {
-            "gate/load-tls",
-            {read_pem(tls->privkey, pem->key), read_pem(tls->cert, pem->certificate),
-             read_pem(tls->cacert, pem->ca)}};
-
+    if (command) {
         gate->connection.tls_stamp = stamp;
-        send_command(gate, &command);
-        explicit_bzero(pem->key, strlen(pem->key));
-        free(pem);
+        send_command(gate, command);
+        ovnha_gate_credentials_free(command);
     }
 }
 

@@ -2,10 +2,10 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 
+#include "agent/host/service/gate_status.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/synchronous.h"
 #include "gate_link.h"
-#include "gate_status.h"
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/gate_standing.h"
@@ -65,6 +65,15 @@ struct resident_gate {
     json_t *findings; /* the last report, or NULL */
 };
 
+/* The gate of an asynchronous database.  Written in replica_gates.c. */
+struct resident_replica_gate {
+    struct resident *r;
+    struct gate_task *task; /* a restart or a stop */
+    ovnha_msec silent_since, retry_at;
+    uint64_t sum_of_ids; /* of its sessions, which changes with each new one */
+    struct ovnha_err trouble;
+};
+
 /* The flush before the last replica leaves.  Written in flush.c. */
 struct resident_flush {
     ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
@@ -85,7 +94,8 @@ struct resident_synchronous {
     unsigned databases; /* those with a gate, as bits by their index */
     size_t n_gates;     /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
-    struct ovnha_replica_standing replica[OVNHA_NODES_MAX]; /* written in replicas.c */
+    struct resident_replica_gate replica_gate[OVNHA_DB_MAX]; /* by database */
+    struct ovnha_replica_standing replica[OVNHA_NODES_MAX];  /* written in replicas.c */
     struct ovnha_awaited awaited;
     struct resident_flush flush;
     struct resident_probe probe;
@@ -126,6 +136,15 @@ bool ovnha_synchronous_assess(struct resident *r);
 /* Returns false if the gate must keep the orders of an earlier daemon for now. */
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,
                               struct gate_orders *orders);
+
+/* supervise.c */
+/* Whether a task may start or stop a gate now. */
+bool ovnha_synchronous_may_intervene(struct resident *r);
+/* Whether the server of database `i` is known not to be active. */
+bool ovnha_synchronous_lacks_server(const struct resident *r, size_t i);
+
+/* replica_gates.c */
+void ovnha_replica_gates_supervise(struct resident *r);
 
 /* control.c */
 /* Adopts gates that the parameters do not name, and forgets them once they are stopped.

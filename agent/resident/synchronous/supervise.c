@@ -99,7 +99,7 @@ static void restart(struct resident_gate *gate)
 }
 
 /* Plans start and stop gates too, except for that which recovers ovn-northd. */
-static bool may_intervene(struct resident *r)
+bool ovnha_synchronous_may_intervene(struct resident *r)
 {
     return (ovnha_resident_may_begin(r) || (ovnha_pacemaker_job(r) == RESIDENT_NORTHD &&
                                             !ovnha_synchronous_is_busy(r))) &&
@@ -108,10 +108,9 @@ static bool may_intervene(struct resident *r)
 }
 
 /* A load balancer takes an open port for an active node. */
-static bool has_no_server(const struct resident_gate *gate)
+bool ovnha_synchronous_lacks_server(const struct resident *r, size_t i)
 {
-    const struct ovnha_server_facts *server =
-        &ovnha_instance_facts(gate->r)->server[gate->i];
+    const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
 
     return server->presence == OVNHA_PRESENCE_ABSENT ||
            (server->answered && server->sync.state == OVNHA_SYNC_BACKUP);
@@ -133,10 +132,10 @@ static void supervise(struct resident_gate *gate)
     if (is_down) {
         ovnha_pacemaker_interrupt_monitor(gate->r);
     }
-    if (!may_intervene(gate->r)) {
+    if (!ovnha_synchronous_may_intervene(gate->r)) {
         return;
     }
-    if (has_no_server(gate)) {
+    if (ovnha_synchronous_lacks_server(gate->r, gate->i)) {
         qb_log(LOG_NOTICE, "stopping the gate of %s: its server is not active",
                ovnha_gate_name(gate));
         start_task(gate, GATE_TASK_STOP);
@@ -148,6 +147,7 @@ static void supervise(struct resident_gate *gate)
 void ovnha_synchronous_supervise(struct resident *r)
 {
     ovnha_synchronous_find_gates(r);
+    ovnha_replica_gates_supervise(r);
     if (r->synchronous->has_failed &&
         (ovnha_resident_serving_peer(r) || ovnha_resident_is_promoting(r))) {
         set_failed(r, false);

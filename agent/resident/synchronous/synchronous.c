@@ -6,12 +6,8 @@
 #include <unistd.h>
 
 #include "agent/host/database/durable.h"
+#include "agent/host/service/gate_requests.h"
 #include "agent/state/writer.h"
-
-#include "gate_status.h"
-
-/* A gate answers within milliseconds, also under load. */
-#define HUNG_MS 3000
 
 /* Enough for all restarts if each fails at once. */
 #define RECOVERY_MS 5000
@@ -25,6 +21,11 @@ bool ovnha_synchronous_is_busy(const struct resident *r)
 {
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         if (r->synchronous->gate[g].task) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        if (r->synchronous->replica_gate[i].task) {
             return true;
         }
     }
@@ -54,6 +55,10 @@ void ovnha_synchronous_yield(struct resident *r)
         ovnha_gate_task_abandon(r->synchronous->gate[g].task);
         r->synchronous->gate[g].task = NULL;
     }
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        ovnha_gate_task_abandon(r->synchronous->replica_gate[i].task);
+        r->synchronous->replica_gate[i].task = NULL;
+    }
 }
 
 bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file flag)
@@ -80,7 +85,7 @@ const char *ovnha_gate_name(const struct resident_gate *gate)
 
 bool ovnha_gate_hangs(const struct resident_gate *gate)
 {
-    return gate->connection.silent_ms >= HUNG_MS;
+    return gate->connection.silent_ms >= OVNHA_GATE_HUNG_MS;
 }
 
 bool ovnha_gate_has_wrong_mode(const struct resident_gate *gate)

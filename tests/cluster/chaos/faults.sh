@@ -217,8 +217,8 @@ kill_server() {
 pause_server() { syncing_may_stop && signal STOP nb_server_pid "$@"; }
 kill_daemon() { syncing_may_stop && signal KILL daemon_pids "$@"; }
 pause_daemon() { syncing_may_stop && signal STOP helper_pid "$@"; }
-kill_gate() { signal KILL gate_pids "$@"; }
-pause_gate() { signal STOP gate_pids "$@"; }
+kill_gate() { signal KILL all_gate_pids "$@"; }
+pause_gate() { signal STOP all_gate_pids "$@"; }
 
 # --- the clients' path ------------------------------------------------------------------------
 

@@ -222,7 +222,7 @@ step_heal() { sandbox heal; }
 step_power_off() { sandbox poweroff "$1"; }
 step_crash() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnnb_db' || true; }
 step_crash_southbound() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnsb_db' || true; }
-step_kill_gate() { kill_gates "$1" || true; }
+step_kill_gate() { kill_gates "$1" --pidfile || true; }
 step_kill_daemon() { on "$1" pkill -KILL -x ovnha-helper || true; }
 step_stop_servers() { on "$1" pkill -x ovsdb-server || true; }
 

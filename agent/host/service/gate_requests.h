@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_SERVICE_GATE_REQUESTS_H
+#define OVNHA_AGENT_HOST_SERVICE_GATE_REQUESTS_H
+
+#include <jansson.h>
+
+#include <ovnha/unixctl.h>
+
+#include "agent/base/context.h"
+
+/* Blocking requests to the gate of database `i` (gate/README.md). */
+
+/* A gate answers within milliseconds, also under load. */
+#define OVNHA_GATE_HUNG_MS 3000
+
+/* *status is a new reference, or NULL after a failure. */
+enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context, size_t i,
+                                        json_t **status,
+                                        ovnha_msec deadline) OVNHA_MUST_USE;
+
+/* Sets the inactivity probe for replicas to that of the parameters. */
+enum ovnha_result ovnha_gate_set_probe(const struct ovnha_context *context, size_t i,
+                                       ovnha_msec deadline,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Gives clients a moment to receive the replies that the server has already sent. */
+void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline);
+
+/* Passes the TLS files to the gate, which may lack the permission to read them.  It
+ * ignores a set that it has already, or that is worse than that one. */
+void ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i);
+
+/* The command for that, or NULL without memory. */
+struct ovnha_unixctl_command *
+ovnha_gate_credentials_read(const struct ovnha_tls_files *tls);
+void ovnha_gate_credentials_free(struct ovnha_unixctl_command *command);
+
+#endif

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds how far the active server's output for a replica has come.
+ *
+ * The kernel counts what a replica gate has sent.  That is all of the server's output
+ * only once the gate has answered a later request, and reports no backlog for the
+ * session. */
+#include "private.h"
+
+#include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
+#include "agent/host/service/gate_status.h"
+#include "agent/resident/instance.h"
+
+/* A missed answer only postpones a measurement. */
+#define ANSWER_MS 250
+
+/* An answer holds until the next check of the server, or the next write.  A gate that has
+ * failed to answer delays each turn only once. */
+static bool is_current(const struct resident *r,
+                       const struct resident_gate_answer *answer, uint64_t stamp)
+{
+    if (answer->checked_at != ovnha_instance_checked_at(r)) {
+        return false;
+    }
+    return answer->stamp == stamp || !answer->status;
+}
+
+const struct resident_gate_answer *ovnha_peers_ask_replica_gate(const struct resident *r,
+                                                                size_t i)
+{
+    struct resident_gate_answer *answer = &r->peers->gate_answer[i];
+    const uint64_t stamp = ovnha_peers_stamp(r, i);
+
+    if (!is_current(r, answer, stamp)) {
+        json_decref(answer->status);
+        answer->checked_at = ovnha_instance_checked_at(r);
+        answer->stamp = stamp;
+        answer->result = ovnha_gate_ask_status(
+            r->context, i, &answer->status, ovnha_deadline_after(ovnha_now(), ANSWER_MS));
+    }
+    return answer;
+}
+
+static bool may_wait_in_gate(const struct resident *r, size_t i, const char *stream)
+{
+    if (!ovnha_replica_gate_is_wanted(r->context, i)) {
+        return false;
+    }
+    const json_t *status = ovnha_peers_ask_replica_gate(r, i)->status;
+    const struct gate_session session =
+        ovnha_gate_status_session(status, ovnha_gate_status_find(status, stream));
+
+    return !session.id || session.backlogged;
+}
+
+enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
+                                             const char *stream,
+                                             struct ovnha_stream_position *position,
+                                             struct ovnha_err *err)
+{
+    const bool waits_in_gate = may_wait_in_gate(r, i, stream);
+    const enum ovnha_result result = ovnha_stream_look(stream, true, position, err);
+
+    position->backlogged |= waits_in_gate;
+    return result;
+}

@@ -13,6 +13,7 @@
 #include "gather.h"
 
 #define REPROBE_MS 30000
+#define PROMPT_MS  100
 
 /* A TCP proxy accepts connections for a lost host, but closes them when ARP has failed.
  */
@@ -45,6 +46,13 @@ static enum sign ask(const struct ovnha_client_probe *probe, enum ovnha_patience
                        OVNHA_LISTENER_CLOSED
                ? NO_SERVER
                : sign;
+}
+
+/* A virtual IP that no node has must not delay a failover. */
+static bool is_worth_asking(const char *method, enum ovnha_patience patience)
+{
+    return patience != OVNHA_PATIENCE_NONE ||
+           ovnha_listener_probe(method, PROMPT_MS, 0) == OVNHA_LISTENER_OPEN;
 }
 
 struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *context,
@@ -85,7 +93,9 @@ struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *cont
         probe.db = settings->n_dbs - 1;
         ovnha_method_active(method, settings->db[probe.db].protocol, settings->master_ip,
                             settings->db[probe.db].port);
-        n[ask(&probe, patience)] = settings->n_dbs;
+        if (is_worth_asking(method, patience)) {
+            n[ask(&probe, patience)] = settings->n_dbs;
+        }
         if (patience != OVNHA_PATIENCE_FULL) {
             n[REFUSES] = 0; /* that may always have been another machine */
         }

@@ -130,13 +130,12 @@ static struct replica *replica_of(struct gate_session *session)
     return qb_list_entry(session, struct replica, session);
 }
 
-static bool check_input(const struct replica *replica, bool valid, const char *sender)
+static bool check_input(const struct replica *replica, bool valid, const char *fault)
 {
     if (!valid) {
         gate_warn(
-            "closed the replication session of %s port %u: the %s did not send "
-            "JSON-RPC, or a request exceeds 1 MB; check that both sides use the same protocol",
-            replica->peer.host, replica->peer.port, sender);
+            "closed the replication session of %s port %u: %s; check that both sides use the same protocol",
+            replica->peer.host, replica->peer.port, fault);
     }
     return valid;
 }
@@ -184,7 +183,8 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
         replica->is_late = false;
         replica->late_ms = 0;
     }
-    return send_refusals(replica, &refusals) && check_input(replica, valid, "peer");
+    return send_refusals(replica, &refusals) &&
+           check_input(replica, valid, "the peer did not send JSON-RPC of at most 1 MB");
 }
 
 /* For a durable database, only an answer that has waited for a flush confirms a write. */
@@ -208,7 +208,7 @@ static bool from_server(struct gate_session *session, const char *bytes, size_t 
                        peer->output.length < MAX_DEFERRED;
 
     peer->held = defer ? peer->output.length - sendable : 0;
-    return check_input(replica, valid, "server");
+    return check_input(replica, valid, "the server did not send JSON-RPC");
 }
 
 static void destroy(struct gate_session *session)

@@ -15,6 +15,7 @@
 #include "agent/host/checks/condition.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/program_check.h"
+#include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/log_levels.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/tls_monitor.h"
@@ -143,7 +144,11 @@ static void perform(const struct ovnha_context *context, struct ovnha_operation 
         !is_done_by_daemon(context, operation)) {
         ovnha_operation_run(operation, invocation);
         if (operation->action == OVNHA_MONITOR && !is_blocked) {
-            ovnha_tls_monitor_databases(invocation);
+            struct ovnha_context full;
+
+            ovnha_context_init_leniently(&full, invocation);
+            ovnha_tls_monitor_databases(&full);
+            ovnha_replica_listeners_enlarge_buffers(&full);
         }
         if (invocation->proxied) {
             ovnha_guest_conclude(invocation, &operation->answer);

@@ -277,7 +277,8 @@ const struct resident_gate_answer *ovnha_peers_ask_replica_gate(const struct res
                                                                 size_t i);
 
 /* As ovnha_stream_look() for a replica's `stream` of database `i`.  `backlogged` also
- * covers output that has yet to pass a replica gate. */
+ * covers output that has yet to pass a replica gate.  If the position is `unconfirmed`,
+ * it says nothing about the server's output. */
 enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
                                              const char *stream,
                                              struct ovnha_stream_position *position,

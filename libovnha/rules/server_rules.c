@@ -283,7 +283,9 @@ void ovnha_rule_start_server(const struct ovnha_step_input *in,
 void ovnha_rule_stop_server(const struct ovnha_step_input *in,
                             struct ovnha_substeps *list)
 {
-    ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE_FIRST);
+    if (!in->found->has_replica_gate) {
+        ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE_FIRST);
+    }
     if (in->found->resync.has_feeder) {
         ovnha_substeps_add(list, OVNHA_SUB_STOP_FEEDER);
     }
@@ -292,6 +294,10 @@ void ovnha_rule_stop_server(const struct ovnha_step_input *in,
     }
     ovnha_substeps_add(list, OVNHA_SUB_KEEP_OPEN_FILE);
     ovnha_substeps_add(list, OVNHA_SUB_END_SERVER);
+    if (in->found->has_replica_gate) {
+        /* Local clients could write until now. */
+        ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE);
+    }
     for (size_t k = 0; k < list->n; k++) {
         list->item[k].continues = true;
     }

@@ -57,7 +57,8 @@ enum ovnha_fatal {
 
 struct ovnha_step_facts {
     bool synchronous;
-    bool has_gate; /* the parameters may have changed since it started */
+    bool has_gate; /* for clients; the parameters may have changed since it started */
+    bool has_replica_gate;
     const char *path;
     struct ovnha_resync_facts resync; /* probe-server updates `probe_failed` */
 

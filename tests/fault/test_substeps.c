@@ -31,6 +31,7 @@ static const struct ovnha_conversion_facts conversions[] = {
 
 struct database {
     bool synchronous, has_gate, port_open, writable, has_bypass, role_changes;
+    bool has_replica_gate;
     bool runs, has_history, skips_record, only_copy;
     enum ovnha_file_state file;
     enum ovnha_misreading misreading;
@@ -113,7 +114,7 @@ static void change_listeners(struct database *db, enum ovnha_substep kind)
         assert_true(db->synchronous && !db->has_bypass);
         db->has_gate = true;
     } else if (kind == OVNHA_SUB_STOP_GATE || kind == OVNHA_SUB_STOP_GATE_FIRST) {
-        db->has_gate = false;
+        db->has_gate = db->has_replica_gate = false;
     } else if (kind == OVNHA_SUB_DRAIN_GATE) {
         assert_int_equal(facts.action, OVNHA_DEMOTE);
     }
@@ -193,6 +194,10 @@ static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux,
                 has_run(run, OVNHA_SUB_CHECK_OPEN_FILE));
     assert_true(kind != OVNHA_SUB_LAUNCH || has_run(run, OVNHA_SUB_KEEP_ORIGINAL));
     assert_true(kind != OVNHA_SUB_END_SERVER || has_run(run, OVNHA_SUB_KEEP_OPEN_FILE));
+    if (kind == OVNHA_SUB_END_SERVER && facts.action == OVNHA_STOP) {
+        /* Replication lasts as long as clients can write. */
+        assert_int_equal(run->db.has_replica_gate, run->found.has_replica_gate);
+    }
     run->done[run->n++] = kind;
     if (!fails || run->has_effect) {
         check(run, kind);
@@ -219,6 +224,7 @@ static bool perform(enum ovnha_step_kind kind, struct run *run)
 
     run->found = (struct ovnha_step_facts){.synchronous = run->db.synchronous,
                                            .has_gate = run->db.has_gate,
+                                           .has_replica_gate = run->db.has_replica_gate,
                                            .path = "file",
                                            .resync = run->db.resync,
                                            .damage = {"damage"}};
@@ -302,7 +308,7 @@ static void stop_always_stops(const struct database *before, const struct run *r
 {
     assert_int_equal(run->done[run->n - 1], OVNHA_SUB_END_SERVER);
     if (succeeded) {
-        assert_false(run->db.runs || run->db.has_gate);
+        assert_false(run->db.runs || run->db.has_gate || run->db.has_replica_gate);
         assert_int_equal(run->db.file,
                          before->only_copy ? OVNHA_STORED_INTACT : before->file);
     }
@@ -321,6 +327,7 @@ static void servers(void **state)
         db.converted = digit(&number, N(conversions));
         db.has_original = db.converted != 0;
         db.has_gate = digit(&number, 2);
+        db.has_replica_gate = digit(&number, 2) && !db.has_gate;
         db.has_history = digit(&number, 2);
         db.skips_record = digit(&number, 2);
         db.only_copy = digit(&number, 2);

@@ -85,6 +85,11 @@ for fault in kill_gate stall_gate remove_remote delete_socket delete_gate_files;
 	monitor
 	ok_within 30 "$fault: a monitor restores the port" answers read-only write tcp:127.0.0.1:6643 OVN_Northbound
 done
+mount -t tmpfs -o ro none "${backend%/*}"
+monitor
+is "[outage] clients write although the server cannot create its socket" "$(write "tcp:$vip:6641" OVN_Northbound)" written
+umount "${backend%/*}"
+monitor
 pid=$(gate_pid 1 nb)
 expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval_to_master=7000
 is "a new probe interval needs no new gate" "$(gate_pid 1 nb) $(replica_listeners 1 nb)" "$pid 127.0.0.1:6643,7000"

@@ -436,7 +436,7 @@ state=$(state_dir 1)/ovnic
 expect 1 start 0
 promote OCF_RESKEY_synchronous=ic-nb
 is "it is served" "$(write ic-nb "tcp:$vip:6645") $(write ic-nb tcp:127.0.0.1:6647)" "written read-only"
-kill -STOP "$(gate_pid 1 ic-nb)"
+kill -STOP "$(<"$state/ic-nb-gate.pid")"
 expect 1 stop 0
 is "a stop ends its hung gate, and no other" "$(listeners_of ovnha-gate)" \
 	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"

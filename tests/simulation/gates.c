@@ -8,6 +8,7 @@
 
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
 
 #define REPLY_MS 1
 #define TASK_MS  15
@@ -342,10 +343,27 @@ MOCK(enum ovnha_result, ovnha_gate_check, const struct ovnha_context *context,
                : OVNHA_OK;
 }
 
-MOCK(bool, ovnha_gate_is_wanted, const struct ovnha_context *context, size_t i)
+MOCK(bool, ovnha_client_gate_is_wanted, const struct ovnha_context *context, size_t i)
 {
     (void)context;
     return i == 0 && here->gate.is_wanted;
+}
+
+/* A replica gate that works has no effect, so only one that hangs is modelled. */
+MOCK(bool, ovnha_replica_gate_is_wanted, const struct ovnha_context *context, size_t i)
+{
+    (void)context;
+    return i == 1 && here->has_hung_replica_gate;
+}
+
+MOCK(enum ovnha_result, ovnha_gate_ask_status, const struct ovnha_context *context,
+     size_t i, json_t **status, ovnha_msec deadline)
+{
+    (void)context;
+    (void)i;
+    (void)deadline;
+    *status = NULL;
+    return OVNHA_ERR_TIMEOUT;
 }
 
 /* A task has its effect at once, and reports it later. */

@@ -161,7 +161,8 @@ struct host {
     bool is_refused[DATABASES];  /* it gets no session with any source */
     struct copy copy[DATABASES];
     struct modelled_northd northd;
-    struct modelled_gate gate; /* of the first database */
+    struct modelled_gate gate;  /* of the first database */
+    bool has_hung_replica_gate; /* of the second database; it is never restarted */
     bool cannot_check_gate, cannot_start_gate, cannot_flush;
     const char *probe_violation, *probe_error; /* of the ordering probe, or NULL */
     const char *obstacle; /* what a check before the start of its gate finds */

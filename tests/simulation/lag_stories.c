@@ -118,6 +118,35 @@ static void lag_limit_applies_to_a_stall(void **state)
     assert_false(is_in_sync(active, others[0]));
 }
 
+/* The replicas have read all that the kernel has counted. */
+static void hang_gate(struct host *active, struct host *others[2])
+{
+    active->has_hung_replica_gate = true;
+    others[0]->has_stuck_southbound = others[1]->has_stuck_southbound = true;
+}
+
+static void lag_includes_what_a_gate_has_not_sent(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    hang_gate(active, others);
+    pass(MAX_LOSS_MS);
+    assert_false(is_in_sync(active, others[0]));
+}
+
+static void lag_in_a_gate_also_counts_while_the_server_is_busy(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    hang_gate(active, others);
+    pass(500);
+    silence_server(active, SB, true, 2 * MAX_LOSS_MS);
+    pass(2 * MAX_LOSS_MS + 1500);
+    assert_false(is_in_sync(active, others[0]));
+}
+
 static void lag_limit_zero_excludes_at_once(void **state)
 {
     struct host *others[2], *active = start_with("0", others);
@@ -612,6 +641,8 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_withdrawal_is_saved_when_the_disk_recovers),
     STORY(lag_replica_with_a_slow_disk_takes_over),
     STORY(lag_lost_session_is_treated_alike),
+    STORY(lag_includes_what_a_gate_has_not_sent),
+    STORY(lag_in_a_gate_also_counts_while_the_server_is_busy),
     STORY(lag_switchover_waits_for_a_lagging_replica),
     STORY(lag_crash_does_not_move_the_role_to_a_lagging_replica),
     STORY(lag_host_loss_after_a_switchover_fails_over),

@@ -23,6 +23,7 @@
 #include "agent/host/operation/execute_steps.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/database/file_stamp.h"
+#include "agent/host/service/gate_process.h"
 #include "agent/host/service/server_log.h"
 #include "agent/host/service/ovs_monitor.h"
 #include "agent/host/repair/scrubber.h"
@@ -209,7 +210,9 @@ enum ovnha_result ovnha_stream_look(const char *stream, bool other_end,
         if (name[0] && strcmp(name, stream) == 0) {
             position->found = true;
             position->read = replica->copy[i % DATABASES].version;
-            position->sent = sent_to(replica, i % DATABASES);
+            position->sent = ovnha_replica_gate_is_wanted(NULL, i % DATABASES)
+                                 ? position->read
+                                 : sent_to(replica, i % DATABASES);
         }
     }
     return OVNHA_OK;

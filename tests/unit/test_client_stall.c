@@ -35,7 +35,7 @@ MOCK(enum ovnha_result, ovnha_daemon_look, const struct ovnha_daemon_paths *path
     return OVNHA_OK;
 }
 
-MOCK(bool, ovnha_gate_is_wanted, const struct ovnha_context *context, size_t i)
+MOCK(bool, ovnha_client_gate_is_wanted, const struct ovnha_context *context, size_t i)
 {
     (void)context;
     (void)i;

@@ -34,12 +34,9 @@ void ovnha_tls_monitor(const struct ovnha_invocation *invocation, const char *pi
                            deadline);
 }
 
-void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation)
+void ovnha_tls_monitor_databases(const struct ovnha_context *context)
 {
-    struct ovnha_context context;
-
-    ovnha_context_init_leniently(&context, invocation);
-    const struct ovnha_tls_report report = ovnha_tls_renew_databases(&context);
+    const struct ovnha_tls_report report = ovnha_tls_renew_databases(context);
 
     log_trouble(&report);
 }

@@ -13,6 +13,6 @@ void ovnha_tls_monitor(const struct ovnha_invocation *invocation, const char *pi
                        ovnha_msec deadline);
 
 /* For the databases.  Logs any trouble. */
-void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation);
+void ovnha_tls_monitor_databases(const struct ovnha_context *context);
 
 #endif

@@ -125,7 +125,7 @@ static void find_processes(const struct ovnha_context *context, size_t i,
 
     stall->replication_port = context->params.settings.db[i].replication_port;
     stall->server = stall->listener = ovnha_start_settings_pid(context, i);
-    if (ovnha_gate_is_wanted(context, i)) {
+    if (ovnha_client_gate_is_wanted(context, i)) {
         stall->listener =
             ovnha_gate_look(context, i, &process, NULL) == OVNHA_OK ? process.pid : 0;
     }

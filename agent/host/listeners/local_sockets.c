@@ -116,7 +116,7 @@ gather_and_decide(const struct ovnha_context *context, size_t i, ovnha_msec dead
     struct ovnha_server_facts server;
     struct ovnha_default_socket_facts facts = {
         .synchronous = ovnha_params_is_synchronous(&context->params, i),
-        .has_gate = ovnha_gate_is_wanted(context, i)};
+        .has_gate = ovnha_client_gate_is_wanted(context, i)};
 
     if (ovnha_default_socket_decide(&facts) == OVNHA_DEFAULT_SOCKET_CHECK_SERVER) {
         ovnha_server_check(context, i, deadline, &server, NULL);

@@ -13,8 +13,10 @@
 #include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
+#include "agent/host/service/start_settings.h"
 #include "agent/state/writer.h"
 #include "gate_config.h"
+#include "libovnha/base/earlier.h"
 #include "libovnha/base/socket_diag.h"
 #include "libovnha/ovsdb/private_socket.h"
 
@@ -37,7 +39,7 @@ bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
 
     ovnha_replica_listeners_remote(context, i, backend);
     return strcmp(remote, backend) == 0 ||
-           strcmp(remote, OVNHA_RELEASED_LISTENERS_REMOTE) == 0;
+           strcmp(remote, OVNHA_LEGACY_LISTENERS_REMOTE) == 0;
 }
 
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
@@ -88,7 +90,7 @@ void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i
 static bool shares_gate_with_clients(const struct ovnha_context *context, size_t i)
 {
     return ovnha_params_is_synchronous(&context->params, i) ||
-           ovnha_gate_is_wanted(context, i);
+           ovnha_client_gate_is_wanted(context, i);
 }
 
 void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
@@ -113,7 +115,7 @@ void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
     json_decref(config);
 }
 
-static bool has_backend(const struct ovnha_context *context, size_t i)
+bool ovnha_replica_listeners_have_backend(const struct ovnha_context *context, size_t i)
 {
     char remote[OVNHA_BACKEND_REMOTE_SIZE];
 
@@ -125,11 +127,13 @@ static bool has_backend(const struct ovnha_context *context, size_t i)
 static enum ovnha_replica_repair check_process(const struct ovnha_context *context,
                                                size_t i, ovnha_msec deadline)
 {
+    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), OVNHA_GATE_ANSWER_MS);
     json_t *status;
 
-    if (ovnha_gate_ask_status(context, i, &status, deadline) != OVNHA_OK) {
+    if (ovnha_gate_ask_status(context, i, &status,
+                              ovnha_deadline_earlier(limit, deadline)) != OVNHA_OK) {
         return shares_gate_with_clients(context, i) ? OVNHA_REPLICAS_INTACT
-                                                    : OVNHA_REPLICAS_NEED_GATE;
+                                                    : OVNHA_REPLICAS_NEED_PROBE;
     }
     const json_t *probe = json_object_get(status, "probe_ms");
     const bool differs =
@@ -152,7 +156,7 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
     if (!is_open) {
         return OVNHA_OK;
     }
-    if (!has_backend(context, i)) {
+    if (!ovnha_replica_listeners_have_backend(context, i)) {
         *repair = OVNHA_REPLICAS_NEED_BACKEND;
         return OVNHA_OK;
     }
@@ -186,7 +190,7 @@ static bool belongs_to_backend(int fd)
     return name && strcmp(name, OVNHA_GATE_REPLICA_SOCKET) == 0;
 }
 
-void ovnha_replica_listeners_enlarge_buffers(pid_t server)
+static void enlarge_buffers(pid_t server)
 {
     struct ovnha_socket_walk walk = ovnha_socket_walk_begin(server);
     const int size = SEND_BUFFER_SIZE;
@@ -198,4 +202,13 @@ void ovnha_replica_listeners_enlarge_buffers(pid_t server)
         }
     }
     ovnha_socket_walk_end(&walk);
+}
+
+void ovnha_replica_listeners_enlarge_buffers(const struct ovnha_context *context)
+{
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_replica_gate_is_wanted(context, i)) {
+            enlarge_buffers(ovnha_start_settings_pid(context, i));
+        }
+    }
 }

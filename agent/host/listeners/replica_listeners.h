@@ -11,15 +11,14 @@
  * `first` is the passive method on the first link. */
 
 /* A server that was promoted before version 1.3.0 has its listeners in this database. */
-#define OVNHA_RELEASED_LISTENERS_DB "OVNHA_Listeners"
-#define OVNHA_RELEASED_LISTENERS_REMOTE                                                  \
-    OVNHA_LISTENER_DB_REMOTE(OVNHA_RELEASED_LISTENERS_DB)
+#define OVNHA_LEGACY_LISTENERS_DB     "OVNHA_Listeners"
+#define OVNHA_LEGACY_LISTENERS_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_LEGACY_LISTENERS_DB)
 
 #define OVNHA_BACKEND_REMOTE_SIZE (OVNHA_PATH_SIZE + sizeof "punix:")
 
 enum ovnha_replica_repair {
     OVNHA_REPLICAS_INTACT,
-    OVNHA_REPLICAS_NEED_PROBE,
+    OVNHA_REPLICAS_NEED_PROBE, /* it differs, or the gate has not answered */
     OVNHA_REPLICAS_NEED_GATE,
     OVNHA_REPLICAS_NEED_BACKEND, /* and then a new gate */
 };
@@ -31,6 +30,9 @@ void ovnha_replica_listeners_remote(const struct ovnha_context *context, size_t 
 /* Whether `remote` is that one, or that of an earlier version. */
 bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
                                  const char *remote);
+
+/* Whether the server listens on the backend. */
+bool ovnha_replica_listeners_have_backend(const struct ovnha_context *context, size_t i);
 
 /* The passive methods on all links, as a new array. */
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
@@ -61,8 +63,8 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
                                                 ovnha_msec deadline,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Lets the process `server` queue as much in each session of the backend as TCP would.
+/* Lets the servers queue as much for each session of a replica gate as TCP would.
  * Otherwise a busy server sends only 200 kB in each pass of its loop. */
-void ovnha_replica_listeners_enlarge_buffers(pid_t server);
+void ovnha_replica_listeners_enlarge_buffers(const struct ovnha_context *context);
 
 #endif

@@ -24,6 +24,7 @@ struct ovnha_stream_position {
     uint64_t sent;   /* bytes that the program at this end has written into it */
     uint64_t read;   /* bytes that the program at this end has read from it */
     bool backlogged; /* the kernel may have refused to take more of them */
+    bool unconfirmed; /* a gate in between has not reported on it (resident/peers.h) */
     uint32_t inode;
 };
 

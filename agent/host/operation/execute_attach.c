@@ -65,7 +65,7 @@ static enum ovnha_result attach(struct execution *x, const char *path, const cha
         /* The daemon made the server read-only after the caller's check: restore that. */
         result = ovnha_execute_hold(x, err);
         result = result == OVNHA_OK ? ovnha_execute_detach_all(x, err) : result;
-        if (result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)) {
+        if (result == OVNHA_OK && ovnha_client_gate_is_wanted(x->context, x->step->db)) {
             result = ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
         }
         result = result == OVNHA_OK ? fail_not_active(x, err) : result;

@@ -7,6 +7,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/log.h"
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/listeners/gate_config.h"
 #include "gather.h"
@@ -31,8 +32,8 @@ enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
     const struct ovnha_unixctl_command commands[] = {
         {"ovsdb-server/list-remotes", {NULL}},
         {REMOVE_REMOTE, {backend}},
-        {REMOVE_REMOTE, {OVNHA_RELEASED_LISTENERS_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_RELEASED_LISTENERS_DB}},
+        {REMOVE_REMOTE, {OVNHA_LEGACY_LISTENERS_REMOTE}},
+        {"ovsdb-server/remove-db", {OVNHA_LEGACY_LISTENERS_DB}},
     };
     char *reply;
 
@@ -94,13 +95,52 @@ enum ovnha_result ovnha_substep_attach_replicas(struct step_run *s, struct ovnha
     return result;
 }
 
-/* Earlier steps of a promotion close what the job's facts show as open. */
+/* The server applies a change of its remotes before it accepts the next connection. */
+static bool change_backend(const struct execution *x, const char *method)
+{
+    char backend[OVNHA_BACKEND_REMOTE_SIZE];
+    const struct ovnha_unixctl_command change = {method, {backend}};
+    const struct ovnha_unixctl_command barrier = {.method = "version"};
+
+    ovnha_replica_listeners_remote(x->context, x->step->db, backend);
+    return ovnha_execute_send(x, &change, 1, NULL, NULL) == OVNHA_OK &&
+           ovnha_execute_send(x, &barrier, 1, NULL, NULL) == OVNHA_OK;
+}
+
+/* A security policy may forbid the socket. */
+static bool can_open_backend(const struct execution *x)
+{
+    const size_t db = x->step->db;
+    const bool can = ovnha_replica_listeners_prepare(x->context, db, x->step->text,
+                                                     NULL) == OVNHA_OK &&
+                     change_backend(x, REMOVE_REMOTE) && change_backend(x, ADD_REMOTE) &&
+                     ovnha_replica_listeners_have_backend(x->context, db);
+
+    return change_backend(x, REMOVE_REMOTE) && can;
+}
+
 static enum ovnha_result reopen_replicas(struct step_run *s, struct ovnha_err *err)
 {
     struct ovnha_server_facts server;
 
     ovnha_gather_server(s->context, s->db, s->x->deadline, &server);
-    return server.replicas_open[0] ? ovnha_substep_attach_replicas(s, err) : OVNHA_OK;
+    if (!server.replicas_open[0]) {
+        return OVNHA_OK; /* an earlier step of a promotion has closed it */
+    }
+    if (!can_open_backend(s->x)) {
+        ovnha_log(LOG_ERR,
+                  "%s: ovsdb-server cannot create the socket for its gate; see its log",
+                  ovnha_execute_database(s->x)->name);
+        return OVNHA_OK; /* the listeners of an earlier version keep working */
+    }
+    const enum ovnha_result result = ovnha_substep_attach_replicas(s, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    return ovnha_client_gate_is_wanted(s->context, s->db)
+               ? ovnha_gate_restart(s->context, s->db, s->x->deadline, err)
+               : OVNHA_OK;
 }
 
 enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha_err *err)
@@ -115,7 +155,10 @@ enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha
     case OVNHA_REPLICAS_INTACT:
         break;
     case OVNHA_REPLICAS_NEED_PROBE:
-        return ovnha_gate_set_probe(s->context, s->db, deadline, err);
+        if (ovnha_gate_set_probe(s->context, s->db, deadline, NULL) == OVNHA_OK) {
+            break;
+        }
+        __attribute__((fallthrough));
     case OVNHA_REPLICAS_NEED_GATE:
         ovnha_replica_listeners_start_gate(s->context, x->facts, s->db, x->step->text,
                                            deadline);

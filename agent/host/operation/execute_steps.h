@@ -102,10 +102,11 @@ enum ovnha_result ovnha_execute_verify(const struct execution *x,
 
 /* Fails unless the server is active.  `per_database` may be NULL. */
 enum ovnha_result ovnha_execute_check_active(const struct execution *x,
-                                             bool *per_database, struct ovnha_err *err);
+                                             bool *per_database,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Removes the server's listeners for replicas, and stops a replica gate. */
 enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
-                                               struct ovnha_err *err);
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

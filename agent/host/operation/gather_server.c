@@ -45,7 +45,7 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
 static bool may_have_gate(const struct ovnha_context *context, size_t i)
 {
     if (strcmp(context->invocation->action, "stop") != 0) {
-        return ovnha_gate_is_wanted(context, i);
+        return ovnha_client_gate_is_wanted(context, i);
     }
     return ovnha_any_gate_is_wanted(context, i) ||
            ovnha_params_is_synchronous(&context->params, i);

@@ -133,7 +133,7 @@ static bool forget(const struct ovnha_context *context, enum ovnha_state_file fi
     return unlink(ovnha_context_db_path(context, file, i, path)) == 0;
 }
 
-bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i)
+bool ovnha_client_gate_is_wanted(const struct ovnha_context *context, size_t i)
 {
     return exists(context, OVNHA_STATE_GATE_ARGUMENTS, i);
 }
@@ -323,7 +323,7 @@ enum ovnha_result ovnha_replica_gate_start(const struct ovnha_context *context, 
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *config = ovnha_gate_is_wanted(context, i)
+    json_t *config = ovnha_client_gate_is_wanted(context, i)
                          ? ovnha_gate_load(context, i)
                          : ovnha_replica_gate_load(context, i);
     const enum ovnha_result result =

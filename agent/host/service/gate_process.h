@@ -57,14 +57,15 @@ json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i);
 json_t *ovnha_replica_gate_load(const struct ovnha_context *context, size_t i);
 
 /* Whether the listeners are open, so that the gate should be running. */
-bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i);
+bool ovnha_client_gate_is_wanted(const struct ovnha_context *context, size_t i);
 bool ovnha_replica_gate_is_wanted(const struct ovnha_context *context, size_t i);
 
 /* The rest is for both kinds. */
 
 static inline bool ovnha_any_gate_is_wanted(const struct ovnha_context *context, size_t i)
 {
-    return ovnha_gate_is_wanted(context, i) || ovnha_replica_gate_is_wanted(context, i);
+    return ovnha_client_gate_is_wanted(context, i) ||
+           ovnha_replica_gate_is_wanted(context, i);
 }
 
 /* Finds the process, without blocking.  See ovnha_daemon_look(). */
@@ -73,8 +74,8 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Ends the gate if it is running, and starts it with the stored arguments.  Returns once
- * it listens, or OVNHA_ERR_MISSING if it is not wanted.  Do not call this while a plan is
- * being executed. */
+ * it listens, or OVNHA_ERR_MISSING if it is not wanted.  The daemon must not call this
+ * while a plan is being executed. */
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;

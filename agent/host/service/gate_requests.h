@@ -10,8 +10,10 @@
 
 /* Blocking requests to the gate of database `i` (gate/README.md). */
 
-/* A gate answers within milliseconds, also under load. */
-#define OVNHA_GATE_HUNG_MS 3000
+/* A gate answers within milliseconds, also under load.  The first limit is for a
+ * request that can be repeated later. */
+#define OVNHA_GATE_ANSWER_MS 250
+#define OVNHA_GATE_HUNG_MS   3000
 
 /* *status is a new reference, or NULL after a failure. */
 enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context, size_t i,

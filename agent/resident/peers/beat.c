@@ -257,7 +257,7 @@ static void step(const struct resident *r, struct resident_peer *peer, size_t i,
         .sent = position.sent,
         .backlogged = position.backlogged,
         .read = told->read,
-        .silent = !ovnha_instance_facts(r)->server[i].answered};
+        .silent = !ovnha_instance_facts(r)->server[i].answered && !position.unconfirmed};
     const ovnha_msec passed = now - progress->looked_at;
 
     if (look.found) {

@@ -10,9 +10,7 @@
 #include "agent/host/service/gate_requests.h"
 #include "agent/host/service/gate_status.h"
 #include "agent/resident/instance.h"
-
-/* A missed answer only postpones a measurement. */
-#define ANSWER_MS 250
+#include "libovnha/base/socket_diag.h"
 
 /* An answer holds until the next check of the server, or the next write.  A gate that has
  * failed to answer delays each turn only once. */
@@ -36,21 +34,20 @@ const struct resident_gate_answer *ovnha_peers_ask_replica_gate(const struct res
         answer->checked_at = ovnha_instance_checked_at(r);
         answer->stamp = stamp;
         answer->result = ovnha_gate_ask_status(
-            r->context, i, &answer->status, ovnha_deadline_after(ovnha_now(), ANSWER_MS));
+            r->context, i, &answer->status,
+            ovnha_deadline_after(ovnha_now(), OVNHA_GATE_ANSWER_MS));
     }
     return answer;
 }
 
-static bool may_wait_in_gate(const struct resident *r, size_t i, const char *stream)
+/* A Connection row on the replication port can take that port from a gate that restarts.
+ */
+static bool bypasses_gate(const struct resident *r, size_t i,
+                          const struct ovnha_stream_position *position)
 {
-    if (!ovnha_replica_gate_is_wanted(r->context, i)) {
-        return false;
-    }
-    const json_t *status = ovnha_peers_ask_replica_gate(r, i)->status;
-    const struct gate_session session =
-        ovnha_gate_status_session(status, ovnha_gate_status_find(status, stream));
+    const pid_t server = ovnha_instance_facts(r)->server[i].pid;
 
-    return !session.id || session.backlogged;
+    return position->found && ovnha_diag_descriptor(server, position->inode) >= 0;
 }
 
 enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
@@ -58,9 +55,15 @@ enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
                                              struct ovnha_stream_position *position,
                                              struct ovnha_err *err)
 {
-    const bool waits_in_gate = may_wait_in_gate(r, i, stream);
+    if (!ovnha_replica_gate_is_wanted(r->context, i)) {
+        return ovnha_stream_look(stream, true, position, err);
+    }
+    const json_t *status = ovnha_peers_ask_replica_gate(r, i)->status;
+    const struct gate_session session =
+        ovnha_gate_status_session(status, ovnha_gate_status_find(status, stream));
     const enum ovnha_result result = ovnha_stream_look(stream, true, position, err);
 
-    position->backlogged |= waits_in_gate;
+    position->unconfirmed = !session.id && !bypasses_gate(r, i, position);
+    position->backlogged |= session.backlogged || position->unconfirmed;
     return result;
 }

@@ -45,7 +45,7 @@ static bool is_gated(const struct resident *r, size_t i)
 {
     return ovnha_params_is_synchronous(&r->context->params, i) &&
            (!ovnha_instance_facts(r)->server[i].clients_open ||
-            ovnha_gate_is_wanted(r->context, i));
+            ovnha_client_gate_is_wanted(r->context, i));
 }
 
 bool ovnha_peers_all_are_gated(const struct resident *r)
@@ -208,7 +208,7 @@ static struct ovnha_lag_sample sample(const struct resident *r,
         return sample;
     }
     sample.on_stream =
-        position.found && strcmp(confirmed, told->name) == 0 &&
+        position.found && !position.unconfirmed && strcmp(confirmed, told->name) == 0 &&
         (!position.backlogged || !ovnha_instance_facts(r)->server[i].answered);
     sample.sent = position.sent;
     return sample;

@@ -186,7 +186,7 @@ static void poll_gate(struct resident_gate *gate, ovnha_msec passed)
     struct gate_connection *connection = &gate->connection;
 
     if (!connection->link && !gate->task &&
-        ovnha_gate_is_wanted(gate->r->context, gate->i)) {
+        ovnha_client_gate_is_wanted(gate->r->context, gate->i)) {
         connection->link = ovnha_gate_link_open(gate->r, gate->i, replied, gate);
     }
     if (connection->pending && !ovnha_gate_hangs(gate)) {
@@ -251,7 +251,7 @@ static unsigned find_gated_databases(const struct resident *r)
 
     for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
         if (ovnha_params_is_synchronous(&r->context->params, i) ||
-            ovnha_gate_is_wanted(r->context, i)) {
+            ovnha_client_gate_is_wanted(r->context, i)) {
             databases |= 1U << i;
         }
     }

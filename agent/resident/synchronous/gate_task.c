@@ -52,7 +52,7 @@ static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         if (!ovnha_params_is_synchronous(&context->params, i) &&
-            !ovnha_gate_is_wanted(context, i)) {
+            !ovnha_client_gate_is_wanted(context, i)) {
             continue;
         }
         const int fd = open(ovnha_storage_file(r, i), O_RDONLY | O_CLOEXEC);

@@ -61,7 +61,7 @@ static void take_status(struct resident *r, size_t i, const json_t *status)
     }
     if (sum != gate->sum_of_ids) {
         gate->sum_of_ids = sum;
-        ovnha_replica_listeners_enlarge_buffers(ovnha_instance_facts(r)->server[i].pid);
+        ovnha_replica_listeners_enlarge_buffers(r->context);
     }
 }
 
@@ -107,6 +107,11 @@ static void supervise(struct resident *r, size_t i)
         if (ovnha_synchronous_may_intervene(r)) {
             start_task(r, i, GATE_TASK_STOP);
         }
+        return;
+    }
+    if (!ovnha_replica_listeners_have_backend(r->context, i)) {
+        ovnha_text_copy(gate->trouble.text, sizeof gate->trouble.text,
+                        "ovsdb-server has no socket for the gate; see its log");
         return;
     }
     const char *fault = check(r, i);

@@ -118,7 +118,7 @@ bool ovnha_synchronous_lacks_server(const struct resident *r, size_t i)
 
 static void supervise(struct resident_gate *gate)
 {
-    if (!ovnha_gate_is_wanted(gate->r->context, gate->i)) {
+    if (!ovnha_client_gate_is_wanted(gate->r->context, gate->i)) {
         gate->failed_at = 0;
         return;
     }

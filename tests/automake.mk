@@ -604,6 +604,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/packaging/booted_hosts.sh \
 	tests/packaging/platform.sh \
 	tests/packaging/test-arm64 \
+	tests/packaging/test-el9 \
 	tests/packaging/test-container \
 	tests/packaging/test-debian \
 	tests/packaging/test-systemd \

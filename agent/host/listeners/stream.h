@@ -11,7 +11,7 @@
 /* The TCP connection over which a replica replicates, and how far it is.
  *
  * OVSDB's replication has no log position, but the connection has one: the kernels of
- * both ends count the bytes of its stream.  What the active's server has written into it
+ * both ends count the bytes of its stream.  What the active node's gate has written into it
  * and what the replica's server has read from it are positions in the same stream,
  * whatever of it the network, or a process that stands still, holds up; and a replica
  * commits what it has read before it reads on.  The kernel is asked by sock_diag(7),

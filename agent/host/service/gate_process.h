@@ -75,7 +75,7 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
 
 /* Ends the gate if it is running, and starts it with the stored arguments.  Returns once
  * it listens, or OVNHA_ERR_MISSING if it is not wanted.  The daemon must not call this
- * while a plan is being executed. */
+ * while a plan may change the listeners. */
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;

@@ -69,7 +69,8 @@ static void take_status(struct resident *r, size_t i, const json_t *status)
 static const char *check(struct resident *r, size_t i)
 {
     const struct resident_gate_answer *answer = ovnha_peers_ask_replica_gate(r, i);
-    const bool is_silent = answer->result == OVNHA_ERR_TIMEOUT;
+    const bool is_absent = answer->result == OVNHA_ERR_UNAVAILABLE;
+    const bool is_silent = !answer->status && !is_absent;
 
     if (ovnha_resident_lasts(&r->synchronous->replica_gate[i].silent_since, is_silent,
                              OVNHA_GATE_HUNG_MS)) {
@@ -79,7 +80,7 @@ static const char *check(struct resident *r, size_t i)
         take_status(r, i, answer->status);
         return NULL;
     }
-    return is_silent ? NULL : "is not running";
+    return is_absent ? "is not running" : NULL;
 }
 
 /* A switchover waits for the replicas before it touches a listener. */
@@ -103,13 +104,17 @@ static void supervise(struct resident *r, size_t i)
     if (!ovnha_deadline_passed(gate->retry_at, ovnha_now())) {
         return;
     }
+    const bool has_backend = ovnha_replica_listeners_have_backend(r->context, i);
+
     if (ovnha_synchronous_lacks_server(r, i)) {
-        if (ovnha_synchronous_may_intervene(r)) {
+        /* A demotion makes the server read-only, and closes the backend only once the
+         * replicas have the last writes.  Those may still be in the gate. */
+        if (!has_backend && ovnha_synchronous_may_intervene(r)) {
             start_task(r, i, GATE_TASK_STOP);
         }
         return;
     }
-    if (!ovnha_replica_listeners_have_backend(r->context, i)) {
+    if (!has_backend) {
         ovnha_text_copy(gate->trouble.text, sizeof gate->trouble.text,
                         "ovsdb-server has no socket for the gate; see its log");
         return;

@@ -183,6 +183,26 @@ is "until the next monitor" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 sbctl 1 del-connection
 monitor
 
+expecting="a server that version 1.2.0 promoted"
+ovsdb-tool create listeners.db <(echo '{"name": "OVNHA_Listeners", "tables": {
+	"Config": {"columns": {"connections": {"type": "string"}}}}}')
+ovsdb-tool transact listeners.db \
+	'["OVNHA_Listeners", {"op": "insert", "table": "Config", "row": {"connections": "pssl:6644:127.0.0.1"}}]' >/dev/null
+pid=$(gate_pid 1 sb)
+ctl 1 sb ovsdb-server/remove-remote "punix:${backend/nb-gate/sb-gate}"
+wait_for 30 gone "$pid"
+ctl 1 sb ovsdb-server/add-db "$work/listeners.db"
+ctl 1 sb ovsdb-server/add-remote db:OVNHA_Listeners,Config,connections
+expect 1 monitor 8 "${as_promoted[@]}" OVNHA_GATE=/nonexistent
+ok "its listener stays while the gate is missing" answers "*OVNHA_Listeners*" ctl 1 sb ovsdb-server/list-remotes
+mv key.pem key.pem.new
+monitor
+ok "and while a TLS file is" answers "*OVNHA_Listeners*" ctl 1 sb ovsdb-server/list-remotes
+mv key.pem.new key.pem
+monitor
+is "then the gate replaces it" "$(write ssl:127.0.0.1:6644 OVN_Southbound)" read-only
+ok "and the database is the default" has_default_database "$(socket 1 sb)"
+
 expecting="a TLS parameter has changed, and Pacemaker has not restarted the instance"
 other_ca=OCF_RESKEY_ovn_sb_db_cacert=$work/./cert.pem
 expect 1 monitor 9 "^ovn_sb_db_cacert has changed" "${as_promoted[@]}" "$other_ca"

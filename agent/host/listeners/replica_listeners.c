@@ -115,6 +115,30 @@ void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
     json_decref(config);
 }
 
+enum ovnha_result ovnha_replica_listeners_check_gate(const struct ovnha_context *context,
+                                                     const struct ovnha_facts *facts,
+                                                     size_t i, const char *first,
+                                                     ovnha_msec deadline,
+                                                     struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_gate_check_installed(context, err);
+    json_t *config;
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (facts->settings.db[i].protocol != OVNHA_SSL) {
+        return OVNHA_OK;
+    }
+    result = ovnha_replica_gate_config(context, facts, i, first, &config, deadline, err);
+    if (result == OVNHA_OK) {
+        result = ovnha_gate_check_tls(context, json_object_get(config, "arguments"),
+                                      deadline, err);
+    }
+    json_decref(config);
+    return result;
+}
+
 bool ovnha_replica_listeners_have_backend(const struct ovnha_context *context, size_t i)
 {
     char remote[OVNHA_BACKEND_REMOTE_SIZE];

@@ -63,6 +63,11 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
                                                 ovnha_msec deadline,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Fails if a gate could not start, because it is missing or rejects the TLS files. */
+enum ovnha_result ovnha_replica_listeners_check_gate(
+    const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
+    const char *first, ovnha_msec deadline, struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Lets the servers queue as much for each session of a replica gate as TCP would.
  * Otherwise a busy server sends only 200 kB in each pass of its loop. */
 void ovnha_replica_listeners_enlarge_buffers(const struct ovnha_context *context);

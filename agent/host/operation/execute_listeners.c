@@ -119,18 +119,33 @@ static bool can_open_backend(const struct execution *x)
     return change_backend(x, REMOVE_REMOTE) && can;
 }
 
+static enum ovnha_result check_new_gate(const struct execution *x, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_replica_listeners_check_gate(
+        x->context, x->facts, x->step->db, x->step->text, x->deadline, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (!can_open_backend(x)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "ovsdb-server cannot create the gate's socket; see its log");
+    }
+    return OVNHA_OK;
+}
+
 static enum ovnha_result reopen_replicas(struct step_run *s, struct ovnha_err *err)
 {
     struct ovnha_server_facts server;
+    struct ovnha_err obstacle;
 
     ovnha_gather_server(s->context, s->db, s->x->deadline, &server);
     if (!server.replicas_open[0]) {
         return OVNHA_OK; /* an earlier step of a promotion has closed it */
     }
-    if (!can_open_backend(s->x)) {
-        ovnha_log(LOG_ERR,
-                  "%s: ovsdb-server cannot create the socket for its gate; see its log",
-                  ovnha_execute_database(s->x)->name);
+    if (check_new_gate(s->x, &obstacle) != OVNHA_OK) {
+        ovnha_log(LOG_ERR, "%s: the gate cannot serve the replication port: %s",
+                  ovnha_execute_database(s->x)->name, obstacle.text);
         return OVNHA_OK; /* the listeners of an earlier version keep working */
     }
     const enum ovnha_result result = ovnha_substep_attach_replicas(s, err);

@@ -13,6 +13,8 @@
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
+#include "agent/host/service/gate_process.h"
+#include "agent/host/service/gate_requests.h"
 #include "tests/lib/neighbours.h"
 
 /* a is the active of one database, b is in sync with it. */
@@ -23,6 +25,7 @@ static unsigned n_written; /* barriers */
 static unsigned n_summaries;
 static enum ovnha_tristate is_summarized;
 static struct ovnha_stream_position session; /* to b */
+static enum { FORWARDING, BACKLOGGED, HUNG } gate;
 static enum ovnha_result writing;
 static struct ovnha_request at_barrier, at_handover;
 static char file[] = "/tmp/ovnha-handover-XXXXXX";
@@ -70,6 +73,29 @@ MOCK(enum ovnha_result, ovnha_stream_look, const char *stream, bool other_end,
     return OVNHA_OK;
 }
 
+MOCK(bool, ovnha_replica_gate_is_wanted, const struct ovnha_context *context, size_t i)
+{
+    (void)context;
+    (void)i;
+    return true;
+}
+
+MOCK(enum ovnha_result, ovnha_gate_ask_status, const struct ovnha_context *context,
+     size_t i, json_t **status, ovnha_msec deadline)
+{
+    (void)context;
+    (void)i;
+    (void)deadline;
+    if (gate == HUNG) {
+        *status = NULL;
+        return OVNHA_ERR_TIMEOUT;
+    }
+    *status = json_pack("{s:[{s:i,s:s,s:i,s:s,s:i,s:b}]}", "replicas", "id", 7,
+                        "peer_address", "b", "peer_port", 1, "local_address", "a",
+                        "local_port", 2, "backlogged", gate == BACKLOGGED);
+    return OVNHA_OK;
+}
+
 static int set_up(void **state)
 {
     const int fd = mkstemp(file);
@@ -81,6 +107,7 @@ static int set_up(void **state)
     answers = true;
     n_written = n_summaries = 0;
     session = (struct ovnha_stream_position){.found = false};
+    gate = FORWARDING;
     writing = OVNHA_OK;
     all_rows = "all rows";
     is_summarized = OVNHA_YES;
@@ -287,7 +314,7 @@ static void hand_over_without_barrier(void)
 
     assert_int_equal(truncate(file, 100000000), 0);
     ovnha_text_copy(b->state.attachment, OVNHA_UUID_SIZE, "t1");
-    b->beat.stream[0] = (struct resident_stream){.name = "session", .read = 900};
+    b->beat.stream[0] = (struct resident_stream){.name = "b 1 a 2", .read = 900};
     session = (struct ovnha_stream_position){.found = true, .sent = 1000};
     writing = OVNHA_ERR_REFUSED;
     ovnha_resident_raise_barrier(r, &at_barrier);
@@ -333,6 +360,21 @@ static void the_server_may_still_hold_updates(void **state)
     assert_string_equal(story, "answered");
 }
 
+static void the_gate_may_still_hold_updates(void **state)
+{
+    (void)state;
+    hand_over_without_barrier();
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    gate = BACKLOGGED;
+    look_often();
+    gate = HUNG;
+    look_often();
+    assert_string_equal(story, "");
+    gate = FORWARDING;
+    look_often();
+    assert_string_equal(story, "answered");
+}
+
 static void another_attachment_proves_nothing(void **state)
 {
     (void)state;
@@ -373,7 +415,7 @@ static void a_digest_overrules_the_session(void **state)
 
     (void)state;
     ovnha_text_copy(b->state.attachment, OVNHA_UUID_SIZE, "t1");
-    b->beat.stream[0] = (struct resident_stream){.name = "session", .read = 1000};
+    b->beat.stream[0] = (struct resident_stream){.name = "b 1 a 2", .read = 1000};
     session = (struct ovnha_stream_position){.found = true, .sent = 1000};
     up_to_read_only();
     is_summarized = OVNHA_UNKNOWN;
@@ -471,7 +513,7 @@ static void drop_message(struct ovnha_group *group, json_t *message)
 static uint64_t position_with(enum ovnha_sync_link link, uint64_t read)
 {
     r->instance->facts.server[0].sync.link = link;
-    r->peers->beat.sample[0] = (struct resident_stream){.name = "session", .read = read};
+    r->peers->beat.sample[0] = (struct resident_stream){.name = "b 1 a 2", .read = read};
     r->peers->beat.sampled = true;
     r->peers->beat.due = 0;
     ovnha_resident_beat(r);
@@ -568,6 +610,7 @@ int main(void)
         TEST(without_one_all_rows_are_compared),
         TEST(the_session_spares_all_rows),
         TEST(the_server_may_still_hold_updates),
+        TEST(the_gate_may_still_hold_updates),
         TEST(another_attachment_proves_nothing),
         TEST(the_wait_lasts_as_long_as_progress),
         TEST(a_digest_overrules_the_session),

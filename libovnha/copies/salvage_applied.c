@@ -2,7 +2,9 @@
 /* The list of applied changes, which keeps a second run from reverting later ones.
  *
  * It is a text file beside the preserved database.  Each run appends a line with the
- * format's number, and a line for each change: UUID [COLUMN [KEY]]. */
+ * format's number, and a line for each change: [TABLE:]UUID [COLUMN [KEY]].  Only a UUID
+ * that occurs in several tables has the table; versions before 1.3.0 refuse such files.
+ */
 
 #include "salvage_model.h"
 
@@ -33,6 +35,9 @@ static char *format_change(struct salvage *s, const struct salvage_change *c)
     if (!out) {
         s->out_of_memory = true;
         return NULL;
+    }
+    if (salvage_shares_uuid(c->row)) {
+        fprintf(out, "%s:", c->row->table->name);
     }
     fputs(c->row->uuid, out);
     if (column) {
@@ -68,8 +73,17 @@ static json_t *read_lines(struct salvage *s, FILE *file)
     return lines;
 }
 
-/* A row that was inserted had all of its values.  If the list exists but cannot be read,
- * any change may be in it. */
+/* A row that was inserted had all of its values, and its line is the first word. */
+static bool is_listed(const json_t *lines, char *line)
+{
+    if (json_object_get(lines, line)) {
+        return true;
+    }
+    line[strcspn(line, " ")] = '\0';
+    return json_object_get(lines, line) != NULL;
+}
+
+/* If the list exists but cannot be read, any change may be in it. */
 void salvage_flag_applied(struct salvage *s)
 {
     char path[PATH_SIZE];
@@ -86,8 +100,7 @@ void salvage_flag_applied(struct salvage *s)
     for (struct salvage_change *c = s->changes; c; c = c->next) {
         char *line = c->conflict ? NULL : format_change(s, c);
 
-        if (line && (unreadable || json_object_get(lines, line) ||
-                     json_object_get(lines, c->row->uuid))) {
+        if (line && (unreadable || is_listed(lines, line))) {
             c->conflict = SALVAGE_CHANGED;
             s->summary.applied_before++;
         }

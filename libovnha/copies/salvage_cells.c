@@ -29,6 +29,17 @@ struct salvage_row *salvage_row(const struct salvage *s,
     return row->table == table ? row : NULL;
 }
 
+bool salvage_shares_uuid(const struct salvage_row *row)
+{
+    for (const struct salvage_row *other = row->namesake; other != row;
+         other = other->namesake) {
+        if (other->born) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The tree has the first row with each UUID. */
 static void index_row(struct salvage *s, struct salvage_row *row)
 {

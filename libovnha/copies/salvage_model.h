@@ -197,6 +197,10 @@ struct salvage_column *salvage_column(const struct salvage_table *table,
 
 struct salvage_row *salvage_row(const struct salvage *s,
                                 const struct salvage_table *table, const char *uuid);
+
+/* Whether the file has a row with the same UUID in another table. */
+bool salvage_shares_uuid(const struct salvage_row *row);
+
 struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *table,
                                     const char *uuid);
 

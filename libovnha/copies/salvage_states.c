@@ -27,13 +27,7 @@ static uint64_t identity(const struct salvage_row *row)
 {
     const uint64_t hash = hash_text(HASH_EMPTY, row->uuid);
 
-    for (const struct salvage_row *other = row->namesake; other != row;
-         other = other->namesake) {
-        if (other->born) {
-            return hash_text(hash, row->table->name);
-        }
-    }
-    return hash;
+    return salvage_shares_uuid(row) ? hash_text(hash, row->table->name) : hash;
 }
 
 /* Default values have no term, so that a column that only one schema has is ignored. */

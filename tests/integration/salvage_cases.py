@@ -955,6 +955,20 @@ def a_switch_and_a_router_with_one_uuid_are_restored(lab):
 
 
 @case
+def an_applied_change_does_not_stand_for_that_of_a_namesake(lab):
+    insert_namesakes(lab.former)
+    lab.fork()
+    for table in "Logical_Switch", "Logical_Router":
+        lab.former.nbctl("set", table, "same", "external_ids:key=lost")
+    lab.preserve()
+    lab.active.nbctl("set", "Logical_Router", "same", "external_ids:key=later")
+    lab.apply(code=1)
+    lab.active.nbctl("clear", "Logical_Router", "same", "external_ids")
+    lab.apply()
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
 def a_script_refuses_one_uuid_twice_in_a_transaction(lab):
     lab.fork()
     lab.former.nbctl("ls-add", "first")

@@ -169,6 +169,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_spawn_capture \
 	-Wl,--wrap=ovnha_tls_first_end \
 	-Wl,--wrap=ovnha_units_check \
+	-Wl,--wrap=ovnha_unix_connect \
 	-Wl,--wrap=ovnha_unixctl_close \
 	-Wl,--wrap=ovnha_unixctl_open \
 	-Wl,--wrap=ovnha_unixctl_run \

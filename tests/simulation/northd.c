@@ -194,7 +194,7 @@ bool ovnha_control_link_send(struct ovnha_control_link *link,
 }
 
 /* A simulated host has no real sockets. */
-int ovnha_unix_connect(int fd, const char *path)
+MOCK(int, ovnha_unix_connect, int fd, const char *path)
 {
     (void)fd;
     (void)path;

@@ -90,6 +90,18 @@ static bool may_restart(struct resident *r)
            ovnha_resident_phase(r) == RESIDENT_HANDING_OVER;
 }
 
+static void handle_closed_backend(struct resident *r, size_t i)
+{
+    struct ovnha_err *trouble = &r->synchronous->replica_gate[i].trouble;
+
+    if (!ovnha_synchronous_lacks_server(r, i)) {
+        ovnha_text_copy(trouble->text, sizeof trouble->text,
+                        "ovsdb-server has no socket for the gate; see its log");
+    } else if (ovnha_synchronous_may_intervene(r)) {
+        start_task(r, i, GATE_TASK_STOP);
+    }
+}
+
 static void supervise(struct resident *r, size_t i)
 {
     struct resident_replica_gate *gate = &r->synchronous->replica_gate[i];
@@ -104,19 +116,10 @@ static void supervise(struct resident *r, size_t i)
     if (!ovnha_deadline_passed(gate->retry_at, ovnha_now())) {
         return;
     }
-    const bool has_backend = ovnha_replica_listeners_have_backend(r->context, i);
-
-    if (ovnha_synchronous_lacks_server(r, i)) {
-        /* A demotion makes the server read-only, and closes the backend only once the
-         * replicas have the last writes.  Those may still be in the gate. */
-        if (!has_backend && ovnha_synchronous_may_intervene(r)) {
-            start_task(r, i, GATE_TASK_STOP);
-        }
-        return;
-    }
-    if (!has_backend) {
-        ovnha_text_copy(gate->trouble.text, sizeof gate->trouble.text,
-                        "ovsdb-server has no socket for the gate; see its log");
+    /* A demotion makes the server read-only, and closes the backend only once the
+     * replicas have the last writes.  They need the gate until then. */
+    if (!ovnha_replica_listeners_have_backend(r->context, i)) {
+        handle_closed_backend(r, i);
         return;
     }
     const char *fault = check(r, i);

@@ -57,6 +57,8 @@ void ovnha_synchronous_yield(struct resident *r);
 void ovnha_synchronous_sample_stamps(struct resident *r);
 /* Restarts gates that have exited or hang.  Call after a check of the servers. */
 void ovnha_synchronous_supervise(struct resident *r);
+/* The same for the gates of asynchronous databases. */
+void ovnha_replica_gates_supervise(struct resident *r);
 /* Looks for listeners that bypass the gates. */
 void ovnha_synchronous_audit(struct resident *r);
 

@@ -31,7 +31,7 @@
 #include "agent/host/operation/gather.h"
 #include "agent/host/operation/hung_disk.h"
 #include "agent/host/listeners/port_check.h"
-#include "agent/host/listeners/replica_listeners.h"
+#include "agent/host/listeners/replica_gate.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/host/listeners/stream.h"
@@ -362,10 +362,9 @@ MOCK(enum ovnha_result, ovnha_client_listeners_check, const struct ovnha_context
     return ovnha_ovsdb_open(context->paths.socket[i], deadline, &db, err);
 }
 
-MOCK(enum ovnha_result, ovnha_replica_listeners_check,
-     const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
-     const char *first, enum ovnha_replica_repair *repair, ovnha_msec deadline,
-     struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_replica_gate_check, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, size_t i, const char *first,
+     enum ovnha_replica_repair *repair, ovnha_msec deadline, struct ovnha_err *err)
 {
     bool up_to_date;
 

@@ -16,6 +16,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/gate_check.h \
 	agent/host/listeners/gate_config.c \
 	agent/host/listeners/gate_config.h \
+	agent/host/listeners/gate_status.c \
+	agent/host/listeners/gate_status.h \
 	agent/host/listeners/interface.c \
 	agent/host/listeners/interface.h \
 	agent/host/listeners/listener_db.c \
@@ -36,6 +38,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/relay_ports.h \
 	agent/host/listeners/relay_watcher.c \
 	agent/host/listeners/relay_watcher.h \
+	agent/host/listeners/replica_gate.c \
+	agent/host/listeners/replica_gate.h \
 	agent/host/listeners/replica_listeners.c \
 	agent/host/listeners/replica_listeners.h \
 	agent/host/listeners/return_path.c \

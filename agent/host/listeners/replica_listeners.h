@@ -16,13 +16,6 @@
 
 #define OVNHA_BACKEND_REMOTE_SIZE (OVNHA_PATH_SIZE + sizeof "punix:")
 
-enum ovnha_replica_repair {
-    OVNHA_REPLICAS_INTACT,
-    OVNHA_REPLICAS_NEED_PROBE, /* it differs, or the gate has not answered */
-    OVNHA_REPLICAS_NEED_GATE,
-    OVNHA_REPLICAS_NEED_BACKEND, /* and then a new gate */
-};
-
 /* The server's remote for the backend. */
 void ovnha_replica_listeners_remote(const struct ovnha_context *context, size_t i,
                                     char remote[OVNHA_BACKEND_REMOTE_SIZE]);
@@ -47,26 +40,6 @@ enum ovnha_result ovnha_replica_listeners_prepare(const struct ovnha_context *co
 /* The `first` that was noted last, or "" if unknown.  It does not query the server. */
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
                                    char first[OVNHA_METHOD_SIZE]);
-
-/* Starts the replica gate, unless the database has a gate for its clients.  A failure is
- * only logged: clients do not need that gate, and the start is repeated. */
-void ovnha_replica_listeners_start_gate(const struct ovnha_context *context,
-                                        const struct ovnha_facts *facts, size_t i,
-                                        const char *first, ovnha_msec deadline);
-
-/* A port that is closed, or open on another address than `first`, needs no repair: the
- * plan opens it. */
-enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
-                                                const struct ovnha_facts *facts, size_t i,
-                                                const char *first,
-                                                enum ovnha_replica_repair *repair,
-                                                ovnha_msec deadline,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Fails if a gate could not start, because it is missing or rejects the TLS files. */
-enum ovnha_result ovnha_replica_listeners_check_gate(
-    const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
-    const char *first, ovnha_msec deadline, struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Lets the servers queue as much for each session of a replica gate as TCP would.
  * Otherwise a busy server sends only 200 kB in each pass of its loop. */

@@ -8,6 +8,7 @@ agent_libagent_a_SOURCES += \
 	agent/host/operation/execute.h \
 	agent/host/operation/execute_at_once.c \
 	agent/host/operation/execute_attach.c \
+	agent/host/operation/execute_detach.c \
 	agent/host/operation/execute_feeder.c \
 	agent/host/operation/execute_follow.c \
 	agent/host/operation/execute_gate.c \

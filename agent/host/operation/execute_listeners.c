@@ -2,9 +2,6 @@
 /* The steps and substeps that open, close and configure a server's listeners. */
 #include "execute_substeps.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
@@ -12,6 +9,7 @@
 #include "agent/host/listeners/gate_config.h"
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
+#include "agent/host/listeners/replica_gate.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
@@ -22,40 +20,6 @@
 /*
  * Replicas.
  */
-
-/* Also closes bare TCP remotes, which an earlier version or an administrator opened. */
-enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
-                                               struct ovnha_err *err)
-{
-    const size_t db = x->step->db;
-    char backend[OVNHA_BACKEND_REMOTE_SIZE];
-    const struct ovnha_unixctl_command commands[] = {
-        {"ovsdb-server/list-remotes", {NULL}},
-        {REMOVE_REMOTE, {backend}},
-        {REMOVE_REMOTE, {OVNHA_LEGACY_LISTENERS_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_LEGACY_LISTENERS_DB}},
-    };
-    char *reply;
-
-    ovnha_replica_listeners_remote(x->context, db, backend);
-    enum ovnha_result result = ovnha_execute_send(x, commands, 4, &reply, err);
-    char *rest = reply;
-
-    for (char *line = strsep(&rest, "\n"); line && result == OVNHA_OK;
-         line = strsep(&rest, "\n")) {
-        if (strncmp(line, "ptcp:", 5) == 0 || strncmp(line, "pssl:", 5) == 0) {
-            result = ovnha_execute_send(
-                x, &(struct ovnha_unixctl_command){REMOVE_REMOTE, {line}}, 1, NULL, err);
-        }
-    }
-    free(reply);
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    return ovnha_replica_gate_is_wanted(x->context, db)
-               ? ovnha_gate_stop(x->context, db, x->deadline, err)
-               : OVNHA_OK;
-}
 
 enum ovnha_result ovnha_step_close_replicas(struct execution *x, struct ovnha_err *err)
 {
@@ -90,7 +54,7 @@ enum ovnha_result ovnha_substep_attach_replicas(struct step_run *s, struct ovnha
     }
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, first);
-        ovnha_replica_listeners_start_gate(x->context, x->facts, db, first, x->deadline);
+        ovnha_replica_gate_open(x->context, x->facts, db, first, x->deadline);
     }
     return result;
 }
@@ -121,7 +85,7 @@ static bool can_open_backend(const struct execution *x)
 
 static enum ovnha_result check_new_gate(const struct execution *x, struct ovnha_err *err)
 {
-    const enum ovnha_result result = ovnha_replica_listeners_check_gate(
+    const enum ovnha_result result = ovnha_replica_gate_check_start(
         x->context, x->facts, x->step->db, x->step->text, x->deadline, err);
 
     if (result != OVNHA_OK) {
@@ -163,7 +127,7 @@ enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha
     const struct execution *x = s->x;
     const ovnha_msec deadline = s->context->deadline;
     enum ovnha_replica_repair repair;
-    const enum ovnha_result result = ovnha_replica_listeners_check(
+    const enum ovnha_result result = ovnha_replica_gate_check(
         s->context, x->facts, s->db, x->step->text, &repair, deadline, err);
 
     switch (repair) {
@@ -175,8 +139,7 @@ enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha
         }
         __attribute__((fallthrough));
     case OVNHA_REPLICAS_NEED_GATE:
-        ovnha_replica_listeners_start_gate(s->context, x->facts, s->db, x->step->text,
-                                           deadline);
+        ovnha_replica_gate_open(s->context, x->facts, s->db, x->step->text, deadline);
         break;
     case OVNHA_REPLICAS_NEED_BACKEND:
         return reopen_replicas(s, err);

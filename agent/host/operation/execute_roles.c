@@ -13,7 +13,6 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "agent/host/listeners/gate_config.h"
 #include "agent/host/service/feeder_process.h"
 #include "agent/host/service/gate_process.h"
 #include "gather.h"
@@ -163,29 +162,6 @@ enum ovnha_result ovnha_execute_hold(struct execution *x, struct ovnha_err *err)
                   ovnha_execute_database(x)->name, why.text);
     }
     return result;
-}
-
-enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
-                                       const char *database, struct ovnha_err *err)
-{
-    const struct ovnha_unixctl_command commands[] = {
-        {"ovsdb-server/remove-remote", {remote}},
-        {"ovsdb-server/remove-db", {database}},
-    };
-
-    return ovnha_execute_send(x, commands, 2, NULL, err);
-}
-
-/* A server must never replicate with a listener database attached.  One is still there if
- * closing the listeners failed, or if an administrator removed only their remote. */
-enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
-                                           struct ovnha_err *err)
-{
-    const enum ovnha_result result = ovnha_execute_close_replicas(x, err);
-
-    return result == OVNHA_OK
-               ? ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err)
-               : result;
 }
 
 enum ovnha_result ovnha_step_note_doubt(struct execution *x, struct ovnha_err *err)

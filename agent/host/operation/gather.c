@@ -19,7 +19,7 @@
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "agent/host/listeners/replica_listeners.h"
+#include "agent/host/listeners/replica_gate.h"
 #include "agent/host/service/northd_silence.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
@@ -102,7 +102,7 @@ static void gather_rows(const struct ovnha_context *context, ovnha_msec deadline
         ovnha_source_replicas_listener(facts, i, listener);
         if (ovnha_client_listeners_check(context, facts, i, &clients, deadline, &err) ==
                 OVNHA_OK &&
-            ovnha_replica_listeners_check(context, facts, i, listener, &replicas, deadline,
+            ovnha_replica_gate_check(context, facts, i, listener, &replicas, deadline,
                                           &err) == OVNHA_OK) {
             server->rows_in_place =
                 clients && replicas == OVNHA_REPLICAS_INTACT ? OVNHA_YES : OVNHA_NO;

@@ -12,8 +12,6 @@ agent_libagent_a_SOURCES += \
 	agent/host/service/gate_process.h \
 	agent/host/service/gate_requests.c \
 	agent/host/service/gate_requests.h \
-	agent/host/service/gate_status.c \
-	agent/host/service/gate_status.h \
 	agent/host/service/hang_check.c \
 	agent/host/service/hang_check.h \
 	agent/host/service/northd_connection.c \

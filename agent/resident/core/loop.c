@@ -106,6 +106,7 @@ static void keep_servers(struct resident *r)
     ovnha_resident_recover(r);
     ovnha_resident_restart_replica(r);
     ovnha_resident_resume(r);
+    ovnha_replica_gates_supervise(r);
     ovnha_synchronous_supervise(r);
     ovnha_resident_keep_northd(r);
     ovnha_resident_keep_calls(r);

@@ -8,7 +8,7 @@
 
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
-#include "agent/host/service/gate_status.h"
+#include "agent/host/listeners/gate_status.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/socket_diag.h"
 

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 
-#include "agent/host/service/gate_status.h"
+#include "agent/host/listeners/gate_status.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/synchronous.h"
 #include "gate_link.h"
@@ -142,9 +142,6 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
 bool ovnha_synchronous_may_intervene(struct resident *r);
 /* Whether the server of database `i` is known not to be active. */
 bool ovnha_synchronous_lacks_server(const struct resident *r, size_t i);
-
-/* replica_gates.c */
-void ovnha_replica_gates_supervise(struct resident *r);
 
 /* control.c */
 /* Adopts gates that the parameters do not name, and forgets them once they are stopped.

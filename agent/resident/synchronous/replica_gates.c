@@ -12,7 +12,6 @@
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
-#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 
 #define RESTART_EVERY_MS 1000
@@ -139,9 +138,4 @@ void ovnha_replica_gates_supervise(struct resident *r)
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         supervise(r, i);
     }
-}
-
-const char *ovnha_replica_gate_trouble(const struct resident *r, size_t i)
-{
-    return r->synchronous->replica_gate[i].trouble.text;
 }

@@ -49,6 +49,11 @@ bool ovnha_synchronous_has_failed(const struct resident *r)
     return r->synchronous->has_failed;
 }
 
+const char *ovnha_replica_gate_trouble(const struct resident *r, size_t i)
+{
+    return r->synchronous->replica_gate[i].trouble.text;
+}
+
 void ovnha_synchronous_yield(struct resident *r)
 {
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "agent/host/listeners/stream.h"
+#include "stream.h"
 
 struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t id)
 {

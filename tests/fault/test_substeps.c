@@ -306,7 +306,10 @@ static void start_is_safe(const struct database *before, const struct run *run,
 static void stop_always_stops(const struct database *before, const struct run *run,
                               bool succeeded)
 {
-    assert_int_equal(run->done[run->n - 1], OVNHA_SUB_END_SERVER);
+    assert_true(has_run(run, OVNHA_SUB_END_SERVER));
+    assert_int_equal(run->done[run->n - 1], before->has_replica_gate
+                                                ? OVNHA_SUB_STOP_GATE
+                                                : OVNHA_SUB_END_SERVER);
     if (succeeded) {
         assert_false(run->db.runs || run->db.has_gate || run->db.has_replica_gate);
         assert_int_equal(run->db.file,

@@ -126,6 +126,8 @@ run_advised() { # COMMAND
 		for host in $(tr ' ' '\n' <<<"${1/--all/${node[*]}}" | grep '^node' | sort -u); do step_boot "$host" || return; done
 		;;
 	*accept-loss*) return 1 ;;
+	# The step has two commands.  Without the second, Pacemaker would not know of the address.
+	*--force-start*) admin sh -c "$1 && $(grep -oE 'crm_resource --refresh[^;]*' <<<"$next")" ;;
 	*cleanup*) has_killed_process && admin sh -c "$1" ;;
 	# It ends the standby, and then fails if the node is banned or awaits a host that is off.  That is the next step.
 	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending 'clear|boot' ;;
@@ -226,6 +228,7 @@ end_fault() {
 	admin cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id, 'ovnha-move')]" || true
 	step_settle || return
 	if has_killed_process; then
+		eventually all_follow || true # a server that was killed while unmanaged fails only its next monitor
 		has_only_allowed_failures || return
 		step_cleanup
 	fi

@@ -59,9 +59,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/README.md \
 	doc/administration.md \
 	doc/backup.md \
-	doc/benchmark-flow.svg \
 	doc/benchmark-outage.svg \
-	doc/benchmark-size.svg \
 	doc/benchmark-timeline.svg \
 	doc/bundles.md \
 	doc/clients.md \

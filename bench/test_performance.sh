@@ -25,7 +25,7 @@ reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc/development}
 	cp -R "$SOURCE"/bench/{performance,{performance,benchmarks}.md.in,lib,results} "$work/tree/bench"
-	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,flow,timeline}.svg} "$work/tree/doc"
+	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,timeline}.svg} "$work/tree/doc"
 	cp "$SOURCE/doc/development/benchmarks.md" "$page"
 	chmod -R u+w "$work/tree"
 }
@@ -72,9 +72,9 @@ print(*(show(value, "a_ms") for value in (0, 209, 994, 995, 1050, 9960, 184940))
 	"0 ms; 210 ms; 990 ms; 1.0 s; 1.1 s; 10 s; 180 s; 12,000; 0.00050%; 907"
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
-ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg
+ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,timeline}.svg
 
-for file in performance.md development/benchmarks.md benchmark-{outage,size,flow,timeline}.svg; do
+for file in performance.md development/benchmarks.md benchmark-{outage,timeline}.svg; do
 	reset_tree
 	echo edited >>"$work/tree/doc/$file"
 	ok "a manual edit of $file is detected" fails_with "--- doc/$file" --check
@@ -98,9 +98,9 @@ is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
 # All runs but three are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,sync,feeder,chassis,direct,resume,load}
+rm -rf "$results"/{cloud,sync,chassis,direct,resume,load}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their ten tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 10
+is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
 cp -R "$results/modes" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
@@ -110,9 +110,7 @@ tr ' ' '\t' >"$work/known" <<'SAMPLES'
 1 synchronous throughput-16 rate_tps 6000
 1 ours throughput-16 rate_tps 8000
 1 raft throughput-16 rate_tps 1500
-1 synchronous gate gate_pss_kib 2048
 1 ours stall lost 900
-1 bundle stall lost 800
 1 synchronous stall lost 0
 2 synchronous stall lost 0
 3 synchronous stall lost 2
@@ -127,9 +125,7 @@ ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms 
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.5 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
 ok "and their ratios" grep -qF '| - | 0.75 x | 4.0 x |' "$page"
-ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
 ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 0 (0 to 2) | 900 |' "$page"
-ok "and a bundle's loss" grep -qF '| Acknowledged writes lost | 900 | 800 |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored run generates the same page" "$generate" --check
 sed -i '/\tbundle\t/d' "$work/modes/samples.tsv"
@@ -166,18 +162,12 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
 "$SOURCE/bench/scale_report" "$work/cloud" >"$work/report"
-cp -R "$work/cloud" "$work/feeder"
-sed -i '/-1000/!d' "$work/cloud/samples.tsv"
-sed -i '/-1000/d' "$work/feeder/samples.tsv"
-ok "a cloud run, a feeder run and a chassis run are published" \
-	"$generate" --cloud "$work/cloud" --feeder "$work/feeder" --chassis "$work/cloud"
+ok "a cloud run and a chassis run are published" "$generate" --cloud "$work/cloud" --chassis "$work/cloud"
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
 Switchover: sum of the pauses | 1.0 s | -
-Switchover: sum of the pauses | 6.0 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
-Strict | 0.80 x
 Recommended order | - | 900 ms (800 ms to 2.5 s) | 9,000
 Switchover: connections lost | 0 | 200
 ROWS
@@ -196,8 +186,6 @@ Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - |
 Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
 ROWS
-ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.0 s</title>' "$work/tree/doc/benchmark-flow.svg"
-ok "and one of the pauses" grep -qF '<title>ovnha: 110 ms</title>' "$work/tree/doc/benchmark-size.svg"
 
 mkdir "$work/sync"
 cp "$results/fencing/facts.tsv" "$work/sync"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from .charts import EVENTS as EMPTY_EVENTS, bar_chart
+from .charts import EVENTS as EMPTY_EVENTS
 from .mode_tables import measured_table, ratio
 from .samples import Samples, figure, spread_of
 
@@ -150,12 +150,6 @@ def feeder_table(samples: Samples) -> str:
     return measured_table(["Mode", "Throughput with the feeder, relative to `resync=full`"], [
         [SYSTEMS[mode], ratio(samples, f"{mode}-incremental", f"{mode}-full", "throughput-16", "rate_tps")]
         for mode in ("ours", "strict")])
-
-
-def size_chart(samples: Samples, title: str, metric: str) -> str:
-    return bar_chart(f"{title}, by database size", {
-        f"{name}, {ports:,} ports": {system: samples.values(system, f"{event}-{ports}", metric) for system in SYSTEMS}
-        for event, name in EVENTS.items() for ports in sizes(samples, SYSTEMS)})
 
 
 # --- targets ----------------------------------------------------------------------------------

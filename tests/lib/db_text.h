@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <nettle/base16.h>
@@ -31,8 +32,12 @@ static inline size_t db_text_append(char *text, size_t size, const char *body)
     char hex[41];
 
     db_text_checksum(body, strlen(body), hex);
-    snprintf(text + offset, size - offset, "OVSDB JSON %zu %s\n%s", strlen(body), hex,
-             body);
+    const int length = snprintf(text + offset, size - offset, "OVSDB JSON %zu %s\n%s",
+                                strlen(body), hex, body);
+
+    if ((size_t)length >= size - offset) {
+        abort();
+    }
     return offset;
 }
 

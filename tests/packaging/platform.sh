@@ -23,8 +23,10 @@ unit_tests() { make -s print-tests | grep -xE 'tests/(unit|policy|decision)/[^.]
 
 build() { # ARGUMENTS OF configure...
 	ok "configure" logged "$SOURCE/configure" --enable-werror "$@"
+	ok "it builds without a warning" logged make -k -s -j"$(nproc)" all
+	# Link-time optimization of each test would take longer than all other steps together.
 	# shellcheck disable=SC2046 # one word each
-	ok "it builds without a warning" logged make -k -s -j"$(nproc)" all $(unit_tests)
+	ok "and so do the tests" logged make -k -s -j"$(nproc)" LIBS=-fno-lto $(unit_tests)
 }
 
 # Runs the tests on standard input.

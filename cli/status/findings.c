@@ -411,19 +411,22 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
 static void by_manual_vip_move(const struct ovnha_overview *o, const char *promoted,
                                struct ovnha_findings *f)
 {
-    char stop[OVNHA_FINDING_TEXT / 2] = "";
+    char stop[OVNHA_FINDING_TEXT / 2] = "", only[80] = "";
 
     if (o->vip_node[0]) {
         snprintf(stop, sizeof stop,
                  "on %.64s: crm_resource --resource %.64s --force-stop; then ",
                  o->vip_node, o->vip);
+    } else {
+        /* A refresh waits a minute for a node whose Pacemaker is stopped. */
+        snprintf(only, sizeof only, " --node %.64s", promoted);
     }
     ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
     ovnha_advise(f,
                  "to restore service now, run %.200son %.64s: crm_resource --resource "
-                 "%.64s --force-start; then: crm_resource --refresh --resource %.64s; or "
-                 "end maintenance mode",
-                 stop, promoted, o->vip, o->vip);
+                 "%.64s --force-start; then: crm_resource --refresh --resource %.64s%s; "
+                 "or end maintenance mode",
+                 stop, promoted, o->vip, o->vip, only);
 }
 
 static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)

@@ -58,7 +58,7 @@ bool ovnha_cli_client_method(const struct ovnha_cli_cluster *cluster,
     const char *port = parameter(cluster, "", database, "_master_port", "");
     const char *protocol = parameter(cluster, "", database, "_master_protocol", "tcp");
     const char *address = ovnha_cli_vip_address(cluster);
-    enum ovnha_protocol which;
+    enum ovnha_protocol which = OVNHA_TCP;
     enum ovnha_family family;
     char canonical[OVNHA_ADDR_SIZE], text[OVNHA_METHOD_SIZE];
 
@@ -195,7 +195,7 @@ static enum ovnha_result find_access(struct client *c,
     const struct ovnha_cli_client_access access =
         ovnha_cli_client_access(&listeners, &params, 0);
 
-    memcpy(outage->method, ovnha_protocol_to_str(access.protocol), strlen("tcp"));
+    memcpy(outage->method, access.protocol == OVNHA_SSL ? "ssl" : "tcp", strlen("tcp"));
     if (access.protocol == OVNHA_SSL) {
         c->container = ovnha_cli_local_container(cluster);
         result = use_files(c, &access.tls, err);

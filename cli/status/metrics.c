@@ -25,7 +25,7 @@ int ovnha_cli_metrics(const struct ovnha_cli *cli)
 {
     char address[OVNHA_ADDR_SIZE];
     struct ovnha_err err;
-    uint16_t port;
+    uint16_t port = 0;
 
     if (!cli->listen) {
         print(stdout, cli);

@@ -5,14 +5,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <ovnha/text.h>
+
 #include "judge.h"
 #include "takeover.h"
 
 static void append(char why[OVNHA_ERR_SIZE], const char *what)
 {
-    const size_t used = strlen(why);
+    size_t used = strlen(why);
 
-    snprintf(why + used, OVNHA_ERR_SIZE - used, "%s%s", used ? ", " : "", what);
+    if (used > 0) {
+        ovnha_text_copy(why + used, OVNHA_ERR_SIZE - used, ", ");
+        used = strlen(why);
+    }
+    ovnha_text_copy(why + used, OVNHA_ERR_SIZE - used, what);
 }
 
 /* What the daemons know about a node.  That may be nothing. */

@@ -6,8 +6,12 @@
 
 bool ovnha_text_copy(char *to, size_t size, const char *from)
 {
-    const size_t length = strnlen(from, size - 1);
+    size_t length = 0;
 
+    /* With link-time optimization, gcc 16 warns of strnlen() on a shorter constant. */
+    while (length < size - 1 && from[length] != '\0') {
+        length++;
+    }
     memmove(to, from, length);
     to[length] = '\0';
     return from[length] == '\0';

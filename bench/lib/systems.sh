@@ -22,14 +22,13 @@ BENCH=$SOURCE/bench
 
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
-FENCING_DELAY=5
 # shellcheck disable=SC2034 # for cloud.sh
 RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 # The order constraint of the README; create_resource has the others.
 ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
-# two-nodes, durable (also on two nodes), earlier[-synchronous], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# two-nodes (the tutorial), durable (also on two nodes), earlier[-synchronous], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
@@ -91,7 +90,10 @@ ours_create() {
 		create_large_site
 		return
 	fi
-	[[ $system != two-nodes ]] || configure_two_nodes || return
+	if [[ $system == two-nodes ]]; then
+		create_tutorial_site
+		return
+	fi
 	! is_synchronous || mode=synchronous=nb
 	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
 	[[ $system != durable ]] || mode+=' synchronous_durable=yes'
@@ -103,15 +105,18 @@ ours_create() {
 		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
 }
 
-# The fencing of doc/pacemaker.md.  A site delays the fencing of one node only; here it is always the lost one.
 # Without the sandbox's two settings, Corosync's timers are those that `pcs cluster setup` leaves.
-configure_two_nodes() {
+create_tutorial_site() {
 	local host
 	for host in $(hosts); do
 		on "$host" sed -i '/^ token:/d; /^ seqno_unchanged_const:/d' /etc/corosync/corosync.conf || return
 	done
-	configure "corosync-cfgtool -R" "crm_resource -r fencing -p pcmk_delay_base -v ${FENCING_DELAY}s" \
-		"crm_resource -r fencing --meta -p resource-stickiness -v 100" >&2
+	{
+		configure "corosync-cfgtool -R" "pcs stonith delete fencing" &&
+			DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING run_step tutorial fencing &&
+			run_step tutorial race && run_step tutorial create &&
+			configure "cut -d' ' -f1 /proc/uptime >$PUSHED"
+	} >&2
 }
 
 # The shipped example, and for comparison the same without client_resume or without its relays.
@@ -143,7 +148,7 @@ have_reached_relay() {
 	done
 }
 
-is_synchronous() { [[ $system == @(*synchronous|strict*|durable) ]]; }
+is_synchronous() { [[ $system == @(*synchronous|strict*|durable|two-nodes) ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }

@@ -96,13 +96,7 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# All runs but three are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,sync,chassis,direct,resume,load}
-ok "the page is generated without the optional runs" "$generate"
-is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
-cp -R "$results/modes" "$work/modes"
-sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
 1 ours kill outage_ms 100
 1 synchronous kill outage_ms 120
@@ -115,12 +109,19 @@ tr ' ' '\t' >"$work/known" <<'SAMPLES'
 2 synchronous stall lost 0
 3 synchronous stall lost 2
 1 bundle stall failed 1
+1 two-nodes poweroff-default outage_ms 9000
+2 two-nodes poweroff-default outage_ms 20000
+3 two-nodes poweroff-default outage_ms 12160
+3 two-nodes poweroff-default detection_ms 2440
+3 two-nodes poweroff-default membership_ms 3640
+3 two-nodes poweroff-default fencing_ms 5540
+3 two-nodes poweroff-default promotion_ms 540
 SAMPLES
-grep -vFf <(cut -f2-4 "$work/known") "$results/modes/samples.tsv" | cat - "$work/known" >"$work/modes/samples.tsv"
 cp -R "$results/failover" "$work/failover"
 grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/failover/samples.tsv"
-ok "runs with known values for the modes are published" "$generate" --modes "$work/modes" --failover "$work/failover"
-ok "with its own commit" grep -q '^| ovnha commit | .* | abc1234 |$' "$page"
+ok "a run with known values is published" "$generate" --failover "$work/failover"
+is "with the phases of the median round, which add up" "$(sed -n '/^| Phase/,/^$/p' "$summary" | grep -o '[0-9.]* s |$' | xargs)" \
+	"2.4 s | 3.7 s | 5.5 s | 0.6 s | 12.2 s |"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.2 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.5 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
@@ -128,11 +129,15 @@ ok "and their ratios" grep -qF '| - | 0.75 x | 4.0 x |' "$page"
 ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 0 (0 to 2) | 900 |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored run generates the same page" "$generate" --check
-sed -i '/\tbundle\t/d' "$work/modes/samples.tsv"
-ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --modes "$work/modes"
+sed -i '/\tbundle\t/d' "$work/failover/samples.tsv"
+ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --failover "$work/failover"
 
-mkdir "$work/cloud"
-cp "$work/modes/facts.tsv" "$work/cloud"
+new_run() { # NAME: with the facts of the stored runs
+	mkdir "$work/$1"
+	sed '/^#/d' "$results/sync/facts.tsv" >"$work/$1/facts.tsv"
+}
+
+new_run cloud
 tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 ours start-1000 change_ms 300
 1 ours start-10000 change_ms 3000
@@ -157,24 +162,20 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 ours load_standby outage_ms 2500
 1 ours load_standby switches 9000
 1 large-site start-1000 change_ms 300
+1 large-site-direct start-1000 change_ms 300
 1 large-site cloud_switchover-1000 flow_ms 900
 1 large-site cloud_switchover-1000 chassis_lost 0
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
 "$SOURCE/bench/scale_report" "$work/cloud" >"$work/report"
-ok "a cloud run and a chassis run are published" "$generate" --cloud "$work/cloud" --chassis "$work/cloud"
 while read -r row; do
-	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
+	ok "the report of a run with a cloud has the row ${row%% |*}" grep -qxF "| $row |" "$work/report"
 done <<'ROWS'
 Switchover: sum of the pauses | 1.0 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Recommended order | - | 900 ms (800 ms to 2.5 s) | 9,000
 Switchover: connections lost | 0 | 200
 ROWS
-is "the operator's page has one table, for the largest cloud" "$(grep -o '^| [0-9,]* ports | Asynchronous' "$summary")" \
-	"| 10,000 ports | Asynchronous"
-refused "and only some of its rows" grep -F 'sum of the pauses' "$summary"
-refused "the page does not compare with an earlier version" grep -i 'earlier version' "$page"
 while read -r row; do
 	ok "the run's report has the target ${row%% |*}" grep -qxF "| $row |" "$work/report"
 done <<'ROWS'
@@ -187,19 +188,21 @@ Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed*
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
 ROWS
 
-mkdir "$work/sync"
-cp "$results/fencing/facts.tsv" "$work/sync"
+new_run sync
 tr ' ' '\t' >"$work/sync/samples.tsv" <<'SAMPLES'
 1 ours start-10000 change_ms 5000
+1 ours start-10000 sb_file_kib 10240
+1 ours cloud_switchover_stream-10000 replica_memory_after_kib 204800
+1 ours cloud_switchover_stream-10000 replica_files_after_kib 20480
+1 ours cloud_switchover_stream-10000 feeder_peak_kib 5120
 1 ours cloud_switchover_stream-10000 first_in_sync_ms 1500
 1 ours cloud_poweroff_stream-10000 first_in_sync_ms 2500
 1 ours cloud_idle-10000 active_core_ppm 5000
 1 ours cloud_idle-10000 replica_core_ppm 30000
 SAMPLES
-printf '1\tours\tcloud_switchover_stream-10000\tfirst_in_sync_ms\t77000\n' >>"$work/cloud/samples.tsv"
-ok "a sync run is published" "$generate" --sync "$work/sync" --cloud "$work/cloud"
+ok "a sync run is published" "$generate" --sync "$work/sync"
 ok "with its times in the operator's page" grep -qxF '| Switchover: first replica in sync | 1.5 s |' "$summary"
-refused "which replace those of the cloud run" grep -F '77 s' "$page" "$summary"
+ok "and its memory" grep -qxF "| A replica's memory | 200 MiB |" "$summary"
 while read -r row; do
 	ok "with the target ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
@@ -208,10 +211,11 @@ Host loss, with new ports: first replica in sync / one change | at most 0.4 x | 
 Idle active node: CPU use / 2% of a CPU | at most 1 x | 0.25 x
 Idle replica: CPU use / 2% of a CPU | at most 1 x | 1.5 x **missed**
 ROWS
-ok "a run without two nodes is rejected" fails_with "no sample 'two-nodes poweroff-default" --fencing "$work/sync"
+ok "a run of another suite is rejected" fails_with "lacks samples for the table 'load'" --load "$work/sync"
+printf 'ovnha\tabc1234\n' >>"$work/sync/facts.tsv"
+ok "and so is one of another commit" fails_with "(abc1234), but " --sync "$work/sync"
 
-mkdir "$work/resume"
-cp "$work/modes/facts.tsv" "$work/resume"
+new_run resume
 tr ' ' '\t' >"$work/resume/samples.tsv" <<'SAMPLES'
 1 large-site-resume start-10000 change_ms 3000
 1 large-site-resume cloud_poweroff-10000 chassis_served 200
@@ -238,6 +242,7 @@ Host loss: the same / 4 s | at most 1 x | 1.1 x **missed** | -
 Southbound crash: first new flow / Raft | at most 1 x | 0.25 x | 0.50 x
 Host loss: time without updates / Raft | at most 1 x | 0.50 x | -
 ROWS
+refused "the operator's page has only some of these rows" grep -F 'longest pause of Southbound | 5.0 s | -' "$summary"
 
 reset_tree
 printf 'rate\t45\n' >>"$work/run/facts.tsv"

@@ -39,6 +39,10 @@ def sizes(samples: Samples, systems: dict[str, str]) -> list[int]:
                    if system in systems and metric == "change_ms"})
 
 
+def largest_size(samples: Samples) -> int:
+    return max(sizes(samples, SYSTEMS), default=0)
+
+
 def system_table(samples: Samples, title: str, rows: list[tuple[str, str, str]]) -> str:
     """Each row is a label, an event and a metric.  Rows and systems without samples are left out."""
     systems = {system: name for system, name in SYSTEMS.items() if any(key[0] == system for key in samples.rounds)}
@@ -58,17 +62,18 @@ def results_table(samples: Samples, ports: int) -> str:
 
 
 def stream_table(samples: Samples) -> str:
-    ports = max(sizes(samples, SYSTEMS), default=0)
+    ports = largest_size(samples)
     return system_table(samples, f"{ports:,} ports{LOADS['_stream']}", event_rows(ports, "_stream"))
 
 
-def sync_table(samples: Samples, software: str) -> str:
+def sync_table(samples: Samples) -> str:
     """The README's configuration at the largest size."""
-    ports = max(sizes(samples, SYSTEMS), default=0)
+    ports = largest_size(samples)
     rows = [("One change", "start", "change_ms"), ("One new network", "start", "network_ms"),
-            *((f"{name}: first replica in sync", f"{event}_stream", "first_in_sync_ms") for event, name in EVENTS.items()),
+            *((f"{name}: {METRICS[metric]}", f"{event}_stream", metric) for event, name in EVENTS.items()
+              for metric in ("pause_longest_ms", "flow_ms", "first_in_sync_ms")),
             *((f"{name}: share of one CPU", "cloud_idle", metric) for metric, name in IDLE_NODES.items())]
-    return measured_table([f"{ports:,} ports ({software})", "ovnha"], [
+    return measured_table([f"{ports:,} ports", "ovnha"], [
         [label, spread_of(samples.values("ours", f"{event}-{ports}", metric), metric)] for label, event, metric in rows])
 
 
@@ -82,8 +87,10 @@ def footprint_table(samples: Samples) -> str:
 
 
 def chassis_table(samples: Samples, ports: int) -> str:
+    sites = {system: name for system, name in SITES.items() if samples.values(system, f"start-{ports}", "change_ms")}
+
     def row(label: str, event: str, metric: str) -> list[str]:
-        return [label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system in SITES)]
+        return [label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system in sites)]
 
     metrics = {"chassis_lost": "connections lost", "chassis_pause_median_ms": "time without updates, median client",
                "chassis_pause_longest_ms": "time without updates, last client",
@@ -93,7 +100,7 @@ def chassis_table(samples: Samples, ports: int) -> str:
                 *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in (
                     ("chassis_recovery_percent", "until the last is served, in percent of that sum"),
                     ("chassis_role_changes", "promotions, of which one is intended")))]
-    return measured_table([f"{ports:,} ports", *SITES.values()], [
+    return measured_table([f"{ports:,} ports", *sites.values()], [
         row("Clients", "cloud_chassis", "clients"),
         row("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
         *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
@@ -294,5 +301,5 @@ def cloud_tables(samples: Samples) -> dict[str, str]:
             "footprint": footprint_table(samples), "feeder": feeder_table(samples), "load": load_table(samples)}
 
 
-def chassis_tables(samples: Samples) -> dict[str, str]:
-    return {"chassis": for_each_size(samples, chassis_table, SITES)}
+def chassis_tables(samples: Samples) -> str:
+    return for_each_size(samples, chassis_table, SITES)

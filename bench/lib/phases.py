@@ -8,7 +8,7 @@ from pathlib import Path
 
 PHASES = {"detection_ms": "Corosync's token times out",
           "membership_ms": "Corosync forms a new membership",
-          "fencing_ms": "Pacemaker waits for the delay of 5 s, pings the router, and fences",
+          "fencing_ms": "Pacemaker elects a DC, waits for the delay of 5 s, pings the router, and fences",
           "promotion_ms": "Pacemaker moves the virtual IP and promotes, and the client reconnects"}
 BOUNDARIES = ("Corosync token times out", "new Corosync membership", "lost host fenced")
 

@@ -6,16 +6,18 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from .samples import Samples, figure, show, table
+from .samples import Samples, figure, spread_of, table
 
 ROWS = (("Median latency, 1 client", 1, "median_us"),
         ("Transactions per second, 16 clients", 16, "rate_tps"),
         ("Transactions per second, 64 clients", 64, "rate_tps"))
+SYSTEMS = ("durable", "raft")
 
 
 def comparison(samples: Samples, event: str, metric: str) -> list[str]:
-    durable, raft = (samples.median(system, event, metric) for system in ("durable", "raft"))
-    return [show(durable, metric), show(raft, metric), figure(durable / raft) if durable and raft else "-"]
+    durable, raft = (samples.median(system, event, metric) for system in SYSTEMS)
+    return [*(spread_of(samples.values(system, event, metric), metric) for system in SYSTEMS),
+            figure(durable / raft) if durable and raft else "-"]
 
 
 def durable_table(samples: Samples) -> str:

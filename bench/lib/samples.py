@@ -65,9 +65,9 @@ def read_timelines(directory: Path) -> list[Timeline]:
 class Samples:
     """Values by system, event and metric.  A round counts once, with the median of its values."""
 
-    def __init__(self, *paths: Path) -> None:
+    def __init__(self, path: Path) -> None:
         self.rounds: dict[tuple[str, str, str], dict[int, list[float]]] = {}
-        for number, system, event, metric, value in (row for path in paths for row in read_rows(path, 5)):
+        for number, system, event, metric, value in read_rows(path, 5):
             rounds = self.rounds.setdefault((system, event, metric), {})
             rounds.setdefault(int(number), []).append(float(value))
 

@@ -173,7 +173,7 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_mandir}/man3/libovnha.3*
 
 %changelog
-* Sun Jan 03 2027 ovnha maintainers <maintainers@ovnha.example> - 1.3.0-1
+* Mon Jan 04 2027 ovnha maintainers <maintainers@ovnha.example> - 1.3.0-1
 - New version: see CHANGELOG.
 
 * Sun Jan 03 2027 ovnha maintainers <maintainers@ovnha.example> - 1.2.0-1

@@ -101,6 +101,7 @@ unit_tests = \
 	tests/unit/test_replace_stream \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_disks \
+	tests/unit/test_resident_final_state \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
 	tests/unit/test_client_stall \
@@ -246,6 +247,7 @@ tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.
 tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(neighbours)
 tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
+tests_unit_test_resident_final_state_SOURCES = tests/unit/test_resident_final_state.c $(neighbours)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \
 	tests/model/test_holder \

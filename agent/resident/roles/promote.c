@@ -165,10 +165,14 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     const bool was_handed_over = ovnha_sync_judgement(r)->complete ||
                                  (ovnha_final_state_barrier(r)[0] &&
                                   ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r));
+    const bool has_parent =
+        parent[0] &&
+        (was_handed_over || strcmp(r->roles->handover.completed_in, parent) == 0);
+    /* Only the barrier tells the former active node that its disk was not reverted.
+     * Without it, that node needs the hashes that are stored after a failover. */
+    const bool is_complete = has_parent && !ovnha_final_state_lacks_barrier(r);
 
-    if (parent[0] &&
-        (was_handed_over || strcmp(r->roles->handover.completed_in, parent) == 0) &&
-        ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
+    if (is_complete && ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING,
                "cannot mark the switchover as complete in the databases: %s", err.text);
     }

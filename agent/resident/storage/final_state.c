@@ -80,15 +80,31 @@ void ovnha_final_state_load(struct resident *r)
     json_decref(proof);
 }
 
-const char *ovnha_final_state_barrier(const struct resident *r)
+static const char *loaded_barrier(const struct resident *r)
 {
     const struct ovnha_final_state *state = &r->storage->final_state;
     const bool is_current =
         strcmp(state->generation, ovnha_sync_record(r)->generation.uuid) == 0;
-    const bool is_held = ovnha_instance_marks_known(r) ? has_barrier(r, state->barrier)
-                                                       : state->had_barrier;
 
-    return is_current && is_held ? state->barrier : "";
+    return is_current ? state->barrier : "";
+}
+
+const char *ovnha_final_state_barrier(const struct resident *r)
+{
+    const char *barrier = loaded_barrier(r);
+    const bool is_held = ovnha_instance_marks_known(r)
+                             ? has_barrier(r, barrier)
+                             : r->storage->final_state.had_barrier;
+
+    return is_held ? barrier : "";
+}
+
+bool ovnha_final_state_lacks_barrier(const struct resident *r)
+{
+    const char *last = ovnha_roles_last_barrier(r);
+    const char *barrier = last[0] ? last : loaded_barrier(r);
+
+    return barrier[0] && !has_barrier(r, barrier);
 }
 
 bool ovnha_final_state_matches(struct resident *r)

@@ -43,6 +43,10 @@ void ovnha_final_state_load(struct resident *r);
  * is none, or if the databases turn out to lack it. */
 const char *ovnha_final_state_barrier(const struct resident *r);
 
+/* Whether a handover has ended the current generation, but its barrier is not in the
+ * databases, as when the active node's disk was full. */
+bool ovnha_final_state_lacks_barrier(const struct resident *r);
+
 /* Whether the databases are in the state that was stored.  False until a task has
  * compared them, so call it repeatedly. */
 bool ovnha_final_state_matches(struct resident *r);

@@ -123,6 +123,7 @@ unit_tests = \
 	tests/unit/test_resident_rest \
 	tests/unit/test_resident_standby \
 	tests/unit/test_resident_unbroken \
+	tests/unit/test_resident_withdrawal \
 	tests/unit/test_role \
 	tests/unit/test_role_change \
 	tests/unit/test_row_digest \
@@ -248,6 +249,7 @@ tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(
 tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 tests_unit_test_resident_final_state_SOURCES = tests/unit/test_resident_final_state.c $(neighbours)
+tests_unit_test_resident_withdrawal_SOURCES = tests/unit/test_resident_withdrawal.c $(neighbours)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \
 	tests/model/test_holder \

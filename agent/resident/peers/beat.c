@@ -191,8 +191,12 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active = ovnha_peers_active(r);
     const ovnha_msec untracked_at = ovnha_decision(r)->holder_untracked_at;
-    const bool is_tracked = active && ovnha_resident_is_cluster_member(r, active->nodeid) &&
-                            (active->beat.serves || active->beat.measures);
+    /* The group reports a lost node before it returns a heartbeat, but the quorum
+     * service's report can be read after both. */
+    const bool is_member = active &&
+                           ovnha_resident_is_cluster_member(r, active->nodeid) &&
+                           active->knowledge.evidence != OVNHA_EVIDENCE_UNREACHABLE;
+    const bool is_tracked = is_member && (active->beat.serves || active->beat.measures);
     const bool active_is_serving =
         !(active && active->beat.gated) && (is_tracked || untracked_at);
     /* A probe of the active node shows nothing about the time after it began. */

@@ -5,7 +5,6 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include <ovnha/spawn.h>
@@ -24,8 +23,6 @@
 /* For copies that were overwritten: what is not finished is begun again by the next
  * monitor. */
 #define COPIES_PERCENT 50
-
-#define SOCKET_PATH_MAX 107 /* unix(7) */
 
 /* Only a start looks at the disk, which may hang during any other action. */
 static struct ovnha_no_cluster_facts gather_no_cluster(const struct execution *x)
@@ -74,19 +71,12 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
         x->facts->helper_runs == OVNHA_YES
             ? OVNHA_OK
             : ovnha_helper_start(x->context, x->context->deadline, err);
-    const size_t length = strlen(x->context->paths.helper);
 
     if (result == OVNHA_ERR_UNAVAILABLE) {
         return handle_no_cluster(x, err);
     }
     if (result == OVNHA_OK) {
         x->memory.guarded = OVNHA_YES;
-    } else if (length > SOCKET_PATH_MAX) {
-        /* Pacemaker would cut the daemon's own message before its cause. */
-        ovnha_fail(err, result,
-                   "the daemon's socket path has %zu bytes, but the limit is %d: use a "
-                   "shorter resource ID",
-                   length, SOCKET_PATH_MAX);
     }
     return result;
 }

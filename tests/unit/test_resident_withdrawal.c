@@ -81,6 +81,16 @@ static void no_heartbeat_counts_after_the_group_has_lost_the_active_node(void **
     assert_string_equal(story, "");
 }
 
+static void a_heartbeat_counts_again_when_the_active_node_returns(void **state)
+{
+    struct resident *r = *state;
+
+    ovnha_resident_lose(r, ACTIVE_ID, false);
+    ovnha_liveness_heard(&r->peers->peer[0].knowledge, false);
+    hear_own_heartbeat(r);
+    assert_string_equal(story, "withdraws t1");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -89,6 +99,7 @@ int main(void)
         TEST(a_heartbeat_counts_while_the_active_node_serves),
         TEST(a_heartbeat_counts_after_the_active_daemon_has_exited),
         TEST(no_heartbeat_counts_after_the_group_has_lost_the_active_node),
+        TEST(a_heartbeat_counts_again_when_the_active_node_returns),
     };
 
     return cmocka_run_group_tests_name("resident_withdrawal", tests, NULL, NULL);

@@ -191,8 +191,8 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active = ovnha_peers_active(r);
     const ovnha_msec untracked_at = ovnha_decision(r)->holder_untracked_at;
-    /* The group reports a lost node before it returns a heartbeat, but the quorum
-     * service's report can be read after both. */
+    /* The group reports a lost node before it delivers this node's next heartbeat.  The
+     * quorum service's report can be read after both. */
     const bool is_member = active &&
                            ovnha_resident_is_cluster_member(r, active->nodeid) &&
                            active->knowledge.evidence != OVNHA_EVIDENCE_UNREACHABLE;

@@ -165,12 +165,12 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     const bool was_handed_over = ovnha_sync_judgement(r)->complete ||
                                  (ovnha_final_state_barrier(r)[0] &&
                                   ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r));
-    const bool has_parent =
+    const bool has_all_of_parent =
         parent[0] &&
         (was_handed_over || strcmp(r->roles->handover.completed_in, parent) == 0);
     /* Only the barrier tells the former active node that its disk was not reverted.
      * Without it, that node needs the hashes that are stored after a failover. */
-    const bool is_complete = has_parent && !ovnha_final_state_lacks_barrier(r);
+    const bool is_complete = has_all_of_parent && !ovnha_final_state_lacks_barrier(r);
 
     if (is_complete && ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING,

@@ -192,6 +192,8 @@ pid=$(gate_pid 1 sb)
 ctl 1 sb ovsdb-server/remove-remote "punix:${backend/nb-gate/sb-gate}"
 wait_for 30 gone "$pid"
 ctl 1 sb ovsdb-server/add-db "$work/listeners.db"
+# From Open vSwitch 3.3 on, a former replica adds a database as a replica.
+ctl 1 sb ovsdb-server/disconnect-active-ovsdb-server
 ctl 1 sb ovsdb-server/add-remote db:OVNHA_Listeners,Config,connections
 expect 1 monitor 8 "${as_promoted[@]}" OVNHA_GATE=/nonexistent
 ok "its listener stays while the gate is missing" answers "*OVNHA_Listeners*" ctl 1 sb ovsdb-server/list-remotes

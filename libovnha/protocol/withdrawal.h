@@ -12,8 +12,9 @@
  * offering itself for promotion under that attachment.
  *
  * Time is counted in the replica's own heartbeats that return through the Corosync group.
- * None returns while Corosync detects the loss of a node, so the failure of the active
- * node never causes a withdrawal. */
+ * None returns while Corosync detects the loss of a node, so that time does not count.
+ * If the active node's daemon had left the group before, only the quorum service reports
+ * the loss.  One heartbeat can then overtake that report, and count. */
 
 /* Call this for each such heartbeat.  `attachment` is the current one, or "".  Counts the
  * consecutive heartbeats for which `in_sync` has listed an attachment that has ended. */

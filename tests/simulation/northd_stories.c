@@ -80,6 +80,16 @@ static void await_standby(const struct host *host)
     }
 }
 
+static void assert_status_shows(struct host *host, const char *expected)
+{
+    json_t *status = ask_helper(host, "ovnha/status", "");
+    json_t *node = json_object_get(json_object_get(status, "nodes"), host->name);
+    json_t *shown = json_object_get(json_object_get(node, "northd"), "status");
+
+    assert_string_equal(json_string_value(shown), expected);
+    json_decref(status);
+}
+
 /* After a promotion, it may reply once more before it gets its lock and computes. */
 static void also_if_it_last_reported_standby(void **state)
 {
@@ -90,10 +100,12 @@ static void also_if_it_last_reported_standby(void **state)
     put_off_monitors();
     active->world.northd = OVNHA_NORTHD_STANDBY;
     await_standby(active);
-    assert_false(ovnha_instance_northd_lacks_lock(active->helper));
+    assert_status_shows(active, "unknown");
     active->world.northd = OVNHA_NORTHD_ACTIVE;
     silence_northd(active, true, 2 * SETTLE_MS);
-    pass(2 * (ovnha_msec)SETTLE_MS);
+    pass(SETTLE_MS);
+    assert_status_shows(active, "unknown");
+    pass(SETTLE_MS);
     assert_int_equal(active->northd.pid, pid);
 }
 
@@ -128,6 +140,7 @@ static void a_demotion_ends_the_wait_for_the_lock(void **state)
         }
         pass(10);
     }
+    assert_status_shows(active, "standby");
     active->managed.is_banned = true;
     pass(5000);
     assert_ptr_not_equal(the_active(), active);

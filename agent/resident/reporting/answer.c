@@ -202,14 +202,21 @@ static json_t *replicas_to_json(const struct resident *r)
 }
 
 /* While another ovn-northd holds the lock, this one is restarted again and again.  Its
- * absence in between does not mean that changes are not applied. */
+ * absence in between does not mean that changes are not applied.  A brief "standby" means
+ * nothing either: after a promotion, it can be the last reply before a long recompute. */
 static enum ovnha_northd_status northd_status(const struct resident *r)
 {
-    if (ovnha_resident_is_serving(r) && ovnha_instance_northd_lacks_lock(r)) {
+    const enum ovnha_northd_status reply = ovnha_instance_northd_pid(r)
+                                               ? ovnha_instance_northd_reply(r)
+                                               : OVNHA_NORTHD_ABSENT;
+
+    if (!ovnha_resident_is_serving(r)) {
+        return reply;
+    }
+    if (ovnha_instance_northd_lacks_lock(r)) {
         return OVNHA_NORTHD_STANDBY;
     }
-    return ovnha_instance_northd_pid(r) ? ovnha_instance_northd_reply(r)
-                                        : OVNHA_NORTHD_ABSENT;
+    return reply == OVNHA_NORTHD_STANDBY ? OVNHA_NORTHD_UNKNOWN : reply;
 }
 
 static json_t *northd_to_json(const struct resident *r)

@@ -457,13 +457,13 @@ static void set_db(struct ovnha_findings *f, size_t first,
     }
 }
 
-static bool has_failed_active_disk(const struct ovnha_overview *o)
+static bool active_cannot_write(const struct ovnha_overview *o)
 {
     const struct ovnha_overview_node *active =
         ovnha_overview_node(o, o->cluster.record.active);
 
     for (size_t i = 0; active && i < active->n_dbs; i++) {
-        if (active->db[i].has_failed_disk) {
+        if (active->db[i].unwritable) {
             return true;
         }
     }
@@ -483,10 +483,10 @@ static void judge_sync(const struct ovnha_overview *o,
     if (o->cluster.record.voters.n == 2 && ovnha_by_unknown_node(o, f)) {
         return;
     }
-    if (has_failed_active_disk(o)) {
-        ovnha_advise(f,
-                     "it cannot get in sync while the active node cannot write, but do "
-                     "not reinitialize it; " OVNHA_SEE("Failed file system"));
+    if (active_cannot_write(o)) {
+        ovnha_advise(
+            f, "it cannot get in sync while the active node cannot write: fix that, "
+               "and do not reinitialize it");
     }
 }
 

@@ -561,6 +561,14 @@ static void test_the_next_step_fits_the_failure(void **state)
                 "monitor of ovndb failed on node3 (then): nb is dead", expiry);
 }
 
+static void test_a_full_disk_of_the_active_node_needs_no_reinit(void **state)
+{
+    (void)state;
+    found_last("in-sync node1 node2; node1/nb unwritable", "node3 is out of sync",
+               "it cannot get in sync while the active node cannot write: fix that, and "
+               "do not reinitialize it");
+}
+
 /* node3 was stopped when the active node2 was lost, so half of the voters remain. */
 static void test_a_replica_that_waits_for_an_unfenced_node(void **state)
 {
@@ -592,6 +600,7 @@ int main(void)
         cmocka_unit_test(test_a_local_source_is_not_named),
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
         cmocka_unit_test(test_the_next_step_fits_the_failure),
+        cmocka_unit_test(test_a_full_disk_of_the_active_node_needs_no_reinit),
         cmocka_unit_test(test_a_replica_that_waits_for_an_unfenced_node),
         cmocka_unit_test(test_the_cause_comes_first),
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),

@@ -76,6 +76,7 @@ unit_tests = \
 	tests/unit/test_ocf \
 	tests/unit/test_operation \
 	tests/unit/test_ovsdb \
+	tests/unit/test_overwrite_refusal \
 	tests/unit/test_overwrite_rule \
 	tests/unit/test_owned_file \
 	tests/unit/test_overview_fold \

@@ -60,9 +60,12 @@ static void gather(const struct ovnha_context *context, size_t i,
 }
 
 static enum ovnha_result refuse(const struct ovnha_context *context, size_t i,
-                                enum ovnha_file_relation relation, struct ovnha_err *err)
+                                const struct ovnha_open_file *file, struct ovnha_err *err)
 {
-    const char *problem = ovnha_file_relation_problem(relation);
+    const enum ovnha_file_relation relation = file->relation;
+    const char *problem = relation == OVNHA_FILE_CHANGED && file->is_short
+                              ? "has failed to write to it, or it was truncated"
+                              : ovnha_file_relation_problem(relation);
 
     if (!problem[0]) {
         problem = relation == OVNHA_FILE_NO_SERVER ? "is not running"
@@ -134,7 +137,7 @@ enum ovnha_result ovnha_overwrite_prepare(const struct ovnha_context *context, s
         ovnha_overwrite_precautions(overwrite->action, file.relation);
 
     if (precautions & OVNHA_PRECAUTION_REFUSE) {
-        return refuse(context, i, file.relation, err);
+        return refuse(context, i, &file, err);
     }
     if (file.relation == OVNHA_FILE_OWN && ovnha_undo_store_wants(context, i) &&
         (overwrite->action == OVNHA_OVERWRITE_WRITE ||

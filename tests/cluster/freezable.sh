@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# freezable.sh - file systems of a host that a test can freeze or fail.  Source it after lib.sh.
+# freezable.sh - file systems of a host that a test can freeze, fail or fill.  Source it after lib.sh.
 #
 #   add_freezable node1 /var/lib/ovn    # before anything uses the directory
 #   freeze /var/lib/ovn                 # every write to it blocks, and cannot be killed
@@ -93,4 +93,10 @@ mount_again() { # HOST DIRECTORY [ITS-OTHER-MOUNT...]
 			sleep 0.1
 		done
 		mount --bind "/run/$name/volume" "$1"' sh "${@:2}"
+}
+
+# The last page of a database file may still have room for a few writes.
+fill_disk() { # HOST: the file system of /var/lib/ovn, with the file "fill"
+	on "$1" sh -ec 'fallocate -l $(($(df -k --output=avail /var/lib/ovn | tail -n 1) - 4096))k /var/lib/ovn/fill
+		! dd if=/dev/zero of=/var/lib/ovn/fill bs=4k oflag=append conv=notrunc 2>/dev/null'
 }

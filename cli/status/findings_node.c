@@ -483,10 +483,12 @@ static void judge_sync(const struct ovnha_overview *o,
     if (o->cluster.record.voters.n == 2 && ovnha_by_unknown_node(o, f)) {
         return;
     }
+    if (ovnha_reason_has_remedy(node->reason_code)) {
+        return;
+    }
     if (active_cannot_write(o)) {
-        ovnha_advise(
-            f, "it cannot get in sync while the active node cannot write: fix that, "
-               "and do not reinitialize it");
+        ovnha_advise(f, "it cannot get in sync while the active node cannot write, so do "
+                        "not reinitialize it; fix the active node's disk");
     }
 }
 

@@ -565,8 +565,8 @@ static void test_a_full_disk_of_the_active_node_needs_no_reinit(void **state)
 {
     (void)state;
     found_last("in-sync node1 node2; node1/nb unwritable", "node3 is out of sync",
-               "it cannot get in sync while the active node cannot write: fix that, and "
-               "do not reinitialize it");
+               "it cannot get in sync while the active node cannot write, so do not "
+               "reinitialize it; fix the active node's disk");
 }
 
 /* node3 was stopped when the active node2 was lost, so half of the voters remain. */

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -30,6 +31,7 @@ static void imitate_server(void)
     const int pidfile = open(context.paths.pidfile[0], O_CREAT | O_WRONLY, 0600);
     const int file = open(context.paths.file[0], O_CREAT | O_WRONLY, 0600);
 
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (lockf(pidfile, F_TLOCK, 0) != 0) {
         _exit(EXIT_FAILURE);
     }

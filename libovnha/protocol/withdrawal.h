@@ -12,7 +12,7 @@
  * offering itself for promotion under that attachment.
  *
  * Time is counted in the replica's own heartbeats that return through the Corosync group.
- * None returns while Corosync detects the loss of a node, so that time does not count.
+ * None returns while Corosync detects the loss of a node, so this period does not count.
  * If the active node's daemon had left the group before, only the quorum service reports
  * the loss.  One heartbeat can then overtake that report, and count. */
 

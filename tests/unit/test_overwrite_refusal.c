@@ -20,7 +20,7 @@
 enum { WRITTEN = 100 };
 
 static char directory[] = "/tmp/ovnha-refusal.XXXXXX";
-static struct ovnha_invocation invocation;
+static const struct ovnha_invocation invocation = {.durable_dir = directory};
 static struct ovnha_context context = {.invocation = &invocation};
 static pid_t server;
 

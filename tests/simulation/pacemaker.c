@@ -70,12 +70,19 @@ static bool is_expected(enum resource_role role, enum ovnha_ocf code)
                : code == OVNHA_OCF_SUCCESS || code == OVNHA_OCF_DEGRADED;
 }
 
+/* An instance whose probe fails counts as running, and is recovered. */
 static void learn_role(struct managed *managed, enum ovnha_ocf code)
 {
+    const bool is_promoted =
+        is_expected(ROLE_PROMOTED, code) || code == OVNHA_OCF_FAILED_PROMOTED;
+
     managed->is_unknown = false;
-    managed->role = is_expected(ROLE_PROMOTED, code)  ? ROLE_PROMOTED
-                    : is_expected(ROLE_STARTED, code) ? ROLE_STARTED
-                                                      : ROLE_STOPPED;
+    if (code == OVNHA_OCF_NOT_RUNNING) {
+        managed->role = ROLE_STOPPED;
+        return;
+    }
+    managed->role = is_promoted ? ROLE_PROMOTED : ROLE_STARTED;
+    managed->is_to_recover |= !is_expected(managed->role, code);
 }
 
 /* The history keeps the last operation that is no notification or recurring monitor. */
@@ -264,8 +271,11 @@ static void run_program(void *aux)
     }
     here = host;
     host->managed.is_demoting = strcmp(action, "stop") == 0 && needs_demote(host);
-    if (strcmp(action, "start") == 0 || (host->managed.is_unknown && !host->helper &&
-                                         host->world.server[0].process == GONE)) {
+    const bool is_start = strcmp(action, "start") == 0;
+    const bool probes_nothing =
+        host->managed.is_unknown && host->world.server[0].process == GONE;
+
+    if (!host->helper && (is_start || probes_nothing)) {
         run_alone(host);
     } else if (strcmp(action, "stop") == 0 && !host->managed.is_demoting) {
         if (host->helper) {
@@ -341,6 +351,13 @@ static bool is_to_be_demoted(const struct host *host)
                            : host->managed.is_banned || host->world.score < 0;
 }
 
+/* A daemon whose servers have died is not ending, although a probe finds them stopped. */
+static bool has_ending_daemon(const struct host *host)
+{
+    return host->helper && (host->helper->core->exit.stopped ||
+                            ovnha_resident_phase(host->helper) == RESIDENT_LEAVING);
+}
+
 static void manage_host(struct host *host)
 {
     struct managed *managed = &host->managed;
@@ -367,7 +384,7 @@ static void manage_host(struct host *host)
         call(host, "demote");
     } else if (managed->role == ROLE_STARTED && is_to_stop) {
         call(host, "stop");
-    } else if (managed->role == ROLE_STOPPED && !is_to_stop && !host->helper) {
+    } else if (managed->role == ROLE_STOPPED && !is_to_stop && !has_ending_daemon(host)) {
         if (ovnha_now() >= managed->start_at) {
             call(host, "start");
         }

@@ -207,6 +207,22 @@ static bool has_current_replica(const struct ovnha_duty_facts *facts)
     return false;
 }
 
+/* The other replica may be lagging too: while a session is missing, none can join. */
+static bool has_substitute(const struct ovnha_duty_facts *facts,
+                           const struct ovnha_partner *partner)
+{
+    for (size_t i = 0; i < facts->n_partners; i++) {
+        const struct ovnha_partner *other = facts->partner[i];
+        const bool is_listed = ovnha_members_find(&facts->record.in_sync, other->node);
+        const bool works = other->present && standing(facts, other) != OVNHA_GATE_STALLED;
+
+        if (other != partner && is_listed && works) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Its attachment has ended, but it lacks less than max_lag.
  *
  * In synchronous mode, clients wait for such a replica, until the gates give it up.  In
@@ -225,8 +241,8 @@ static bool may_lag(const struct ovnha_duty_facts *facts,
     if (!facts->synchronous) {
         return strcmp(partner->attachment, member->attachment) != 0;
     }
-    const bool is_awaited =
-        facts->strict || standing(facts, partner) != OVNHA_GATE_STALLED;
+    const bool is_needed = facts->strict && !has_substitute(facts, partner);
+    const bool is_awaited = is_needed || standing(facts, partner) != OVNHA_GATE_STALLED;
 
     return is_awaited && partner->may_be_awaited && !is_current(facts, partner);
 }

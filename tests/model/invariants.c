@@ -273,9 +273,11 @@ static const char *check_availability(const struct config *config,
 {
     const bool promotes =
         step.event == MARK || step.event == LISTEN || (step.event == OPEN && step.b);
-    const bool is_patient =
-        config->options & STRICT ||
-        (config->options & SYNCHRONOUS && !before->host[step.a].gate.stalled);
+    const unsigned stalled = before->host[step.a].gate.stalled;
+    const unsigned working =
+        protocol_record(after->host[step.a].file)->in_sync & ~stalled & ~bit(step.a);
+    const bool is_patient = (config->options & STRICT && !working) ||
+                            (config->options & SYNCHRONOUS && !stalled);
     const bool holds = step.event == DUTY && step.b && is_patient &&
                        !has_current_replica(protocol_record(after->host[step.a].file));
 

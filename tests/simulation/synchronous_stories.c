@@ -368,6 +368,84 @@ static void a_new_daemon_adopts_the_gate_without_a_pause(void **state)
     assert_all_is_well();
 }
 
+/* `event` ends the sessions of both replicas, and only the second one can return. */
+static void assert_one_replica_releases_clients(void (*event)(struct host *active))
+{
+    static const enum synchronous_mode modes[] = {SYNCHRONOUS, STRICTLY_SYNCHRONOUS};
+
+    for (size_t i = 0; i < sizeof modes / sizeof modes[0]; i++) {
+        start_in(modes[i], 3);
+        others[0]->managed.is_banned = true;
+        event(active);
+        others[0]->is_refused[0] = true;
+        assert_in_range(longest_pause(8000), 0, 2000);
+        others[0]->is_refused[0] = others[1]->is_refused[1] = false;
+        for (size_t h = 0; h < n_hosts; h++) {
+            hosts[h].managed.is_banned = false;
+        }
+        assert_all_is_well();
+    }
+}
+
+static void crash_northbound(struct host *host)
+{
+    kill_server(host, 0);
+}
+
+/* The second replica confirms Northbound, but cannot get in sync. */
+static void crash_without_southbound(struct host *host)
+{
+    kill_server(host, 0);
+    others[1]->is_refused[1] = true;
+}
+
+static void begin_switchover(struct host *host)
+{
+    host->managed.is_banned = true;
+    while (accepts_writes(host)) {
+        pass(1);
+    }
+}
+
+static void interrupt_sessions_without_daemon(struct host *host)
+{
+    kill_helper(host);
+    others[0]->is_refused[0] = others[1]->is_refused[0] = true;
+    pass(100);
+    others[1]->is_refused[0] = false;
+    begin_helper(host);
+}
+
+static void one_replica_releases_clients_after_a_crash(void **state)
+{
+    (void)state;
+    assert_one_replica_releases_clients(crash_northbound);
+}
+
+static void one_replica_releases_clients_without_southbound(void **state)
+{
+    (void)state;
+    assert_one_replica_releases_clients(crash_without_southbound);
+}
+
+static void one_replica_releases_clients_after_a_switchover(void **state)
+{
+    (void)state;
+    assert_one_replica_releases_clients(begin_switchover);
+}
+
+static void one_replica_releases_the_clients_of_a_new_gate(void **state)
+{
+    (void)state;
+    assert_one_replica_releases_clients(kill_gate);
+}
+
+static void one_replica_releases_the_clients_of_an_adopted_gate(void **state)
+{
+    (void)state;
+    assert_one_replica_releases_clients(interrupt_sessions_without_daemon);
+}
+
 static void a_gate_is_adopted_although_the_mode_was_turned_off(void **state)
 {
     (void)state;
@@ -575,6 +653,11 @@ static const struct CMUnitTest stories[] = {
     STORY(an_isolated_active_acknowledges_nothing),
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),
+    STORY(one_replica_releases_clients_after_a_crash),
+    STORY(one_replica_releases_clients_without_southbound),
+    STORY(one_replica_releases_clients_after_a_switchover),
+    STORY(one_replica_releases_the_clients_of_a_new_gate),
+    STORY(one_replica_releases_the_clients_of_an_adopted_gate),
     STORY(a_gate_is_adopted_although_the_mode_was_turned_off),
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),

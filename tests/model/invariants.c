@@ -274,9 +274,12 @@ static const char *check_availability(const struct config *config,
     const bool promotes =
         step.event == MARK || step.event == LISTEN || (step.event == OPEN && step.b);
     const unsigned stalled = before->host[step.a].gate.stalled;
-    const unsigned working =
-        protocol_record(after->host[step.a].file)->in_sync & ~stalled & ~bit(step.a);
-    const bool is_patient = (config->options & STRICT && !working) ||
+    const unsigned listed = protocol_record(after->host[step.a].file)->in_sync;
+    const unsigned removed =
+        protocol_record(before->host[step.a].file)->in_sync & ~listed;
+    const unsigned working = listed & ~stalled & ~bit(step.a);
+    const bool replaces_stalled = working && !(removed & ~stalled);
+    const bool is_patient = (config->options & STRICT && !replaces_stalled) ||
                             (config->options & SYNCHRONOUS && !stalled);
     const bool holds = step.event == DUTY && step.b && is_patient &&
                        !has_current_replica(protocol_record(after->host[step.a].file));

@@ -10,7 +10,7 @@
 %global selinuxmodule %{_datadir}/selinux/packages/%{selinuxtype}/ovnha.cil
 
 Name:           ovnha
-Version:        1.3.0
+Version:        1.4.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -173,6 +173,9 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_mandir}/man3/libovnha.3*
 
 %changelog
+* Mon Jan 04 2027 ovnha maintainers <maintainers@ovnha.example> - 1.4.0-1
+- New version: see CHANGELOG.
+
 * Mon Jan 04 2027 ovnha maintainers <maintainers@ovnha.example> - 1.3.0-1
 - New version: see CHANGELOG.
 

@@ -88,6 +88,11 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/1.2.0/host \
 	tests/released/1.2.0/interface \
 	tests/released/1.2.0/wire \
+	tests/released/1.3.0/daemon-messages \
+	tests/released/1.3.0/host \
+	tests/released/1.3.0/interface \
+	tests/released/1.3.0/policy/restart-replica.case \
+	tests/released/1.3.0/wire \
 	tests/released/README.md \
 	tests/released/daemon-messages \
 	tests/released/host \

@@ -4,6 +4,7 @@
  * that one reads it, too, while a cluster is upgraded, or if a host goes back. */
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,6 +38,7 @@
 #include "agent/state/record_file.h"
 #include "agent/state/role_change.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/flush_state.h"
 #include "libovnha/rules/mixed_guard_rule.h"
 #include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_files.h"
@@ -716,6 +718,150 @@ static void test_attachment(void **state)
     ovnha_resident_deallocate(r);
 }
 
+/*
+ * Files that 1.3.0 added.  test_released_host.sh has its list of applied changes.
+ */
+
+/* A daemon whose runtime directory has a copy of `file`. */
+static struct resident *daemon_with(const char *file)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+    char copy[OVNHA_PATH_SIZE];
+
+    serve_both(&r->instance->facts.settings);
+    ovnha_text_copy(r->core->context.paths.state_dir, OVNHA_PATH_SIZE, directory);
+    ovnha_text_copy(r->core->context.paths.durable_dir, OVNHA_PATH_SIZE, directory);
+    copy_text(file, copy);
+    return r;
+}
+
+static struct resident_peer *add_peer(struct resident *r, const char *node)
+{
+    struct resident_peer *peer = &r->peers->peer[r->peers->n_peers++];
+
+    ovnha_text_copy(peer->state.node, sizeof peer->state.node, node);
+    return peer;
+}
+
+static void test_liveness(void **state)
+{
+    struct resident *r = daemon_with(RUNTIME "/liveness.json");
+    struct resident_peer *heard = add_peer(r, "node2");
+    const struct resident_peer *fenced = add_peer(r, "node3");
+
+    (void)state;
+    ovnha_peers_load_knowledge(r);
+    assert_int_equal(fenced->knowledge.evidence, OVNHA_EVIDENCE_FENCED);
+    assert_int_equal(heard->knowledge.evidence, OVNHA_EVIDENCE_SILENT);
+
+    heard->knowledge.evidence = OVNHA_EVIDENCE_HEARD;
+    ovnha_peers_save_knowledge(r);
+    json_t *written = ovnha_context_load(r->context, OVNHA_STATE_LIVENESS);
+
+    assert_has_file(RUNTIME "/liveness.json", NULL, written);
+    json_decref(written);
+    json_decref(r->peers->saved_knowledge);
+    r->peers->saved_knowledge = NULL;
+    ovnha_resident_deallocate(r);
+}
+
+static void test_standing(void **state)
+{
+    static const uint64_t ring = 13;
+    struct resident *r = daemon_with(RUNTIME "/standing.json");
+    json_t *released = json_load_file(path_of(RUNTIME "/standing.json"), 0, NULL);
+    struct resident_standing *standing = &r->sync->standing;
+
+    (void)state;
+    ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, true);
+    ovnha_sync_load_standing(r);
+    assert_int_equal(ovnha_sync_standing(r), OVNHA_STANDING_UNWATCHED);
+    assert_int_equal(standing->ring, ring);
+
+    /* The daemon finds the same servers.  It has no ring here. */
+    r->instance->facts.server[0].pid = standing->server[0];
+    r->instance->facts.server[1].pid = standing->server[1];
+    assert_int_equal(json_object_set_new(released, "ring", json_integer(0)), 0);
+    standing->state = OVNHA_STANDING_CURRENT;
+    ovnha_sync_store_standing(r);
+    json_t *written = ovnha_context_load(r->context, OVNHA_STATE_STANDING);
+
+    assert_has_all(released, written, "standing.json");
+    json_decref(written);
+    json_decref(released);
+    ovnha_resident_deallocate(r);
+}
+
+/* The Southbound database of node3 lags.  The age depends on this machine's clock. */
+static void test_lag(void **state)
+{
+    static const ovnha_msec at = 720268, lag_ms = 3016;
+    struct resident *r = daemon_with(RUNTIME "/lag.json");
+    struct resident_peer *peer = add_peer(r, "node3");
+
+    (void)state;
+    serve_both(&r->core->context.params.settings);
+    strcpy(r->instance->facts.settings.resource, "ovndb");
+    strcpy(r->sync->record.generation.uuid, "98484b55-1dc3-4660-9e26-047685176adf");
+    ovnha_peers_load_lags(r);
+    const ovnha_msec before = ovnha_now();
+
+    assert_true(ovnha_peers_recall_lag(r, peer, "52c9d475-c34b-4f4d-9615-bf08edc21883"));
+    assert_string_equal(peer->lag.stream[1], "10.77.0.3 48130 10.77.0.1 6644");
+    assert_int_equal(peer->lag.db[1].mark, 50443);
+    assert_false(peer->lag.is_inherited);
+    assert_true(peer->lag.db[1].ms >= (before < at ? lag_ms : lag_ms + before - at));
+    json_decref(r->peers->earlier_lags);
+    r->peers->earlier_lags = NULL;
+    ovnha_resident_deallocate(r);
+}
+
+/* A flush has failed after nine that succeeded.  Processes of both versions map this
+ * file. */
+static void test_flush_state(void **state)
+{
+    static const size_t size = 112;
+    char bytes[4096];
+    FILE *released = fopen(path_of(RUNTIME "/nb-flush.state"), "re");
+    FILE *copy = fopen(new_path(), "we");
+
+    (void)state;
+    assert_non_null(released);
+    assert_non_null(copy);
+    assert_int_equal(fread(bytes, 1, sizeof bytes, released), size);
+    assert_int_equal(fwrite(bytes, 1, size, copy), size);
+    assert_int_equal(fclose(released), 0);
+    assert_int_equal(fclose(copy), 0);
+    if (__BYTE_ORDER__ != __ORDER_LITTLE_ENDIAN__) {
+        skip(); /* the file has the byte order of its host */
+    }
+    struct ovnha_flush_state *flushes = ovnha_flush_state_open(new_path());
+
+    assert_non_null(flushes);
+    assert_int_equal(flushes->format, 1);
+    assert_int_equal(flushes->flusher, 347);
+    assert_int_equal(flushes->moved_at, 0);
+    assert_int_equal(flushes->n_flushes, 9);
+    assert_int_equal(flushes->flushing_us, 10768);
+    assert_int_equal(flushes->n_failures, 1);
+    assert_int_equal(flushes->errnum, EIO);
+    assert_int_equal(flushes->failed_at, 759751);
+    assert_int_equal(flushes->failed_file[0], 0x21f87fa9f5ffbd95);
+    ovnha_flush_state_close(flushes);
+}
+
+static void test_replica_gate(void **state)
+{
+    const struct ovnha_context *context = context_with(RUNTIME "/sb-replica-gate.json");
+    json_t *gate = ovnha_replica_gate_load(context, 1);
+
+    (void)state;
+    assert_true(ovnha_replica_gate_is_wanted(context, 1));
+    assert_false(ovnha_client_gate_is_wanted(context, 1));
+    assert_has_file(RUNTIME "/sb-replica-gate.json", "gate", gate);
+    json_decref(gate);
+}
+
 #define TEST(version, path, name)                                                        \
     {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
@@ -756,6 +902,12 @@ int main(void)
         TEST("1.1.0", "1.1.0/host", test_log_position),
         TEST("1.1.0", "1.1.0/host", test_inherited_generations),
         TEST("1.2.0", "1.2.0/host", test_attachment),
+        TEST("1.3.0", "1.3.0/host", test_record),
+        TEST("1.3.0", "1.3.0/host", test_liveness),
+        TEST("1.3.0", "1.3.0/host", test_standing),
+        TEST("1.3.0", "1.3.0/host", test_lag),
+        TEST("1.3.0", "1.3.0/host", test_flush_state),
+        TEST("1.3.0", "1.3.0/host", test_replica_gate),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -294,4 +294,18 @@ is "$version: without the reports, the inherited contents give the same result" 
 	"$(verdict "$lost"), $(verdict "$doubted")" "False only-on-node3, True in-doubt"
 stop_server
 
+version=1.3.0
+name=nb-bd085618-20270104T181604Z
+install_host "$released/1.3.0/host"
+ln -s /var/lib/ovn "$durable/databases"
+start_server
+check_databases
+supply_judgement
+
+# Two lost rows in different tables have the same UUID.  An administrator has applied and then deleted both.
+is "$version: applied rows that share a UUID are skipped" "$(lost_changes)" "only-on-node3:True same_uuid:True"
+sed -i /^Address_Set:/d "$durable/aside/$name.applied"
+is "$version: ... each by its own line" "$(lost_changes)" "only-on-node3:True same_uuid:False"
+stop_server
+
 finish

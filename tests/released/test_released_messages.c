@@ -72,6 +72,15 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     }
 }
 
+static void check_removal(const struct resident_peer *peer, const json_t *removal)
+{
+    const char *generation = json_string_value(json_array_get(removal, 0));
+
+    assert_string_equal(peer->state.removal.generation, generation ? generation : "");
+    assert_int_equal(peer->state.removal.revision,
+                     json_integer_value(json_array_get(removal, 1)));
+}
+
 static void check_beat(const struct resident_peer_beat *read, const json_t *beat)
 {
     const json_t *lag = json_object_get(beat, "lag");
@@ -101,6 +110,8 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
     assert_number(read->claim, beat, "claim");
     assert_flag(read->is_unmanaged, beat, "unmanaged");
     assert_flag(read->has_rival, beat, "rival");
+    assert_number(read->waiting_gate, json_object_get(beat, "missing"), SELF);
+    assert_flag(read->stays_away, beat, "stays-away");
 }
 
 /* The daemon remembers a key when later heartbeats omit it. */
@@ -113,7 +124,7 @@ static void check_relay_key(uint32_t nodeid, size_t i, const json_t *keys)
             key = r->instance->hashes[i][k].key;
         }
     }
-    if (keys) {
+    if (json_object_size(keys) > 0) {
         assert_true(key[0]);
         assert_text(key, keys, r->instance->facts.settings.db[i].database->name);
     }
@@ -167,6 +178,8 @@ static void replay_state(uint32_t nodeid, json_t *message)
     assert_int_equal(n_obeyed, 1);
     check_required_state(ovnha_peers_at(r, find_peer(nodeid)), message);
     check_optional_state(ovnha_peers_at(r, find_peer(nodeid)), message);
+    check_removal(ovnha_peers_at(r, find_peer(nodeid)),
+                  json_object_get(message, "removal"));
 }
 
 static void replay_beat(uint32_t nodeid, json_t *message)
@@ -175,7 +188,9 @@ static void replay_beat(uint32_t nodeid, json_t *message)
     const size_t p = find_peer(nodeid);
 
     r->peers->peer[p].beat = (struct resident_peer_beat){.serves = false};
+    r->peers->peer[p].lag = (struct resident_lag){.unflushed = {1}};
     callbacks->message(nodeid, message, r);
+    assert_flag(r->peers->peer[p].lag.db[0].held, beat, "flushed");
     check_beat(&r->peers->peer[p].beat, beat);
     check_reach(p, json_object_get(beat, "reach"));
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
@@ -296,6 +311,15 @@ static void messages_of_1_2_0(void **state)
     replay("1.2.0");
 }
 
+static void messages_of_1_3_0(void **state)
+{
+    (void)state;
+    r->instance->facts.settings.db[0].database = ovnha_database_find("nb");
+    r->instance->facts.settings.db[1].database = ovnha_database_find("sb");
+    r->instance->facts.settings.n_dbs = 2;
+    replay("1.3.0");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -303,7 +327,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
         TEST(messages_of_0_4_0), TEST(messages_of_0_5_0), TEST(messages_of_1_0_0),
-        TEST(messages_of_1_1_0), TEST(messages_of_1_2_0),
+        TEST(messages_of_1_1_0), TEST(messages_of_1_2_0), TEST(messages_of_1_3_0),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

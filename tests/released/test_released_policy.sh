@@ -90,6 +90,7 @@ check 0.3.0 plans-0.2.0 "$released"/0.3.0/policy/*.case # its headers and runner
 check 0.4.0 plans-0.2.0 "$released"/0.4.0/policy/*.case
 check 0.5.0 plans-0.2.0 "$released"/0.5.0/policy/*.case
 check 1.0.0 plans-0.2.0 "$released"/1.0.0/policy/*.case
+check 1.3.0 plans-0.2.0 "$released"/1.3.0/policy/*.case
 
 detects "a different step" 's/^  close-clients nb/  close-clients sb/'
 detects "a different outcome" 's/^outcome: failed-promoted/outcome: failed/'

@@ -823,6 +823,19 @@ static void test_host_of_1_2_0(void **state)
     replay_host(send_requests_of_1_2_0, state);
 }
 
+static void test_container_of_1_3_0(void **state)
+{
+    (void)state;
+    release = "1.3.0";
+    replay_container();
+}
+
+static void test_host_of_1_3_0(void **state)
+{
+    release = "1.3.0";
+    replay_host(test_evidence, state);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(void)
@@ -849,6 +862,8 @@ int main(void)
         TEST(test_host_of_1_1_0),
         TEST(test_container_of_1_2_0),
         TEST(test_host_of_1_2_0),
+        TEST(test_container_of_1_3_0),
+        TEST(test_host_of_1_3_0),
         TEST(test_evidence),
     };
 

@@ -113,6 +113,14 @@ has_compared_hashes() { # HOST
 	done
 }
 
+is_durable() {
+	local host
+	for host in $(hosts); do
+		status_says "$host" "nb (durable, strict)" || return
+		on "$host" pgrep -x ovnha-flush || return
+	done
+}
+
 prints_valid_json() { # HOST NAME-IN-THE-SCHEMA ARGUMENT...
 	{ ovnha "$1" --json "${@:3}" || true; } | "$SOURCE/tests/lib/json_schema.py" "$2"
 }
@@ -176,14 +184,11 @@ begin() { # DESCRIPTION
 	ok_within "$LIMIT" "$1: a row is changed" change_row
 }
 
-# 0.3.0 does not hold local clients.  After an upgrade, the next monitor gives their socket to the gate.
 is_synchronous() { # DESCRIPTION
 	local active
 	active=$(the_promoted)
-	if [[ $(ovnha "$active" --version) != "ovnha 0.3.0" ]]; then
-		ok_within "$LIMIT" "[data-loss] $1: an unreplicated local write gets no reply" \
-			holds_unreplicated_write "$active" unix:/run/ovn/ovnnb_db.sock
-	fi
+	ok_within "$LIMIT" "[data-loss] $1: an unreplicated local write gets no reply" \
+		holds_unreplicated_write "$active" unix:/run/ovn/ovnnb_db.sock
 	ok_within "$LIMIT" "[outage] $1: the default Unix socket accepts a write" \
 		local_nbctl "$active" set NB_Global . "external_ids:local=$changes"
 	ok "[data-loss] $1: an unreplicated write gets no reply" holds_unreplicated_write "$active" "tcp:$VIP:6641"
@@ -198,6 +203,7 @@ is_well() { # DESCRIPTION
 	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change
 	ok_within "$LIMIT" "$1: records have the format that all understand" records_have_their_format
 	if [[ ${SYNCHRONOUS-} ]]; then is_synchronous "$1"; fi
+	if [[ ${DURABLE-} ]]; then ok_within "$LIMIT" "$1: every node flushes, and promises durable writes" is_durable; fi
 }
 
 # As doc/upgrade.md has it: nothing runs there meanwhile, and an active hands over before.
@@ -240,6 +246,20 @@ loses_power() { # DESCRIPTION HOST
 	is_well "$1"
 }
 
+# The hosts lose what they have not flushed, so only durable mode keeps every row.
+all_lose_power() { # DESCRIPTION
+	local active
+	active=$(the_promoted)
+	begin "$1"
+	ok "$1" sandbox poweroff node1 node2 node3
+	ok "$1: they boot" sandbox boot node1 node2 node3
+	ok "$1: all are online" sandbox wait-online node1 node2 node3
+	ok_within "$LIMIT" "[outage] $1: all nodes are in sync" is_settled
+	ok_within "$LIMIT" "$1: all hosts agree" all_agree_after_review
+	is_promoted "$active" || ok "$1: the role returns" ovnha "$active" --yes switchover "$active"
+	is_well "$1"
+}
+
 # Only synchronous mode keeps every row.  The active node is the only one of its version.
 fails_over_and_returns() { # DESCRIPTION HOST
 	[[ ${SYNCHRONOUS-} ]] || return 0
@@ -279,7 +299,11 @@ upgrade() {
 		switches_over "up: the role goes to the new version" "$first"
 		switches_over "up: the role returns to the old version" "$active"
 	fi
-	loses_power "up: $first loses power" "$first"
+	if [[ ${DURABLE-} ]]; then
+		all_lose_power "up: all hosts lose power"
+	else
+		loses_power "up: $first loses power" "$first"
+	fi
 	under_way "up: $second, a replica that runs" "$second" present
 	is "up: the active is the same" "$(the_promoted)" "$active"
 	fails_over_and_returns "up: $active, the active, loses power" "$active"
@@ -349,7 +373,7 @@ upgrade_with_relays() {
 	stop_writer
 }
 
-with_released_packages cluster_up 3
+with_released_packages cluster_up 3 ${DURABLE:+--lose-unsynced "$BUILDDIR/tests/lib"}
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
 declare -a parameters=()
 if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
@@ -360,6 +384,7 @@ if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 fi
 # A stalled replica stays in sync for as long as a slow machine needs to check the gate.
 if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes max_lag=2min); fi
+if [[ ${DURABLE-} ]]; then parameters+=(synchronous_durable=yes); fi
 if [[ ${RELAYS-} ]]; then parameters+=(synchronous=nb); fi # for a gate
 if [[ ${RESUMING-} ]]; then parameters+=(resync=incremental); fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"

@@ -90,6 +90,8 @@ unit_tests = \
 	tests/unit/test_previous \
 	tests/unit/test_progress \
 	tests/unit/test_promotion \
+	tests/unit/test_dispute \
+	tests/unit/test_history_relation \
 	tests/unit/test_publication \
 	tests/unit/test_quorum \
 	tests/unit/test_record \

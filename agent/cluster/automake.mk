@@ -14,6 +14,8 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/guarded_peer.h \
 	agent/cluster/saved_cib.c \
 	agent/cluster/saved_cib.h \
+	agent/cluster/state_property.c \
+	agent/cluster/state_property.h \
 	agent/cluster/cib.c \
 	agent/cluster/cib.h \
 	agent/cluster/cib_connection.c \

@@ -16,6 +16,7 @@
 #include "agent/cib/xml.h"
 #include "cib_copy.h"
 #include "forecast.h"
+#include "state_property.h"
 
 /* A start waits for the names, and can do without them. */
 #define NAMES_MS 2000
@@ -58,12 +59,12 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
 
     memset(record, 0, sizeof *record);
     snprintf(path, sizeof path,
-             "/cib/configuration/crm_config/*/nvpair[@id='ovnha-%s-record']",
+             "/cib/configuration/crm_config/*[nvpair[@id='ovnha-%s-record']]",
              cib->resource);
     result =
         ovnha_cib_query(&cib->connection, "the replication state", path, 0, &found, err);
     if (result == OVNHA_OK && found) {
-        result = ovnha_repl_parse(ovnha_xml_get(found, "value"), record, err);
+        result = ovnha_state_property_read(found, cib->resource, record, err);
     }
     ovnha_cib_free_result(found);
     return result;
@@ -254,30 +255,23 @@ static int create(struct ovnha_cib *cib, xmlNode *set, const char *set_id)
 }
 
 /* `old` is NULL where there is none. */
-static int put(struct ovnha_cib *cib, const char *old, const char *value)
+static int put(struct ovnha_cib *cib, const char *old, const struct ovnha_repl_state *fresh)
 {
-    char set_id[NAME_SIZE], id[NAME_SIZE], *path;
     xmlDoc *doc = xmlNewDoc(BAD_CAST "1.0");
-    xmlNode *nvpair = xmlNewNode(NULL, BAD_CAST "nvpair");
+    xmlNode *set = ovnha_state_property_make(cib->resource, fresh);
+    char set_id[NAME_SIZE], *path;
     int rc;
 
     snprintf(set_id, sizeof set_id, "ovnha-%s", cib->resource);
-    snprintf(id, sizeof id, "ovnha-%s-record", cib->resource);
-    xmlSetProp(nvpair, BAD_CAST "id", BAD_CAST id);
-    xmlSetProp(nvpair, BAD_CAST "name", BAD_CAST id);
-    xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST value);
+    xmlDocSetRootElement(doc, set);
     if (old) {
         /* Pacemaker 2.1.5 does not escape the value's quotes after a non-ASCII ID. */
-        const int length = asprintf(&path, "//nvpair[@value='%s' and @id='%s']", old, id);
+        const int length = asprintf(
+            &path, "//cluster_property_set[nvpair[@value='%s' and @id='%s-record']]", old,
+            set_id);
 
-        xmlDocSetRootElement(doc, nvpair);
-        rc = modify(cib, length < 0 ? NULL : path, nvpair);
+        rc = modify(cib, length < 0 ? NULL : path, set);
     } else {
-        xmlNode *set = xmlNewNode(NULL, BAD_CAST "cluster_property_set");
-
-        xmlSetProp(set, BAD_CAST "id", BAD_CAST set_id);
-        xmlAddChild(set, nvpair);
-        xmlDocSetRootElement(doc, set);
         rc = create(cib, set, set_id);
     }
     xmlFreeDoc(doc);
@@ -290,15 +284,13 @@ enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
                                  struct ovnha_err *err)
 {
     enum ovnha_result result = ovnha_cib_connect(&cib->connection, err);
-    char *old_text = ovnha_repl_format(old);
-    char *text = ovnha_repl_format(fresh);
+    char *old_text = ovnha_repl_format_shared(old);
 
     if (result == OVNHA_OK) {
         result = ovnha_cib_result(&cib->connection,
-                                  put(cib, ovnha_repl_exists(old) ? old_text : NULL, text),
+                                  put(cib, ovnha_repl_exists(old) ? old_text : NULL, fresh),
                                   "change", "the replication state", err);
     }
     free(old_text);
-    free(text);
     return result;
 }

@@ -146,7 +146,9 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/storage/storage.c \
 	agent/resident/sync.h \
 	agent/resident/sync/failed_promotion.c \
+	agent/resident/sync/histories.c \
 	agent/resident/sync/judge.c \
+	agent/resident/sync/last_write.c \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/record_store.c \

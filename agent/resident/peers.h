@@ -157,6 +157,8 @@ int ovnha_peers_recovery_ms(const struct resident *r);
 
 /* The group has changed or sessions have ended: peers need `ms` to report that. */
 void ovnha_peers_expect_reports(struct resident *r, int ms);
+/* How the history of peer `i` relates to this node's.  Call it after each report. */
+void ovnha_peers_set_relation(struct resident *r, size_t i, enum ovnha_relation relation);
 /* The Corosync membership has changed.  Nodes outside it no longer count as serving. */
 void ovnha_peers_membership_changed(struct resident *r);
 /* A peer's token was written to all local databases; "" if one lacks it. */
@@ -167,10 +169,14 @@ void ovnha_peers_token_written(struct resident *r, const char *node, const char 
 /* Returns NULL for an unknown node. */
 const struct resident_peer *ovnha_resident_peer(const struct resident *r,
                                                 const char *node);
-/* The node that the record names as active, or NULL if that is no known peer. */
+/* The node that the record names as active.  NULL if that is no known peer, or if the
+ * node of that name has another history. */
 static inline const struct resident_peer *ovnha_peers_active(const struct resident *r)
 {
-    return ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    const struct resident_peer *peer =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return peer && peer->report.relation == OVNHA_RELATION_SAME ? peer : NULL;
 }
 /* Whether Corosync is known to have lost `node`. */
 bool ovnha_peers_has_left(const struct resident *r, const char *node);

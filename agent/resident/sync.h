@@ -5,8 +5,11 @@
 #include "agent/resident/base.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
+#include "libovnha/rules/barred_sources.h"
 
 /* The replication state (the record): which nodes are in sync. */
+
+struct resident_peer;
 
 void ovnha_sync_destroy(struct resident_sync *sync);
 
@@ -14,8 +17,10 @@ void ovnha_sync_destroy(struct resident_sync *sync);
 
 /* The record in the CIB when it was last read. */
 const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r);
-/* Whether that record belongs to another cluster (promotion.h). */
-bool ovnha_sync_shared_is_foreign(const struct resident *r);
+/* Whether that record is missing, is no newer than `known`, or belongs to a history that
+ * is not the site's (dispute.h). */
+bool ovnha_sync_may_replace_shared(const struct resident *r,
+                                   const struct ovnha_repl_state *known);
 /* The path of the record file if it is invalid, otherwise "". */
 const char *ovnha_sync_unreadable(const struct resident *r);
 /* Whether the last write of the record file failed. */
@@ -26,6 +31,14 @@ bool ovnha_resident_can_vote(const struct resident *r);
 const char *ovnha_resident_write_trouble(const struct resident *r);
 /* The facts on which the last verdict was based. */
 const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *r);
+/* The nodes' reports and the CIB, with every history that they have. */
+void ovnha_sync_gather_reports(const struct resident *r,
+                               struct ovnha_promotion_facts *facts);
+/* When a database was last written, in ms since the epoch, or 0. */
+int64_t ovnha_sync_last_write_ms(const struct resident *r);
+/* Lists the nodes from which this one must not replicate. */
+void ovnha_sync_bar_sources(const struct resident *r,
+                            struct ovnha_barred_sources *barred);
 /* Whether the host has kept its power since the instance was last in sync. */
 bool ovnha_sync_has_kept_power(const struct resident *r);
 /* The same, and no database file was found torn since then. */
@@ -52,7 +65,7 @@ void ovnha_sync_update_judgement(struct resident *r);
 /* The record on disk and in the CIB. */
 
 void ovnha_resident_load_record(struct resident *r);
-/* Stores the record of the cluster view if it supersedes this node's and is related. */
+/* Stores the record of the cluster view if it is a newer one of the same history. */
 void ovnha_sync_obey_shared(struct resident *r);
 /* The same, but fails if that record is unknown. */
 enum ovnha_result ovnha_resident_read_shared(struct resident *r,
@@ -69,10 +82,11 @@ enum ovnha_result ovnha_resident_replace_record(struct resident *r,
 enum ovnha_result ovnha_resident_open_record(struct resident *r,
                                              const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
-/* Accepts another node's record if it supersedes ours.  `served`: it comes from its
- * own active node.  On a slow disk, it is saved and takes effect after the return. */
-void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
-                                bool served);
+/* Accepts the record that `peer` has just reported, if it supersedes ours and its history
+ * counts.  On a slow disk, it is saved and takes effect after the return. */
+void ovnha_sync_hear_peer(struct resident *r, const struct resident_peer *peer);
+/* Call on every turn.  The same for all peers. */
+void ovnha_sync_review_peers(struct resident *r);
 /* Whether such a record is not on disk yet.  Nothing may then build on this node's. */
 bool ovnha_sync_is_superseded(const struct resident *r);
 /* Whether its write is running and making progress. */

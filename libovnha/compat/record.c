@@ -9,6 +9,7 @@
 struct ovnha_repl_state *ovnha_compat_import(struct ovnha_repl_state *state,
                                              const struct ovnha_record *record)
 {
+    state->history = (struct ovnha_history){.id = ""};
     state->generation = record->generation;
     state->revision = record->revision;
     memcpy(state->active, record->active, sizeof state->active);

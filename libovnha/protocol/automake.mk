@@ -4,12 +4,18 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/awaited.c \
 	libovnha/protocol/awaited.h \
+	libovnha/protocol/dispute.c \
+	libovnha/protocol/dispute.h \
 	libovnha/protocol/drain.c \
 	libovnha/protocol/drain.h \
 	libovnha/protocol/duty.c \
 	libovnha/protocol/duty.h \
 	libovnha/protocol/gate_standing.c \
 	libovnha/protocol/gate_standing.h \
+	libovnha/protocol/history.c \
+	libovnha/protocol/history.h \
+	libovnha/protocol/history_text.c \
+	libovnha/protocol/history_text.h \
 	libovnha/protocol/lag.c \
 	libovnha/protocol/lag.h \
 	libovnha/protocol/liveness.c \

@@ -13,7 +13,7 @@ struct ovnha_partner {
     char node[OVNHA_NODE_SIZE];
     char id[OVNHA_UUID_SIZE];     /* "": unknown, or its version supports only format 1 */
     bool present;                 /* its daemon is in the group */
-    bool blank;                   /* ... and has no record */
+    bool blank;                   /* ... and has no record of this history */
     bool leaves;                  /* it is stopping cleanly, or has done so */
     bool has_failed_disk;         /* it can store no record until that is repaired */
     bool removed;                 /* absent, and no longer in the cluster */

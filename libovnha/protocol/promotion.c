@@ -44,72 +44,10 @@ find_report(const struct ovnha_promotion_facts *facts, const char *node)
     return NULL;
 }
 
-/*
- * Foreign and reverted records.
- */
-
-static bool names_voter(const struct ovnha_repl_state *record, const char *id)
+const struct ovnha_node_report *
+ovnha_promotion_find_report(const struct ovnha_promotion_facts *facts, const char *node)
 {
-    return ovnha_voters_find_id(&record->voters, id) ||
-           ovnha_voters_find_id(&record->before, id);
-}
-
-bool ovnha_promotion_are_unrelated(const struct ovnha_repl_state *a,
-                                   const struct ovnha_repl_state *b)
-{
-    for (size_t i = 0; i < a->voters.n; i++) {
-        if (names_voter(b, a->voters.voter[i].id)) {
-            return false;
-        }
-    }
-    return a->voters.n > 0 && b->voters.n > 0 &&
-           strcmp(a->generation.uuid, b->generation.uuid) != 0;
-}
-
-/* A node without a record proves nothing, because its volume may not be mounted. */
-static bool may_hold_unseen_record(const struct ovnha_promotion_facts *facts,
-                                   const char *node)
-{
-    const struct ovnha_node_report *report = find_report(facts, node);
-    bool is_configured = facts->n_configured == 0;
-
-    for (size_t i = 0; i < facts->n_configured; i++) {
-        is_configured = is_configured || strcmp(facts->configured[i], node) == 0;
-    }
-    return report ? !ovnha_repl_exists(report->record) : is_configured;
-}
-
-/* An unrelated record can be genuine, if all voters changed while this node was away. */
-bool ovnha_promotion_shared_is_foreign(const struct ovnha_promotion_facts *facts)
-{
-    const struct ovnha_repl_state *shared = &facts->shared;
-    const struct ovnha_node_report *own = find_report(facts, facts->self);
-    size_t unseen = 0;
-
-    if (!own || !ovnha_repl_exists(own->record)) {
-        return false;
-    }
-    for (size_t i = 0; i < facts->n_reports; i++) {
-        const struct ovnha_node_report *report = &facts->report[i];
-
-        if (names_voter(shared, report->id) ||
-            (ovnha_repl_exists(report->record) &&
-             !ovnha_promotion_are_unrelated(shared, report->record))) {
-            return false;
-        }
-    }
-    for (size_t i = 0; i < shared->voters.n; i++) {
-        unseen += may_hold_unseen_record(facts, shared->voters.voter[i].node);
-    }
-    return facts->lived_through || 2 * unseen < shared->voters.n;
-}
-
-static const struct ovnha_repl_state *
-shared_record(const struct ovnha_promotion_facts *facts)
-{
-    static const struct ovnha_repl_state none;
-
-    return ovnha_promotion_shared_is_foreign(facts) ? &none : &facts->shared;
+    return find_report(facts, node);
 }
 
 /* Every revision by a node other than the active one has an attempt. */
@@ -157,7 +95,7 @@ static bool find_newest(const struct ovnha_promotion_facts *facts, bool ignore_v
         consistent = true;
         for (size_t i = 0; i <= facts->n_reports; i++) {
             const struct ovnha_repl_state *record =
-                i == 0 ? shared_record(facts) : facts->report[i - 1].record;
+                i == 0 ? &facts->shared : facts->report[i - 1].record;
 
             if (ignore_voters) {
                 stripped = *record;
@@ -187,12 +125,15 @@ bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,
 
     list_reporters(facts, &named);
     ovnha_repl_rename(newest, &named);
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        ovnha_history_inherit(newest, facts->report[i].record);
+    }
     return consistent;
 }
 
 uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts)
 {
-    uint64_t highest = ovnha_repl_counter(shared_record(facts));
+    uint64_t highest = ovnha_repl_counter(&facts->shared);
 
     for (size_t i = 0; i < facts->n_reports; i++) {
         const uint64_t counter = ovnha_repl_counter(facts->report[i].record);
@@ -719,6 +660,36 @@ static void check_first_start(const struct evaluation *e,
  * The verdict.
  */
 
+/* "site-history". */
+static void explain_dispute(const struct evaluation *e,
+                            struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_dispute *dispute = &e->facts->dispute;
+    const char *difference = dispute->relation == OVNHA_RELATION_FOREIGN
+                                 ? "belong to different clusters"
+                                 : "have conflicting histories";
+
+    if (dispute->outcome == OVNHA_DISPUTE_IN_CIB) {
+        await(verdict, dispute->node);
+        conclude_waiting(e, verdict,
+                         "because the CIB names another history than this node's");
+    } else if (dispute->relation == OVNHA_RELATION_SUPERSEDES) {
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC,
+                 "is not in sync with %.100s, whose history supersedes its own",
+                 dispute->node);
+    } else if (dispute->outcome == OVNHA_DISPUTE_LOST) {
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HISTORY,
+                 "its databases and those of %.100s %s: to discard its own and "
+                 "replicate, see 'ovnha reinit'",
+                 dispute->node, difference);
+    } else {
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_HISTORIES_DIFFER,
+                 "its databases and those of %.100s %s: run 'ovnha accept-loss' on the "
+                 "node whose data you want to keep",
+                 dispute->node, difference);
+    }
+}
+
 /* All conditions but "voters", for one set of voters. */
 static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict)
 {
@@ -737,6 +708,8 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
             "reinit'; if no node is active, move the file away while the resource is "
             "stopped",
             find_unreadable(facts, facts->self));
+    } else if (facts->dispute.outcome != OVNHA_DISPUTE_NONE) {
+        explain_dispute(e, verdict);
     } else if (e->split) {
         conclude(
             e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN,

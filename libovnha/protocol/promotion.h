@@ -4,6 +4,7 @@
 
 #include <ovnha/candidacy.h> /* struct ovnha_copy_marks, struct ovnha_candidacy_verdict */
 
+#include "dispute.h"
 #include "lag.h"
 #include "reason.h"
 #include "repl_state.h"
@@ -31,6 +32,9 @@ struct ovnha_node_report {
     bool candidate;  /* it can be promoted, and is not banned */
     bool ineligible; /* it cannot be promoted, and no restart will change that */
     char final_barrier[OVNHA_UUID_SIZE]; /* that ended its record's generation, or "" */
+    bool serves;                         /* its record's generation */
+    int64_t written_at_ms;        /* its databases' last write by its own clock, or 0 */
+    enum ovnha_relation relation; /* of its history to this node's (dispute.h) */
 };
 
 struct ovnha_promotion_facts {
@@ -50,6 +54,8 @@ struct ovnha_promotion_facts {
     bool lagging_is_offered; /* Pacemaker may promote another node that is lagging */
     bool reports_overdue;    /* online nodes without a report are no longer awaited */
 
+    struct ovnha_dispute dispute; /* call ovnha_dispute_resolve() before deciding */
+
     bool is_synchronous; /* so a lagging node has every write that a gate released */
 
     /* This node. */
@@ -63,6 +69,10 @@ struct ovnha_promotion_facts {
     size_t n_dbs;
     struct ovnha_copy_marks marks[OVNHA_DB_MAX];
 };
+
+/* Returns NULL if the node has not reported. */
+const struct ovnha_node_report *
+ovnha_promotion_find_report(const struct ovnha_promotion_facts *facts, const char *node);
 
 /* Returns the code of verdict->reason. */
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
@@ -86,15 +96,6 @@ bool ovnha_promotion_is_ruled_out(const struct ovnha_promotion_facts *facts);
 /* Whether the newest record lists this node as in sync, but the node does not have the
  * voter ID or the databases to which that refers, as after a boot without its volume. */
 bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts);
-
-/* Whether both records name voters, but share neither a voter nor their generation.  A
- * node never stores a record from the CIB that is unrelated to its own. */
-bool ovnha_promotion_are_unrelated(const struct ovnha_repl_state *a,
-                                   const struct ovnha_repl_state *b);
-
-/* Whether the reports show that the CIB's record belongs to another cluster, as after a
- * saved configuration was pushed.  The CIB then counts as having no record. */
-bool ovnha_promotion_shared_is_foreign(const struct ovnha_promotion_facts *facts);
 
 /* Whether `offered` is a revision that `self` must have created after `own`, the one in
  * its file.  An author stores each revision first, so its disk has been reverted. */

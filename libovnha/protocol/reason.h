@@ -31,6 +31,8 @@ enum ovnha_reason {
     OVNHA_REASON_SPLIT_BRAIN,
     OVNHA_REASON_STATE_INVALID,
     OVNHA_REASON_DIVERGED,
+    OVNHA_REASON_OTHER_HISTORY,
+    OVNHA_REASON_HISTORIES_DIFFER,
 
     /* Only for the texts of daemons that send no code. */
     OVNHA_REASON_HISTORY_SPLIT,

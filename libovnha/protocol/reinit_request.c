@@ -28,3 +28,15 @@ const char *ovnha_reinit_objection(const char *node, const char *promoted,
 
     return ovnha_reinit_state_objection(node, promoted, &state);
 }
+
+bool ovnha_reinit_discards_state(const struct ovnha_repl_state *own,
+                                 const struct ovnha_repl_state *active)
+{
+    if (ovnha_history_relate(own, active) != OVNHA_RELATION_SAME) {
+        return true;
+    }
+    if (strcmp(own->generation.uuid, active->generation.uuid) == 0) {
+        return false;
+    }
+    return own->generation.counter >= active->generation.counter;
+}

@@ -27,4 +27,9 @@ struct ovnha_reinit_state ovnha_reinit_summarize(const char *node, const char *p
 const char *ovnha_reinit_objection(const char *node, const char *promoted,
                                    const struct ovnha_repl_state *record);
 
+/* Whether the node's own state is of another history than the active node's, or of a fork
+ * of it (dispute.h), and so would keep the node from replicating. */
+bool ovnha_reinit_discards_state(const struct ovnha_repl_state *own,
+                                 const struct ovnha_repl_state *active);
+
 #endif

@@ -147,7 +147,11 @@ bool ovnha_repl_supersedes(const struct ovnha_repl_state *offered,
      * because its generation is served.  The other one can never be committed. */
     const bool has_won = served && !offered->attempt_node[0] && own->attempt_node[0] &&
                          offered->generation.counter == own->attempt.counter;
+    const enum ovnha_relation relation = ovnha_history_relate(offered, own);
 
+    if (relation != OVNHA_RELATION_SAME) {
+        return relation == OVNHA_RELATION_SUPERSEDES;
+    }
     if (!ovnha_repl_exists(own)) {
         return ovnha_repl_exists(offered) && (served || !offered->generation.uuid[0]);
     }
@@ -252,6 +256,7 @@ void ovnha_repl_open(struct ovnha_repl_state *record)
                    record->in_sync.member[i].attachment);
     }
     remove_member(&record->leaving, record->attempt_node);
+    ovnha_history_continue(record);
     record->generation = record->attempt;
     record->revision = 0;
     ovnha_text_copy(record->active, sizeof record->active, record->attempt_node);

@@ -8,6 +8,7 @@
 #include <ovnha/err.h>
 #include <ovnha/record.h> /* struct ovnha_generation, struct ovnha_members */
 
+#include "history.h"
 #include "voters.h"
 
 /* The replication state, or "record": which generation of the data is current, which
@@ -23,6 +24,7 @@
  * own file before it sends it to any other node. */
 
 struct ovnha_repl_state {
+    struct ovnha_history history;       /* to which the generation belongs */
     struct ovnha_generation generation; /* the last one that was opened */
     uint64_t revision;                  /* within the generation */
     char active[OVNHA_NODE_SIZE];       /* the node that opened the generation */
@@ -57,10 +59,11 @@ bool ovnha_repl_has_only(const struct ovnha_repl_state *record, const char *node
  * Ordering.
  */
 
+/* Ignores the identity of the history, which an earlier version may have dropped. */
 bool ovnha_repl_same(const struct ovnha_repl_state *a, const struct ovnha_repl_state *b);
 
-/* Negative if `a` is older, positive if it is newer.  Zero if the records are the same or
- * conflict.  Records that differ only in their attempts do not conflict. */
+/* For records of one history.  Negative if `a` is older, positive if it is newer.  Zero
+ * if they are the same or conflict.  A difference in their attempts is no conflict. */
 int ovnha_repl_compare(const struct ovnha_repl_state *a,
                        const struct ovnha_repl_state *b);
 
@@ -70,10 +73,11 @@ int ovnha_repl_compare(const struct ovnha_repl_state *a,
 bool ovnha_repl_merge(struct ovnha_repl_state *record,
                       const struct ovnha_repl_state *other);
 
-/* Whether a node that stores `own` must replace it with `offered`: `offered` is newer and
- * does not break the promise of an attempt in `own`.  `served` means that `offered` comes
- * from the node that serves its generation.  A node without a record may have lost a
- * newer one, so it accepts only a served record or the cluster's first attempt. */
+/* Whether `offered` can replace `own`: its history supersedes that of `own`, or it is
+ * newer in the same history and does not break the promise of an attempt in `own`.
+ * `served` means that `offered` comes from the node that serves its generation.  A node
+ * without a record may have lost a newer one, so it accepts only a served record or the
+ * cluster's first attempt. */
 bool ovnha_repl_supersedes(const struct ovnha_repl_state *offered,
                            const struct ovnha_repl_state *own, bool served);
 
@@ -113,12 +117,15 @@ void ovnha_repl_rename(struct ovnha_repl_state *record, const struct ovnha_voter
  * result. */
 char *ovnha_repl_format(const struct ovnha_repl_state *record);
 
+/* The same without the identity of its history, for the CIB (history_text.h). */
+char *ovnha_repl_format_shared(const struct ovnha_repl_state *record);
+
 /* Reads both formats.  After an error, the record does not exist. */
 enum ovnha_result ovnha_repl_parse(const char *text, struct ovnha_repl_state *record,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* For logs and display only: these omit and ignore the voters.  After an error, the
- * record is undefined. */
+/* For logs and display only: these omit and ignore the voters and the history.  After an
+ * error, the record is undefined. */
 char *ovnha_repl_format_brief(const struct ovnha_repl_state *record);
 enum ovnha_result ovnha_repl_parse_brief(const char *text,
                                          struct ovnha_repl_state *record,

@@ -8,8 +8,11 @@
 
 #include <ovnha/text.h>
 
+#include "history_text.h"
+
 /* A reader rejects a format that it does not know.  Format 2 adds the voters, under the
- * keys "members" and "members-before". */
+ * keys "members" and "members-before".  Both may have the key "history", which versions
+ * before 1.4.0 ignore. */
 #define FORMAT_WITHOUT_VOTERS 1
 #define FORMAT_WITH_VOTERS    2
 
@@ -35,7 +38,9 @@ static json_t *voters_to_json(const struct ovnha_voters *voters)
     return json;
 }
 
-static char *format_record(const struct ovnha_repl_state *record, int format)
+/* Takes `history`, which may be NULL. */
+static char *format_record(const struct ovnha_repl_state *record, int format,
+                           json_t *history)
 {
     json_t *json = json_pack(
         "{s:i,s:s,s:I,s:I,s:s,s:o,s:o,s:s,s:I,s:s}", "format", format, "generation",
@@ -49,21 +54,34 @@ static char *format_record(const struct ovnha_repl_state *record, int format)
         json_object_set_new(json, "members", voters_to_json(&record->voters));
         json_object_set_new(json, "members-before", voters_to_json(&record->before));
     }
+    if (history) {
+        json_object_set_new(json, "history", history);
+    }
     char *text = json_dumps(json, JSON_COMPACT | JSON_SORT_KEYS);
 
     json_decref(json);
     return text;
 }
 
+static int find_format(const struct ovnha_repl_state *record)
+{
+    return record->voters.n > 0 ? FORMAT_WITH_VOTERS : FORMAT_WITHOUT_VOTERS;
+}
+
 char *ovnha_repl_format(const struct ovnha_repl_state *record)
 {
-    return format_record(record, record->voters.n > 0 ? FORMAT_WITH_VOTERS
-                                                      : FORMAT_WITHOUT_VOTERS);
+    return format_record(record, find_format(record),
+                         ovnha_history_to_json(&record->history));
+}
+
+char *ovnha_repl_format_shared(const struct ovnha_repl_state *record)
+{
+    return format_record(record, find_format(record), NULL);
 }
 
 char *ovnha_repl_format_brief(const struct ovnha_repl_state *record)
 {
-    return format_record(record, FORMAT_WITHOUT_VOTERS);
+    return format_record(record, FORMAT_WITHOUT_VOTERS, NULL);
 }
 
 static bool members_from_json(json_t *json, struct ovnha_members *members)
@@ -138,7 +156,7 @@ static bool common_from_json(json_t *json, struct ovnha_repl_state *record, int 
            members_from_json(leaving, &record->leaving);
 }
 
-static enum ovnha_result parse_record(const char *text, bool with_voters,
+static enum ovnha_result parse_record(const char *text, bool is_whole,
                                       struct ovnha_repl_state *record,
                                       struct ovnha_err *err)
 {
@@ -151,7 +169,7 @@ static enum ovnha_result parse_record(const char *text, bool with_voters,
                             "invalid or unsupported replication state (expected format "
                             "%d or %d): %.200s",
                             FORMAT_WITHOUT_VOTERS, FORMAT_WITH_VOTERS, text);
-    } else if (with_voters && format == FORMAT_WITH_VOTERS &&
+    } else if (is_whole && format == FORMAT_WITH_VOTERS &&
                (!voters_from_json(json_object_get(json, "members"), &record->voters) ||
                 !voters_from_json(json_object_get(json, "members-before"),
                                   &record->before) ||
@@ -159,6 +177,10 @@ static enum ovnha_result parse_record(const char *text, bool with_voters,
         result =
             ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                        "the replication state has no valid list of voters: %.200s", text);
+    } else if (is_whole && !ovnha_history_from_json(json_object_get(json, "history"),
+                                                    &record->history)) {
+        result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                            "the replication state has no valid history: %.200s", text);
     }
     json_decref(json);
     return result;

@@ -24,6 +24,8 @@
  *
  *   quorum         The cluster has quorum (awaits-quorum).
  *   valid-state    This node's record is readable (state-invalid).
+ *   site-history   No other history is served, or may be the site's (other-history,
+ *                  histories-differ; awaits-nodes if only the CIB has it).  See dispute.h.
  *   one-history    The newest records do not conflict (split-brain).
  *   first-start    Without any record: all nodes have reported (awaits-nodes), and no other
  *                  has different data (other-has-data, data-differs, state-lost).

@@ -28,9 +28,10 @@ enum ovnha_standing {
 };
 
 enum ovnha_standing_event {
-    OVNHA_ON_RESYNC,     /* it has connected while it is not listed */
-    OVNHA_ON_TOKEN_READ, /* from every database */
-    OVNHA_ON_LISTED,     /* with that token, in the active node's latest report */
+    OVNHA_ON_RESYNC,        /* it has connected while it is not listed */
+    OVNHA_ON_OTHER_HISTORY, /* another node serves one (dispute.h) */
+    OVNHA_ON_TOKEN_READ,    /* from every database */
+    OVNHA_ON_LISTED,        /* with that token, in the active node's latest report */
     OVNHA_ON_SERVING,
     OVNHA_ON_LAG_EXCEEDED,
     OVNHA_ON_LAG_ENDED,

@@ -4,6 +4,8 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/rules/admission.c \
 	libovnha/rules/admission.h \
+	libovnha/rules/barred_sources.c \
+	libovnha/rules/barred_sources.h \
 	libovnha/rules/busy_rule.c \
 	libovnha/rules/busy_rule.h \
 	libovnha/rules/reachability.c \

@@ -6,6 +6,7 @@
 #include <ovnha/facts.h>
 
 #include "libovnha/base/disk_wait.h"
+#include "barred_sources.h"
 #include "resync_rules.h"
 
 /* The facts from which a job is planned.  This header is not installed, so they can grow.
@@ -62,6 +63,7 @@ struct ovnha_reinit_state {
 struct ovnha_reinit_facts {
     char request[OVNHA_REINIT_ID_SIZE]; /* a UUID, or "" */
     bool has_local_state;               /* this node has stored a replication state */
+    bool has_other_history;             /* ... which the active node would not replace */
     struct ovnha_reinit_state state;
 };
 
@@ -93,6 +95,7 @@ struct ovnha_job_facts {
         struct ovnha_err gate_obstacle; /* why the gate could not start, or "" */
         struct ovnha_resync_facts resync;
     } db[OVNHA_DB_MAX];
+    struct ovnha_barred_sources barred;
     struct ovnha_disk_facts disk;
     struct ovnha_forced_facts promotion;
     struct ovnha_guard_facts guard;

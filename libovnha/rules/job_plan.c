@@ -275,6 +275,7 @@ static void plan_role_change(const struct ovnha_job_facts *facts,
             server->stale_pidfile ||
             (facts->db[i].resync.has_feeder && server->presence == OVNHA_PRESENCE_ABSENT);
     }
+    ovnha_barred_sources_apply(&facts->barred, &judged);
     ovnha_mixed_guard_judge(facts, &judged.lineage);
     decide_with_free_ports(facts, &judged, plan);
     plan_feeders(facts, plan);

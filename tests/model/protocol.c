@@ -263,7 +263,7 @@ static int evaluate(const struct call *call)
     case COMPARE:
         return ovnha_repl_compare(&one, &other);
     case UNRELATED:
-        return ovnha_promotion_are_unrelated(&one, &other);
+        return ovnha_history_relate(&one, &other) != OVNHA_RELATION_SAME;
     case SUPERSEDES:
         return ovnha_repl_supersedes(&one, &other, call->x);
     case ATTEMPT:
@@ -410,6 +410,7 @@ static struct judgement judge(const struct judgement_query *query)
     struct judgement result = {0};
 
     expand_judgement(query, &facts);
+    ovnha_dispute_resolve(&facts);
     expand_role_facts(&facts, &role_facts);
     role_facts.has_completed = query->skips_lagging_wait;
     ovnha_role_decide(&role_facts, &memory, &decision);
@@ -417,7 +418,7 @@ static struct judgement judge(const struct judgement_query *query)
     result.preferred = decision.verdict.preferred;
     result.candidate = memory.is_candidate;
     result.ineligible = memory.is_ineligible;
-    result.foreign = ovnha_promotion_shared_is_foreign(&facts);
+    result.foreign = facts.dispute.replaces_shared;
     result.counter = (uint8_t)ovnha_promotion_counter(&facts);
     result.split = !ovnha_promotion_newest(&facts, &one);
     if (!result.split) {

@@ -141,28 +141,6 @@ static void a_node_without_the_final_barrier_waits(void **state)
     assert_true(verdict.preferred); /* to a, the last active node */
 }
 
-/* Node c may have been given a new disk, and chosen with accept-loss. */
-static void an_unrelated_record_counts_until_its_voters_disprove_it(void **state)
-{
-    (void)state;
-    ovnha_repl_attempt(&facts.shared, "c", "g9");
-    ovnha_repl_attempt_above(&facts.shared, 8);
-    ovnha_repl_open(&facts.shared);
-    ovnha_voters_put(&facts.shared.voters, "c", "new-c");
-    ovnha_text_copy(facts.configured[facts.n_configured++], OVNHA_NODE_SIZE, "c");
-    report("b", "id-b");
-    report("a", "id-a");
-    expect(OVNHA_MUST_WAIT, "is waiting for c");
-    report("c", "id-c");
-    expect(OVNHA_MAY, "is in sync");
-    assert_int_equal(ovnha_promotion_counter(&facts), 1);
-    facts.report[2].id = "new-c";
-    assert_false(ovnha_promotion_shared_is_foreign(&facts));
-    facts.report[2].id = "unmounted";
-    memset(&kept[2], 0, sizeof kept[2]);
-    assert_false(ovnha_promotion_shared_is_foreign(&facts));
-}
-
 static void a_lagging_node_is_not_awaited_after_a_power_loss(void **state)
 {
     (void)state;
@@ -362,7 +340,6 @@ int main(void)
         TEST(a_node_that_lost_no_write_does_not_wait),
         TEST(a_lagging_node_is_not_awaited_after_a_power_loss),
         TEST(a_node_without_the_final_barrier_waits),
-        TEST(an_unrelated_record_counts_until_its_voters_disprove_it),
         TEST(fewer_than_half_are_not),
         TEST(who_was_alone_needs_nobody),
         TEST(a_change_is_heard_by_both),

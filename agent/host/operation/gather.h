@@ -25,6 +25,7 @@ struct ovnha_helper_facts {
     struct ovnha_announced announced;     /* by that node */
     enum ovnha_active_state active_state; /* for a promote */
     bool announces_active; /* the daemon stands in for Pacemaker's notification */
+    struct ovnha_barred_sources barred;
     struct ovnha_lineage_facts lineage;
     struct ovnha_stall stall[OVNHA_DB_MAX]; /* of the servers, at its last check */
     bool others_can_commit; /* a replication state needs no vote from this node */

@@ -13,6 +13,7 @@
 #include "agent/host/listeners/listener_probe.h"
 #include "agent/host/listeners/port_check.h"
 #include "agent/host/service/feeder_notes.h"
+#include "agent/state/record_file.h"
 #include "gather.h"
 #include "hung_disk.h"
 #include "libovnha/base/earlier.h"
@@ -220,6 +221,24 @@ static enum ovnha_northd_status northd_for_plan(bool is_controlled,
                                                    : OVNHA_NORTHD_ACTIVE;
 }
 
+/* A start leaves the connection to the daemon, which it starts last. */
+static void gather_barred(const struct ovnha_context *context,
+                          const struct ovnha_helper_facts *daemon,
+                          struct ovnha_job_facts *facts)
+{
+    const bool is_guarded_start =
+        facts->base.action == OVNHA_START && ovnha_facts_guarded(&facts->base);
+    struct ovnha_repl_state record;
+
+    facts->barred = daemon->barred;
+    if (!is_guarded_start) {
+        return;
+    }
+    if (ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK) {
+        facts->barred.all = record.generation.uuid[0] != '\0';
+    }
+}
+
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
                       const struct ovnha_helper_facts *daemon, bool is_manual,
                       struct ovnha_job_facts *facts)
@@ -267,6 +286,7 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
         facts->db[i].resync = ovnha_feeder_gather(context, &facts->base, i);
     }
     ovnha_gather_schemas(context, deadline, facts);
+    gather_barred(context, daemon, facts);
     gather_promotion(context, facts);
     ovnha_reinit_gather(context, facts);
     gather_ports(context, facts);

@@ -60,7 +60,7 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
         protect_files(p);
         break;
     case OVNHA_PREPARE_MOVE_FILES:
-        return ovnha_reinit_move_files(p->context, request, p->moved, err);
+        return ovnha_reinit_move_files(p->context, &p->facts->reinit, p->moved, err);
     case OVNHA_PREPARE_FINISH_REINIT:
         return ovnha_reinit_finish(p->context, request, OVNHA_REINIT_DONE, p->moved, err);
     case OVNHA_PREPARE_REFUSE_REINIT:

@@ -17,6 +17,7 @@
 #include "agent/state/record_file.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/protocol/history_text.h"
 #include "libovnha/rules/reinit_rule.h"
 
 /* The share of the start's remaining time for each call of one of Pacemaker's tools. */
@@ -67,6 +68,18 @@ static bool read_request(const struct ovnha_context *context, char id[OVNHA_UUID
     return is_request;
 }
 
+static bool has_other_history(const struct ovnha_context *context,
+                              struct ovnha_repl_state *shared)
+{
+    char *identity = crm_attribute(context, "--query", "history", false, NULL);
+    struct ovnha_repl_state own;
+
+    ovnha_history_parse_property(identity, shared);
+    free(identity);
+    return ovnha_record_file_read(context->paths.record, &own, NULL) == OVNHA_OK &&
+           ovnha_reinit_discards_state(&own, shared);
+}
+
 void ovnha_reinit_gather(const struct ovnha_context *context,
                          struct ovnha_job_facts *facts)
 {
@@ -83,6 +96,7 @@ void ovnha_reinit_gather(const struct ovnha_context *context,
     free(text);
     ovnha_text_copy(reinit->request, sizeof reinit->request, id);
     reinit->has_local_state = access(context->paths.record, F_OK) == 0;
+    reinit->has_other_history = is_known && has_other_history(context, &record);
     reinit->state = ovnha_reinit_summarize(
         facts->base.self, ovnha_source_node(&facts->base), is_known ? &record : NULL);
 }
@@ -94,29 +108,57 @@ static void append(char result[OVNHA_REINIT_PATHS_SIZE], const char *text)
     snprintf(result + used, OVNHA_REINIT_PATHS_SIZE - used, " %s", text);
 }
 
-/* A valid record stays: it holds this node's vote. */
-static enum ovnha_result move_invalid_record(const struct ovnha_context *context,
-                                             const char *id,
-                                             char result[OVNHA_REINIT_PATHS_SIZE],
-                                             struct ovnha_err *err)
+/* Renames `file` to FILE.REASON.ID, if it exists. */
+static enum ovnha_result move_state_file(const struct ovnha_context *context,
+                                         enum ovnha_state_file file, const char *reason,
+                                         const char *id,
+                                         char result[OVNHA_REINIT_PATHS_SIZE],
+                                         struct ovnha_err *err)
 {
-    const char *path = context->paths.record;
+    char path[OVNHA_PATH_SIZE];
     char preserved[OVNHA_QUARANTINE_PATH_SIZE];
-    struct ovnha_repl_state record;
 
-    if (ovnha_record_file_read(path, &record, NULL) == OVNHA_OK) {
-        return OVNHA_OK;
-    }
-    snprintf(preserved, sizeof preserved, "%s.invalid.%.8s", path, id);
-    if (rename(path, preserved) != 0) {
+    ovnha_context_path(context, file, path);
+    snprintf(preserved, sizeof preserved, "%s.%s.%.8s", path, reason, id);
+    if (rename(path, preserved) == 0) {
+        append(result, preserved);
+    } else if (errno != ENOENT) {
         return ovnha_fail_errno(err, errno, "cannot rename %s", path);
     }
-    append(result, preserved);
+    return OVNHA_OK;
+}
+
+/* A valid state of the site's history stays, because it holds this node's vote.  A node
+ * that leaves another history becomes a new voter, so that no state relates the two. */
+static enum ovnha_result move_state(const struct ovnha_context *context,
+                                    const struct ovnha_reinit_facts *reinit,
+                                    char paths[OVNHA_REINIT_PATHS_SIZE],
+                                    struct ovnha_err *err)
+{
+    static const enum ovnha_state_file of_history[] = {
+        OVNHA_STATE_HISTORY, OVNHA_STATE_VOTER_ID, OVNHA_STATE_RECORD};
+    struct ovnha_repl_state record;
+
+    if (ovnha_record_file_read(context->paths.record, &record, NULL) != OVNHA_OK) {
+        return move_state_file(context, OVNHA_STATE_RECORD, "invalid", reinit->request,
+                               paths, err);
+    }
+    if (!reinit->has_other_history) {
+        return OVNHA_OK;
+    }
+    for (size_t i = 0; i < sizeof of_history / sizeof of_history[0]; i++) {
+        const enum ovnha_result result = move_state_file(
+            context, of_history[i], "discarded", reinit->request, paths, err);
+
+        if (result != OVNHA_OK) {
+            return result;
+        }
+    }
     return OVNHA_OK;
 }
 
 enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
-                                          const char *id,
+                                          const struct ovnha_reinit_facts *reinit,
                                           char paths[OVNHA_REINIT_PATHS_SIZE],
                                           struct ovnha_err *err)
 {
@@ -133,7 +175,7 @@ enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
         }
     }
     result = result ? result : ovnha_file_notes_forget(context->paths.files, err);
-    result = result ? result : move_invalid_record(context, id, paths, err);
+    result = result ? result : move_state(context, reinit, paths, err);
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "reinit");
     }

@@ -14,9 +14,9 @@ void ovnha_reinit_gather(const struct ovnha_context *context,
 
 #define OVNHA_REINIT_PATHS_SIZE (((size_t)OVNHA_DB_MAX + 2) * 2 * OVNHA_PATH_SIZE)
 
-/* Moves the files for request `id`, and appends a space and each new path to `paths`. */
+/* Moves the files for the request, and appends a space and each new path to `paths`. */
 enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
-                                          const char *id,
+                                          const struct ovnha_reinit_facts *reinit,
                                           char paths[OVNHA_REINIT_PATHS_SIZE],
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -119,6 +119,7 @@ static void keep_servers(struct resident *r)
 static void learn_of_others(struct resident *r)
 {
     ovnha_resident_check_ring(r);
+    ovnha_sync_review_peers(r);
     ovnha_takeover_watch_carrier(r);
     ovnha_takeover_watch_readiness(r);
     ovnha_reachability_run(r);

@@ -33,6 +33,7 @@ void ovnha_resident_tell(struct resident *r)
         {"leaving", json_boolean(r->base->exit->leaving)},
         {"unbroken", json_boolean(ovnha_sync_is_unbroken(r))},
         {"kept-power", json_boolean(ovnha_sync_has_kept_power(r))},
+        {"written-at", json_integer(ovnha_sync_last_write_ms(r))},
         {"candidate", json_boolean(ovnha_decision_memory(r)->is_candidate)},
         {"offered",
          json_boolean(ovnha_pacemaker_published(r)->score > OVNHA_SCORE_NEVER)},

@@ -19,6 +19,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
@@ -399,6 +400,7 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
     r->pacemaker->job.knows_hung_disk = *ovnha_instance_hung_disk(r) != '\0';
     r->pacemaker->job.operation->helper.announced = *ovnha_peers_active_listeners(r);
     add_disk_facts(r, &r->pacemaker->job.operation->helper);
+    ovnha_sync_bar_sources(r, &r->pacemaker->job.operation->helper.barred);
     start_worker(r);
     return true;
 }

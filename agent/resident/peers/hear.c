@@ -53,6 +53,8 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->report.unbroken = FLAG("unbroken");
     peer->report.kept_power = FLAG("kept-power");
     peer->report.candidate = FLAG("candidate");
+    peer->report.serves = FLAG("serving");
+    peer->report.written_at_ms = json_integer_value(json_object_get(message, "written-at"));
     peer->state.present = true;
     peer->state.kept = *record;
     json_t *removal = json_object_get(message, "removal");
@@ -61,7 +63,6 @@ static void take_in(struct resident_peer *peer, json_t *message,
     ovnha_text_copy(peer->state.removal.generation, OVNHA_UUID_SIZE,
                     generation ? generation : "");
     peer->state.removal.revision = (uint64_t)json_integer_value(json_array_get(removal, 1));
-    peer->state.blank = peer->looked && !ovnha_repl_exists(record) && !peer->report.unreadable[0];
     peer->state.leaves = FLAG("leaving") || peer->stopped;
     peer->state.has_failed_disk = FLAG("state-failed");
     peer->impediments = ovnha_impediment_if(FLAG("unwritable"), OVNHA_IS_UNWRITABLE) |
@@ -137,8 +138,9 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     ovnha_sync_recall_failure(
         r, json_integer_value(json_object_get(json_object_get(message, "failures"),
                                               ovnha_instance_node(r))));
-    ovnha_resident_obey_record(r, &record,
-                               FLAG("serving") && strcmp(record.active, node) == 0);
+    if (peer) {
+        ovnha_sync_hear_peer(r, peer);
+    }
 }
 
 void ovnha_resident_lose(struct resident *r, uint32_t nodeid, bool has_exited)

@@ -102,6 +102,19 @@ bool ovnha_peer_was_heard_lately(const struct resident_peer *peer)
     return peer->beat.at && !ovnha_deadline_passed(peer->beat.at + HEARD_MS, ovnha_now());
 }
 
+/* A node of another history can neither vote nor be promoted in this one. */
+void ovnha_peers_set_relation(struct resident *r, size_t i, enum ovnha_relation relation)
+{
+    assert(i < r->peers->n_peers);
+    struct resident_peer *peer = &r->peers->peer[i];
+    const bool lacks_state = peer->looked && !ovnha_repl_exists(&peer->state.kept) &&
+                             !peer->report.unreadable[0];
+
+    peer->report.relation = relation;
+    peer->state.blank =
+        peer->state.present && (lacks_state || relation != OVNHA_RELATION_SAME);
+}
+
 void ovnha_peers_expect_reports(struct resident *r, int ms)
 {
     r->peers->settled_at = ovnha_deadline_after(ovnha_now(), ms);

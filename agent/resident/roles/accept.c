@@ -24,6 +24,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
+#include "libovnha/base/wall_clock.h"
 
 #define ACCEPT_MS 8000
 
@@ -159,41 +160,10 @@ static enum ovnha_result mark(struct resident *r, const char *uuid, struct ovnha
     return result;
 }
 
-/* A node without a record accepts one only from a node that serves, so it could never
- * confirm the promotion.  It is admitted when it replicates. */
-static void exclude_nodes_without_record(const struct resident *r,
-                                         struct ovnha_voters *voters)
-{
-    const struct ovnha_voters all = *voters;
-
-    voters->n = 0;
-    for (size_t i = 0; i < all.n; i++) {
-        const struct resident_peer *peer = ovnha_resident_peer(r, all.voter[i].node);
-
-        if (!peer || ovnha_repl_exists(&peer->state.kept)) {
-            ovnha_voters_put(voters, all.voter[i].node, all.voter[i].id);
-        }
-    }
-}
-
-/* Above all that was heard, attempts too: nobody's promise stands in its way.  Whoever is
- * not there now is no member: it may be lost for good, and joins anew if it is not. */
-static void make_record(struct resident *r, const char *uuid,
-                        struct ovnha_repl_state *record)
-{
-    ovnha_sync_update_judgement(r);
-    memset(record, 0, sizeof *record);
-    ovnha_promotion_first_voters(ovnha_sync_judgement(r), record);
-    exclude_nodes_without_record(r, &record->voters);
-    record->generation.counter = ovnha_promotion_counter(ovnha_sync_judgement(r)) + 1;
-    ovnha_text_copy(record->generation.uuid, OVNHA_UUID_SIZE, uuid);
-    ovnha_text_copy(record->active, OVNHA_NODE_SIZE, ovnha_instance_node(r));
-    ovnha_repl_join(record, ovnha_instance_node(r), "");
-}
-
 /* In the place of whatever the CIB says. */
 static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
 {
+    struct ovnha_promotion_facts facts;
     struct ovnha_repl_state record;
     char uuid[OVNHA_UUID_SIZE];
     enum ovnha_result result = ovnha_resident_read_shared(r, err);
@@ -201,7 +171,8 @@ static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
     ovnha_sync_await_storing(r);
     if (result == OVNHA_OK) {
         ovnha_resident_make_uuid(uuid);
-        make_record(r, uuid, &record);
+        ovnha_sync_gather_reports(r, &facts);
+        ovnha_dispute_choose(&facts, uuid, ovnha_wall_clock_ms(), &record);
         ovnha_role_history_expect(r, uuid, OVNHA_CAUSE_ACCEPT_LOSS);
         result = mark(r, uuid, err);
     }

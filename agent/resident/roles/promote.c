@@ -114,14 +114,6 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
     record(r, ovnha_resident_replace_record, &fresh, request);
 }
 
-/* The CIB may have been set back to an older record, which counts for nothing. */
-static bool something_else_is_shared(const struct resident *r)
-{
-    return !ovnha_repl_same(ovnha_sync_shared(r), &r->roles->promotion) &&
-           ovnha_repl_compare(&r->roles->promotion, ovnha_sync_shared(r)) <= 0 &&
-           !ovnha_sync_shared_is_foreign(r);
-}
-
 /* After a restore, a replica is promotable only when it has all of the restored data. */
 static void carry_replicas(struct resident *r, bool was_handed_over,
                            struct ovnha_repl_state *opened)
@@ -150,7 +142,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
         return;
     }
     if (!ovnha_repl_same(ovnha_sync_record(r), &r->roles->promotion) ||
-        something_else_is_shared(r)) {
+        !ovnha_sync_may_replace_shared(r, &r->roles->promotion)) {
         (void)ovnha_fail(
             &err, OVNHA_ERR_CONFLICT,
             "a newer replication state from %s superseded this promotion: see 'ovnha "

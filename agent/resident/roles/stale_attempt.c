@@ -58,7 +58,7 @@ static const char *find_attempt(const struct resident *r)
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         const struct ovnha_partner *peer = &ovnha_peers_at(r, i)->state;
 
-        if (peer->present && peer->kept.attempt_node[0] &&
+        if (peer->present && !peer->blank && peer->kept.attempt_node[0] &&
             peer->kept.generation.counter < own->generation.counter &&
             peer->kept.attempt.counter > ovnha_repl_counter(own)) {
             return peer->kept.attempt_node;

@@ -70,6 +70,7 @@ struct resident_sync {
 
     struct resident_standing standing;
     struct ovnha_promotion_facts judgement;
+    int64_t noted_write_ms; /* the last write that an earlier daemon has noted */
 
     bool had_final_barrier;            /* as the other nodes were last told */
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
@@ -81,6 +82,10 @@ struct resident_sync {
 enum ovnha_result ovnha_sync_store(struct resident *r,
                                    const struct ovnha_repl_state *record,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
+/* Accepts another node's record if it supersedes ours.  `served`: it comes from its
+ * own active node.  On a slow disk, it is saved and takes effect after the return. */
+void ovnha_sync_obey_record(struct resident *r, const struct ovnha_repl_state *record,
+                            bool served);
 /* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
 void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
 
@@ -93,6 +98,10 @@ void ovnha_sync_update_standing(struct resident *r);
 /* Whether this node's record lists it with the token that it has read. */
 bool ovnha_sync_is_confirmed_in_record(const struct resident *r);
 void ovnha_sync_load_withdrawal(struct resident *r);
+
+void ovnha_sync_load_last_write(struct resident *r);
+/* Whether the CIB has no record, or one of this node's history. */
+bool ovnha_sync_shares_history(const struct resident *r);
 
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */

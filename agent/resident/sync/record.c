@@ -71,6 +71,7 @@ void ovnha_resident_load_record(struct resident *r)
     struct ovnha_err err;
 
     ovnha_sync_load_failure(r);
+    ovnha_sync_load_last_write(r);
     r->sync->unreadable[0] = '\0';
     if (ovnha_record_file_read(r->context->paths.record, &r->sync->record, &err) !=
         OVNHA_OK) {
@@ -117,19 +118,8 @@ static enum ovnha_result may_change(const struct resident *r,
     return OVNHA_OK;
 }
 
-/* Whoever replaces the configuration as a whole, as pcs does, puts back what the record
- * was when he read it.  What is older than the one that this record is made from is no
- * reason to stop: nobody obeys it.  A newer one is. */
-static bool was_set_back(const struct resident *r, const struct ovnha_repl_state *known)
-{
-    const struct ovnha_repl_state *shared = ovnha_sync_shared(r);
-
-    return !ovnha_repl_exists(shared) || ovnha_sync_shared_is_foreign(r) ||
-           ((ovnha_repl_compare(known, shared) > 0 || ovnha_repl_same(known, shared)) &&
-            !ovnha_promotion_are_unrelated(known, &r->sync->record));
-}
-
-/* The view can be older than `before`, this node's record until now. */
+/* A tool that replaces the whole configuration, as pcs does, can put back an older record.
+ * The view can be older than `before`, this node's record until now. */
 static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_state *before,
                                  const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
@@ -137,7 +127,8 @@ static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_sta
     enum ovnha_result result = ovnha_view_swap_record(r, fresh, err);
 
     for (int i = 0; i < SET_BACK_TRIES && result == OVNHA_ERR_CONFLICT &&
-                    (was_set_back(r, &known) || was_set_back(r, before));
+                    (ovnha_sync_may_replace_shared(r, &known) ||
+                     ovnha_sync_may_replace_shared(r, before));
          i++) {
         result = ovnha_view_swap_record(r, fresh, err);
     }
@@ -261,10 +252,7 @@ enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
 /* Whether the CIB has this node's record, an older one or a foreign one. */
 static bool shared_is_ours(const struct resident *r)
 {
-    return !ovnha_repl_exists(ovnha_sync_shared(r)) ||
-           ovnha_repl_same(ovnha_sync_shared(r), &r->sync->record) ||
-           ovnha_repl_compare(&r->sync->record, ovnha_sync_shared(r)) > 0 ||
-           ovnha_sync_shared_is_foreign(r);
+    return ovnha_sync_may_replace_shared(r, &r->sync->record);
 }
 
 enum ovnha_result ovnha_resident_change_record(struct resident *r,

@@ -155,8 +155,8 @@ static void ban_if_reverted(const struct resident *r,
     }
 }
 
-void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
-                                bool served)
+void ovnha_sync_obey_record(struct resident *r, const struct ovnha_repl_state *record,
+                            bool served)
 {
     struct resident_store *store = &r->sync->store;
     const struct ovnha_repl_state *newest =
@@ -173,18 +173,12 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_stat
         ovnha_sync_standing_event(r, OVNHA_ON_REMOVAL_HEARD);
     }
     store->received = *record;
+    ovnha_history_inherit(&store->received, &r->sync->record);
     store->has_received = true;
     ovnha_sync_continue_storing(
         r, ovnha_io_job_runs(&store->job) ? 0 : OVNHA_STATE_BRIEFLY_MS);
     if (is_removal && is_news && !ovnha_repl_same(record, &r->sync->record)) {
         ovnha_resident_tell(r); /* the active node need not wait for this disk */
-    }
-}
-
-void ovnha_sync_obey_shared(struct resident *r)
-{
-    if (!ovnha_promotion_are_unrelated(ovnha_sync_shared(r), &r->sync->record)) {
-        ovnha_resident_obey_record(r, ovnha_sync_shared(r), false);
     }
 }
 

@@ -38,7 +38,9 @@ static void add_own_report(const struct resident *r, struct ovnha_promotion_fact
 {
     struct ovnha_node_report own = {.populated = ovnha_instance_is_populated(r),
                                     .unbroken = ovnha_sync_is_unbroken(r),
-                                    .kept_power = ovnha_sync_has_kept_power(r)};
+                                    .kept_power = ovnha_sync_has_kept_power(r),
+                                    .serves = ovnha_resident_may_acknowledge(r),
+                                    .written_at_ms = ovnha_sync_last_write_ms(r)};
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
@@ -85,7 +87,8 @@ static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *f
     }
 }
 
-static void gather_reports(const struct resident *r, struct ovnha_promotion_facts *facts)
+void ovnha_sync_gather_reports(const struct resident *r,
+                               struct ovnha_promotion_facts *facts)
 {
     memset(facts, 0, sizeof *facts);
     ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
@@ -94,17 +97,6 @@ static void gather_reports(const struct resident *r, struct ovnha_promotion_fact
     add_reports(r, facts);
     facts->shared = *ovnha_sync_shared(r);
     facts->lived_through = ovnha_standing_knows_newest(ovnha_sync_standing(r));
-}
-
-bool ovnha_sync_shared_is_foreign(const struct resident *r)
-{
-    struct ovnha_promotion_facts facts;
-
-    if (!ovnha_promotion_are_unrelated(ovnha_sync_shared(r), &r->sync->record)) {
-        return false;
-    }
-    gather_reports(r, &facts);
-    return ovnha_promotion_shared_is_foreign(&facts);
 }
 
 static bool is_complete(const struct resident *r)
@@ -128,7 +120,8 @@ void ovnha_sync_update_judgement(struct resident *r)
 {
     struct ovnha_promotion_facts *facts = &r->sync->judgement;
 
-    gather_reports(r, facts);
+    ovnha_sync_gather_reports(r, facts);
+    ovnha_dispute_resolve(facts);
     list_online(r, &facts->online);
     facts->complete = is_complete(r);
     facts->attachments = *ovnha_instance_attachments(r);

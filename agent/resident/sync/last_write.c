@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* When this node's databases were last written. */
+#include "private.h"
+
+#include <ovnha/continuity.h>
+
+#include "agent/host/database/file_notes.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/storage.h"
+
+/* The first report cannot wait until the sync process has read the files. */
+void ovnha_sync_load_last_write(struct resident *r)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    struct ovnha_file_note notes[OVNHA_DB_MAX] = {{.date = 0}};
+    const char *names[OVNHA_DB_MAX] = {NULL};
+
+    for (size_t i = 0; i < settings->n_dbs; i++) {
+        names[i] = settings->db[i].database->name;
+    }
+    if (ovnha_file_notes_read(r->context->paths.files, names, notes, NULL,
+                              settings->n_dbs, NULL) != OVNHA_OK) {
+        return;
+    }
+    for (size_t i = 0; i < settings->n_dbs; i++) {
+        const bool is_date = notes[i].date != OVNHA_CONTINUITY_NEVER;
+
+        if (is_date && notes[i].date > r->sync->noted_write_ms) {
+            r->sync->noted_write_ms = notes[i].date;
+        }
+    }
+}
+
+int64_t ovnha_sync_last_write_ms(const struct resident *r)
+{
+    int64_t last = r->sync->noted_write_ms;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const int64_t written = ovnha_storage_synced_now(r, i).written;
+
+        if (written > last) {
+            last = written;
+        }
+    }
+    return last;
+}

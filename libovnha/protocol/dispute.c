@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which of several histories is the site's. */
+#include "dispute.h"
+
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "promotion.h"
+
+static const struct ovnha_repl_state no_state;
+
+static bool has_generation(const struct ovnha_repl_state *state)
+{
+    return state->generation.uuid[0];
+}
+
+static bool have_one_generation(const struct ovnha_repl_state *a,
+                                const struct ovnha_repl_state *b)
+{
+    return strcmp(a->generation.uuid, b->generation.uuid) == 0;
+}
+
+/*
+ * Forks.  Disks that were cloned for a test cluster keep the identity of their history.
+ */
+
+/* A disk that was reverted to a snapshot has an outdated state, but its host has booted.
+ */
+static bool vouches(const struct ovnha_promotion_facts *facts, const char *node,
+                    const struct ovnha_repl_state *state)
+{
+    const struct ovnha_node_report *report = ovnha_promotion_find_report(facts, node);
+
+    if (!report) {
+        return false;
+    }
+    if (!report->kept_power) {
+        return false;
+    }
+    if (report->record->attempt_node[0]) {
+        return false;
+    }
+    return have_one_generation(report->record, state) &&
+           report->record->revision <= state->revision;
+}
+
+static bool all_vouch(const struct ovnha_promotion_facts *facts,
+                      const struct ovnha_members *nodes,
+                      const struct ovnha_repl_state *state)
+{
+    for (size_t i = 0; i < nodes->n; i++) {
+        if (!vouches(facts, nodes->member[i].node, state)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_generation_served(const struct ovnha_promotion_facts *facts,
+                                 const struct ovnha_repl_state *state)
+{
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        if (report->serves && have_one_generation(report->record, state)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only a node that `state` names can open the next generation, and it stores that first.
+ * If none of them has, `later` was opened on a copy of their disks.  A generation that is
+ * being served counts all the same, so that two nodes never stay active. */
+static bool is_fork(const struct ovnha_promotion_facts *facts,
+                    const struct ovnha_repl_state *later,
+                    const struct ovnha_repl_state *state)
+{
+    /* The accept-loss of an earlier version would look like a fork. */
+    if (!later->history.id[0]) {
+        return false;
+    }
+    if (!has_generation(state)) {
+        return false;
+    }
+    if (have_one_generation(later, state)) {
+        return false;
+    }
+    if (later->generation.counter < state->generation.counter) {
+        return false;
+    }
+    if (is_generation_served(facts, later)) {
+        return false;
+    }
+    return all_vouch(facts, &state->in_sync, state) &&
+           all_vouch(facts, &state->leaving, state);
+}
+
+/*
+ * The relation of two states, given what their nodes report.
+ */
+
+static enum ovnha_relation relate_states(const struct ovnha_promotion_facts *facts,
+                                         const struct ovnha_repl_state *a,
+                                         const struct ovnha_repl_state *b)
+{
+    const enum ovnha_relation relation = ovnha_history_relate(a, b);
+
+    if (relation != OVNHA_RELATION_SAME) {
+        return relation;
+    }
+    const bool has_forked = is_fork(facts, a, b) || is_fork(facts, b, a);
+
+    return has_forked ? OVNHA_RELATION_CONFLICT : OVNHA_RELATION_SAME;
+}
+
+/* What the nodes of one history report together. */
+struct side {
+    bool is_present;
+    bool serves;
+    bool kept_power;
+    int64_t written_at_ms;
+};
+
+static struct side find_side(const struct ovnha_promotion_facts *facts,
+                             const struct ovnha_repl_state *state)
+{
+    struct side side = {.is_present = false};
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        if (!has_generation(report->record)) {
+            continue;
+        }
+        if (relate_states(facts, report->record, state) != OVNHA_RELATION_SAME) {
+            continue;
+        }
+        side.is_present = true;
+        side.serves |= report->serves;
+        side.kept_power |= report->kept_power;
+        if (report->written_at_ms > side.written_at_ms) {
+            side.written_at_ms = report->written_at_ms;
+        }
+    }
+    return side;
+}
+
+/* An administrator discards what a history held at that time.  If it has served clients
+ * since, the choice may have been made on a test machine, and must be made again.  Wrong
+ * clocks can only make the site wait.  If both are served, one has to give way. */
+static bool choice_holds(const struct ovnha_promotion_facts *facts,
+                         const struct ovnha_repl_state *chosen,
+                         const struct ovnha_repl_state *discarded)
+{
+    const struct side loser = find_side(facts, discarded);
+
+    if (find_side(facts, chosen).serves) {
+        return true;
+    }
+    if (loser.serves) {
+        return false;
+    }
+    return loser.written_at_ms <= chosen->history.chosen_at_ms;
+}
+
+static enum ovnha_relation relate(const struct ovnha_promotion_facts *facts,
+                                  const struct ovnha_repl_state *other,
+                                  const struct ovnha_repl_state *own)
+{
+    const enum ovnha_relation relation = relate_states(facts, other, own);
+
+    if (relation == OVNHA_RELATION_SUPERSEDES) {
+        return choice_holds(facts, other, own) ? relation : OVNHA_RELATION_CONFLICT;
+    }
+    if (relation == OVNHA_RELATION_SUPERSEDED) {
+        return choice_holds(facts, own, other) ? relation : OVNHA_RELATION_CONFLICT;
+    }
+    return relation;
+}
+
+/*
+ * The outcome.
+ */
+
+static const struct ovnha_repl_state *own_state(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_node_report *own = ovnha_promotion_find_report(facts, facts->self);
+
+    return own ? own->record : &no_state;
+}
+
+/* A node without a generation belongs to the history that is served, or else to any. */
+static const struct ovnha_repl_state *
+find_own_history(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_repl_state *found = own_state(facts);
+
+    if (has_generation(found)) {
+        return found;
+    }
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        if (report->serves) {
+            return report->record;
+        }
+        if (has_generation(report->record)) {
+            found = report->record;
+        }
+    }
+    return found;
+}
+
+static void conclude(struct ovnha_dispute *dispute, enum ovnha_dispute_outcome outcome,
+                     const char *node, enum ovnha_relation relation)
+{
+    dispute->outcome = outcome;
+    dispute->relation = relation;
+    ovnha_text_copy(dispute->node, sizeof dispute->node, node);
+}
+
+/* A node gives up the claim to have kept its power when it sees another history served,
+ * and a machine from elsewhere has normally booted.  So the side that alone has that
+ * claim is the one that served here last. */
+static bool prevails(const struct ovnha_promotion_facts *facts, const struct side *own,
+                     const struct ovnha_repl_state *rival)
+{
+    const bool is_in_cib =
+        has_generation(&facts->shared) &&
+        relate_states(facts, &facts->shared, rival) == OVNHA_RELATION_SAME;
+
+    if (own->serves) {
+        return true;
+    }
+    if (is_in_cib && !facts->lived_through) {
+        return false;
+    }
+    return own->kept_power && !find_side(facts, rival).kept_power;
+}
+
+static void weigh_rivals(struct ovnha_promotion_facts *facts, const struct side *own)
+{
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *rival = &facts->report[i];
+        const bool is_rival = rival->relation != OVNHA_RELATION_SAME &&
+                              rival->relation != OVNHA_RELATION_SUPERSEDED;
+        const bool serves_alone = rival->serves && !own->serves;
+
+        if (!is_rival) {
+            continue;
+        }
+        if (serves_alone || rival->relation == OVNHA_RELATION_SUPERSEDES) {
+            conclude(&facts->dispute, OVNHA_DISPUTE_LOST, rival->node, rival->relation);
+            return;
+        }
+        if (!prevails(facts, own, rival->record)) {
+            conclude(&facts->dispute, OVNHA_DISPUTE_UNDECIDED, rival->node,
+                     rival->relation);
+        }
+    }
+}
+
+/* A node without a state proves nothing, because its volume may not be mounted. */
+static bool may_hold_unseen_state(const struct ovnha_promotion_facts *facts,
+                                  const char *node)
+{
+    const struct ovnha_node_report *report = ovnha_promotion_find_report(facts, node);
+
+    if (report) {
+        return !ovnha_repl_exists(report->record);
+    }
+    for (size_t i = 0; i < facts->n_configured; i++) {
+        if (strcmp(facts->configured[i], node) == 0) {
+            return true;
+        }
+    }
+    return facts->n_configured == 0;
+}
+
+/* Returns a voter of the CIB's state if at least half of them may still have it. */
+static const char *find_unseen_voter(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_voters *voters = &facts->shared.voters;
+    const char *unseen = NULL;
+    size_t n_unseen = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        if (may_hold_unseen_state(facts, voters->voter[i].node)) {
+            unseen = voters->voter[i].node;
+            n_unseen++;
+        }
+    }
+    return 2 * n_unseen >= voters->n ? unseen : NULL;
+}
+
+/* A saved configuration, or a node that joins, can bring any history into the CIB.  But
+ * the CIB is also the only sign that a lone node is the one that came from elsewhere. */
+static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side *own)
+{
+    struct ovnha_dispute *dispute = &facts->dispute;
+    const bool is_discarded = dispute->shared == OVNHA_RELATION_SUPERSEDED;
+    const bool knows_better = own->serves || facts->lived_through;
+
+    if (dispute->shared == OVNHA_RELATION_SAME) {
+        return;
+    }
+    if (dispute->outcome != OVNHA_DISPUTE_NONE) {
+        return;
+    }
+    const char *unseen = is_discarded || knows_better ? NULL : find_unseen_voter(facts);
+
+    if (unseen) {
+        conclude(dispute, OVNHA_DISPUTE_IN_CIB, unseen, dispute->shared);
+    } else {
+        dispute->replaces_shared = true;
+    }
+}
+
+static void remove_state(struct ovnha_node_report *report)
+{
+    report->record = &no_state;
+    report->unbroken = false;
+    report->kept_power = false;
+    report->candidate = false;
+    report->final_barrier[0] = '\0';
+}
+
+void ovnha_dispute_resolve(struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_repl_state *own = find_own_history(facts);
+    const struct side own_side = find_side(facts, own);
+
+    facts->dispute = (struct ovnha_dispute){.shared = relate(facts, &facts->shared, own)};
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        facts->report[i].relation = relate(facts, facts->report[i].record, own);
+    }
+    weigh_rivals(facts, &own_side);
+    weigh_shared(facts, &own_side);
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        if (facts->report[i].relation != OVNHA_RELATION_SAME) {
+            remove_state(&facts->report[i]);
+        }
+    }
+    if (facts->dispute.shared != OVNHA_RELATION_SAME) {
+        facts->shared = no_state;
+    }
+}
+
+/*
+ * The administrator's choice.
+ */
+
+/* An absent node may be lost permanently.  A node without a state accepts one only from a
+ * node that serves, so it could not confirm the promotion.  Both are admitted when they
+ * replicate. */
+static void choose_voters(const struct ovnha_promotion_facts *facts,
+                          struct ovnha_repl_state *chosen)
+{
+    ovnha_promotion_first_voters(facts, chosen);
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+        const bool can_vote =
+            ovnha_repl_exists(report->record) &&
+            relate_states(facts, report->record, own_state(facts)) == OVNHA_RELATION_SAME;
+
+        if (!can_vote && strcmp(report->node, facts->self) != 0) {
+            ovnha_voters_remove(&chosen->voters, report->node);
+        }
+    }
+}
+
+void ovnha_dispute_choose(const struct ovnha_promotion_facts *facts, const char *uuid,
+                          int64_t now_ms, struct ovnha_repl_state *chosen)
+{
+    struct ovnha_history *history = &chosen->history;
+
+    memset(chosen, 0, sizeof *chosen);
+    choose_voters(facts, chosen);
+
+    /* Earlier versions go by the number alone. */
+    chosen->generation.counter = ovnha_promotion_counter(facts) + 1;
+    ovnha_text_copy(chosen->generation.uuid, OVNHA_UUID_SIZE, uuid);
+    ovnha_text_copy(chosen->active, OVNHA_NODE_SIZE, facts->self);
+    ovnha_repl_join(chosen, facts->self, "");
+
+    ovnha_text_copy(history->id, OVNHA_UUID_SIZE, uuid);
+    history->origin = OVNHA_ORIGIN_ACCEPT_LOSS;
+    history->chosen_at_ms = now_ms;
+    ovnha_history_supersede(history, own_state(facts));
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        ovnha_history_supersede(history, report->record);
+        /* That node's clock may be ahead. */
+        if (report->written_at_ms > history->chosen_at_ms) {
+            history->chosen_at_ms = report->written_at_ms;
+        }
+    }
+    ovnha_history_supersede(history, &facts->shared);
+}

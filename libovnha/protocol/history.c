@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The identity of a history, and how two replication states relate. */
+#include "history.h"
+
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "repl_state.h"
+
+const char *ovnha_history_id(const struct ovnha_repl_state *state)
+{
+    return state->history.id[0] ? state->history.id : state->generation.uuid;
+}
+
+static bool names_as_superseded(const struct ovnha_history *history, const char *id)
+{
+    for (size_t i = 0; i < history->n_superseded; i++) {
+        if (strcmp(history->superseded[i], id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool supersede_the_same(const struct ovnha_history *a,
+                               const struct ovnha_history *b)
+{
+    for (size_t i = 0; i < a->n_superseded; i++) {
+        if (names_as_superseded(b, a->superseded[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/*
+ * States from earlier versions.
+ */
+
+/* In format 1, every node votes. */
+static bool has_voter(const struct ovnha_repl_state *state,
+                      const struct ovnha_voter *voter)
+{
+    if (state->voters.n == 0) {
+        return true;
+    }
+    return ovnha_voters_find_id(&state->voters, voter->id) ||
+           ovnha_voters_find_id(&state->before, voter->id);
+}
+
+static bool shares_a_voter(const struct ovnha_repl_state *a,
+                           const struct ovnha_repl_state *b)
+{
+    for (size_t i = 0; i < a->voters.n; i++) {
+        if (has_voter(b, &a->voters.voter[i])) {
+            return true;
+        }
+    }
+    return a->voters.n == 0;
+}
+
+/* Only a voter can continue a history, and accept-loss leaves out the absent nodes.  So a
+ * generation of any other node is from before the choice, even if `chosen` does not know
+ * its name. */
+static bool was_chosen_instead(const struct ovnha_repl_state *chosen,
+                               const struct ovnha_repl_state *other)
+{
+    const struct ovnha_voter *author = ovnha_voters_find(&other->voters, other->active);
+
+    if (chosen->history.origin != OVNHA_ORIGIN_ACCEPT_LOSS) {
+        return false;
+    }
+    return author && !has_voter(chosen, author);
+}
+
+static enum ovnha_relation relate_by_voters(const struct ovnha_repl_state *a,
+                                            const struct ovnha_repl_state *b)
+{
+    if (!shares_a_voter(a, b) && !shares_a_voter(b, a)) {
+        return OVNHA_RELATION_FOREIGN;
+    }
+    if (was_chosen_instead(a, b)) {
+        return OVNHA_RELATION_SUPERSEDES;
+    }
+    if (was_chosen_instead(b, a)) {
+        return OVNHA_RELATION_SUPERSEDED;
+    }
+    return OVNHA_RELATION_SAME;
+}
+
+/*
+ * The relation.
+ */
+
+enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,
+                                         const struct ovnha_repl_state *b)
+{
+    const char *id_a = ovnha_history_id(a);
+    const char *id_b = ovnha_history_id(b);
+    const bool lacks_generation = !id_a[0] || !id_b[0];
+    const bool predates_identities = a->history.origin == OVNHA_ORIGIN_UPGRADE ||
+                                     b->history.origin == OVNHA_ORIGIN_UPGRADE;
+
+    if (lacks_generation) {
+        return OVNHA_RELATION_SAME;
+    }
+    if (strcmp(id_a, id_b) == 0) {
+        return OVNHA_RELATION_SAME;
+    }
+    if (strcmp(a->generation.uuid, b->generation.uuid) == 0) {
+        return OVNHA_RELATION_SAME;
+    }
+    if (names_as_superseded(&a->history, id_b)) {
+        return OVNHA_RELATION_SUPERSEDES;
+    }
+    if (names_as_superseded(&b->history, id_a)) {
+        return OVNHA_RELATION_SUPERSEDED;
+    }
+    if (predates_identities) {
+        return relate_by_voters(a, b);
+    }
+    if (supersede_the_same(&a->history, &b->history)) {
+        return OVNHA_RELATION_CONFLICT;
+    }
+    return OVNHA_RELATION_FOREIGN;
+}
+
+/*
+ * Beginning and continuing a history.
+ */
+
+void ovnha_history_continue(struct ovnha_repl_state *state)
+{
+    struct ovnha_history *history = &state->history;
+
+    if (history->id[0]) {
+        return;
+    }
+    if (state->generation.uuid[0]) {
+        history->origin = OVNHA_ORIGIN_UPGRADE;
+        ovnha_text_copy(history->id, sizeof history->id, state->generation.uuid);
+    } else {
+        history->origin = OVNHA_ORIGIN_FIRST_START;
+        ovnha_text_copy(history->id, sizeof history->id, state->attempt.uuid);
+    }
+}
+
+void ovnha_history_inherit(struct ovnha_repl_state *state,
+                           const struct ovnha_repl_state *known)
+{
+    const bool lacks_identity = state->generation.uuid[0] && !state->history.id[0];
+
+    if (!lacks_identity) {
+        return;
+    }
+    if (ovnha_history_relate(state, known) == OVNHA_RELATION_SAME) {
+        state->history = known->history;
+    }
+}
+
+static void add_superseded(struct ovnha_history *chosen, const char *id)
+{
+    const bool is_new = id[0] && !names_as_superseded(chosen, id);
+    const bool has_room = chosen->n_superseded < OVNHA_SUPERSEDED_MAX;
+
+    if (is_new && has_room) {
+        ovnha_text_copy(chosen->superseded[chosen->n_superseded++], OVNHA_UUID_SIZE, id);
+    }
+}
+
+void ovnha_history_supersede(struct ovnha_history *chosen,
+                             const struct ovnha_repl_state *discarded)
+{
+    /* Another node may have opened the first generation, and told no other node. */
+    const bool is_first_attempt = !discarded->generation.uuid[0];
+
+    add_superseded(chosen, is_first_attempt ? discarded->attempt.uuid
+                                            : ovnha_history_id(discarded));
+    for (size_t i = 0; i < discarded->history.n_superseded; i++) {
+        add_superseded(chosen, discarded->history.superseded[i]);
+    }
+}
+
+const char *ovnha_history_origin_name(enum ovnha_history_origin origin)
+{
+    static const char *const names[] = {
+        [OVNHA_ORIGIN_UPGRADE] = "upgrade",
+        [OVNHA_ORIGIN_FIRST_START] = "first-start",
+        [OVNHA_ORIGIN_ACCEPT_LOSS] = "accept-loss",
+    };
+
+    return names[origin];
+}
+
+const char *ovnha_relation_name(enum ovnha_relation relation)
+{
+    static const char *const names[] = {
+        [OVNHA_RELATION_SAME] = "same",
+        [OVNHA_RELATION_SUPERSEDES] = "supersedes",
+        [OVNHA_RELATION_SUPERSEDED] = "superseded",
+        [OVNHA_RELATION_CONFLICT] = "conflict",
+        [OVNHA_RELATION_FOREIGN] = "foreign",
+    };
+
+    return names[relation];
+}

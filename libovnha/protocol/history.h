@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_PROTOCOL_HISTORY_H
+#define OVNHA_PROTOCOL_HISTORY_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <ovnha/record.h>
+
+/* A history is a line of generations, each of which continues the one before it.  A first
+ * start begins a history, and so does `ovnha accept-loss`.  Generation numbers order
+ * replication states only within one history.
+ *
+ * Versions before 1.4.0 store no identity, and drop it from the states that they pass on.
+ * Their states are related to others by the voters that they share. */
+
+enum ovnha_history_origin {
+    OVNHA_ORIGIN_UPGRADE,     /* it began under a version that stores no identity */
+    OVNHA_ORIGIN_FIRST_START, /* no node had a replication state */
+    OVNHA_ORIGIN_ACCEPT_LOSS,
+};
+
+/* A history that no longer fits is in conflict with the new one, or foreign to it. */
+#define OVNHA_SUPERSEDED_MAX 16
+
+struct ovnha_history {
+    char id[OVNHA_UUID_SIZE]; /* the UUID of its first known generation, or "" */
+    enum ovnha_history_origin origin;
+
+    /* After accept-loss: its time, and the histories that it discarded, newest first. */
+    int64_t chosen_at_ms;
+    size_t n_superseded;
+    char superseded[OVNHA_SUPERSEDED_MAX][OVNHA_UUID_SIZE];
+};
+
+/* How one state relates to another. */
+enum ovnha_relation {
+    OVNHA_RELATION_SAME,       /* also if either has no generation yet */
+    OVNHA_RELATION_SUPERSEDES, /* an administrator chose it instead of the other */
+    OVNHA_RELATION_SUPERSEDED, /* the reverse */
+    OVNHA_RELATION_CONFLICT,   /* both continue the same past, in different ways */
+    OVNHA_RELATION_FOREIGN,    /* they have nothing in common */
+};
+
+struct ovnha_repl_state;
+
+enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,
+                                         const struct ovnha_repl_state *b);
+
+/* A state without an identity has the one that its next generation will store.  Returns
+ * "" if the state has no generation. */
+const char *ovnha_history_id(const struct ovnha_repl_state *state);
+
+/* Call before the attempt of `state` becomes its generation. */
+void ovnha_history_continue(struct ovnha_repl_state *state);
+
+/* Restores the identity that an earlier version has dropped from `state`, if `known`
+ * belongs to the same history. */
+void ovnha_history_inherit(struct ovnha_repl_state *state,
+                           const struct ovnha_repl_state *known);
+
+/* Adds the history of `discarded`, and all that this superseded, to those of `chosen`. */
+void ovnha_history_supersede(struct ovnha_history *chosen,
+                             const struct ovnha_repl_state *discarded);
+
+const char *ovnha_history_origin_name(enum ovnha_history_origin origin);
+const char *ovnha_relation_name(enum ovnha_relation relation);
+
+#endif

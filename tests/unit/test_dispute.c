@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which history continues when the nodes and the CIB have several. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include <ovnha/text.h>
+
+#include "libovnha/protocol/promotion.h"
+
+#define CHOSEN_AT 1000
+
+enum { A, B, C, N_NODES };
+
+static const char *const names[N_NODES] = {"a", "b", "c"};
+
+/* Before each test, a and b have the site's history, in which only a is in sync. */
+static struct ovnha_repl_state kept[N_NODES];
+static struct ovnha_promotion_facts reports;
+static struct ovnha_promotion_facts facts; /* as the last node has resolved them */
+
+static void promote(struct ovnha_repl_state *record, int node, const char *uuid)
+{
+    ovnha_repl_attempt(record, names[node], uuid);
+    ovnha_repl_open(record);
+    ovnha_repl_settle(record);
+}
+
+static void start(struct ovnha_repl_state *record, int active, const char *cluster)
+{
+    memset(record, 0, sizeof *record);
+    for (int node = A; node <= B; node++) {
+        char id[OVNHA_UUID_SIZE];
+
+        snprintf(id, sizeof id, "%s-%s", cluster, names[node]);
+        ovnha_voters_put(&record->voters, names[node], id);
+    }
+    promote(record, active, cluster);
+}
+
+static void make_b_foreign(void)
+{
+    start(&kept[B], B, "test");
+    promote(&kept[B], B, "t2");
+    reports.report[B].id = "test-b";
+}
+
+static void accept_loss_alone(int node, const char *uuid)
+{
+    struct ovnha_repl_state chosen;
+
+    memset(&facts, 0, sizeof facts);
+    ovnha_text_copy(facts.self, sizeof facts.self, names[node]);
+    facts.report[facts.n_reports++] = reports.report[node];
+    ovnha_dispute_choose(&facts, uuid, CHOSEN_AT, &chosen);
+    kept[node] = chosen;
+}
+
+/* a is chosen after b has opened more generations. */
+static void discard_b(void)
+{
+    promote(&kept[B], B, "g2");
+    promote(&kept[B], B, "g3");
+    accept_loss_alone(A, "chosen");
+    reports.shared = kept[B];
+}
+
+/* Returns the name of the verdict's reason.  The node has the marks that its state
+ * expects.
+ */
+static const char *decide(int node)
+{
+    struct ovnha_candidacy_verdict verdict;
+
+    facts = reports;
+    ovnha_text_copy(facts.self, sizeof facts.self, names[node]);
+    ovnha_text_copy(facts.marks[0].generation, OVNHA_UUID_SIZE,
+                    kept[node].generation.uuid);
+    ovnha_dispute_resolve(&facts);
+    const enum ovnha_reason code = ovnha_promotion_decide(&facts, &verdict);
+
+    assert_int_equal(verdict.candidacy == OVNHA_MAY, code == OVNHA_REASON_IN_SYNC);
+    return ovnha_reason_name(code);
+}
+
+static const char *relation_of(int node)
+{
+    return ovnha_relation_name(facts.report[node].relation);
+}
+
+static int set_up(void **state)
+{
+    static const char *const ids[N_NODES] = {"site-a", "site-b", "site-c"};
+
+    (void)state;
+    reports = (struct ovnha_promotion_facts){.quorate = OVNHA_YES,
+                                             .n_configured = 2,
+                                             .n_reports = 2,
+                                             .marks_known = true,
+                                             .n_dbs = 1};
+    for (int node = A; node < N_NODES; node++) {
+        start(&kept[node], A, "site");
+        reports.report[node].id = ids[node];
+        reports.report[node].record = &kept[node];
+        ovnha_text_copy(reports.report[node].node, OVNHA_NODE_SIZE, names[node]);
+        ovnha_text_copy(reports.configured[node], OVNHA_NODE_SIZE, names[node]);
+    }
+    reports.shared = kept[A];
+    return 0;
+}
+
+static void a_foreign_node_never_stops_a_serving_one(void **state)
+{
+    (void)state;
+    make_b_foreign();
+    reports.report[A].serves = true;
+    reports.report[B].kept_power = true;
+    reports.shared = kept[B];
+    assert_string_equal(decide(A), "in-sync");
+    assert_string_equal(relation_of(B), "foreign");
+    assert_true(facts.dispute.replaces_shared);
+    assert_int_equal(ovnha_promotion_counter(&facts), 1);
+    assert_string_equal(decide(B), "other-history");
+    assert_false(facts.dispute.replaces_shared);
+}
+
+static void without_service_only_the_side_that_served_here_continues(void **state)
+{
+    (void)state;
+    make_b_foreign();
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+
+    reports.report[A].kept_power = true;
+    assert_string_equal(decide(A), "in-sync");
+    assert_string_equal(decide(B), "histories-differ");
+
+    reports.report[B].kept_power = true;
+    assert_string_equal(decide(A), "histories-differ");
+
+    /* It was moved here without a boot. */
+    reports.report[A].kept_power = false;
+    assert_string_equal(decide(B), "histories-differ");
+}
+
+static void a_lone_foreign_node_waits_for_the_history_in_the_cib(void **state)
+{
+    (void)state;
+    make_b_foreign();
+    reports.report[0] = reports.report[B];
+    reports.n_reports = 1;
+    assert_string_equal(decide(B), "awaits-nodes");
+    assert_string_equal(facts.dispute.node, "a");
+    assert_false(facts.dispute.replaces_shared);
+}
+
+static void a_foreign_cib_counts_until_its_voters_disprove_it(void **state)
+{
+    (void)state;
+    start(&reports.shared, B, "test");
+    assert_string_equal(decide(A), "in-sync");
+    assert_true(facts.dispute.replaces_shared);
+
+    /* The volume of b may be unmounted. */
+    memset(&kept[B], 0, sizeof kept[B]);
+    assert_string_equal(decide(A), "awaits-nodes");
+    reports.lived_through = true;
+    assert_string_equal(decide(A), "in-sync");
+}
+
+static void a_discarded_node_takes_the_chosen_state(void **state)
+{
+    (void)state;
+    discard_b();
+    reports.report[B].written_at_ms = CHOSEN_AT;
+    assert_string_equal(decide(A), "in-sync");
+    assert_true(facts.dispute.replaces_shared);
+    assert_string_equal(decide(B), "not-in-sync");
+    assert_string_equal(relation_of(A), "supersedes");
+}
+
+static void a_history_that_was_written_after_the_choice_needs_another(void **state)
+{
+    (void)state;
+    discard_b();
+    reports.report[B].written_at_ms = CHOSEN_AT + 1;
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+    assert_string_equal(relation_of(A), "conflict");
+
+    /* A clock that is ahead does not undo that choice. */
+    struct ovnha_repl_state chosen;
+
+    ovnha_text_copy(reports.self, sizeof reports.self, "a");
+    ovnha_dispute_choose(&reports, "chosen-again", CHOSEN_AT, &chosen);
+    assert_int_equal(chosen.voters.n, 1);
+    assert_true(chosen.generation.counter > kept[B].generation.counter);
+    kept[A] = chosen;
+    assert_string_equal(decide(B), "not-in-sync");
+    assert_string_equal(decide(A), "in-sync");
+}
+
+static void a_choice_stops_a_serving_node_only_if_it_is_served_too(void **state)
+{
+    (void)state;
+    discard_b();
+    reports.report[B].serves = true;
+    assert_string_equal(decide(B), "in-sync");
+    assert_string_equal(relation_of(A), "conflict");
+    assert_string_equal(decide(A), "other-history");
+
+    reports.report[A].serves = true;
+    reports.report[B].written_at_ms = CHOSEN_AT + 1;
+    assert_string_equal(decide(B), "not-in-sync");
+    assert_string_equal(relation_of(A), "supersedes");
+}
+
+static void two_choices_wait_for_a_third(void **state)
+{
+    (void)state;
+    accept_loss_alone(A, "chosen-a");
+    accept_loss_alone(B, "chosen-b");
+    reports.shared = kept[A];
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+    reports.report[A].serves = true;
+    assert_string_equal(decide(B), "other-history");
+    assert_string_equal(relation_of(A), "conflict");
+}
+
+static void a_later_generation_from_cloned_disks_is_a_conflict(void **state)
+{
+    (void)state;
+    promote(&kept[B], B, "clone");
+    reports.report[A].kept_power = true;
+    assert_string_equal(decide(A), "in-sync");
+    assert_string_equal(relation_of(B), "conflict");
+    assert_string_equal(decide(B), "histories-differ");
+
+    reports.report[B].serves = true;
+    assert_string_equal(decide(A), "not-in-sync");
+    assert_string_equal(relation_of(B), "same");
+}
+
+static void a_later_generation_counts_unless_every_named_node_denies_it(void **state)
+{
+    (void)state;
+    promote(&kept[B], B, "g2");
+    /* The disk of a may have been reverted. */
+    assert_string_equal(decide(A), "not-in-sync");
+
+    reports.report[A].kept_power = true;
+    ovnha_repl_join(&kept[A], "c", "token");
+    assert_string_equal(decide(A), "not-in-sync");
+
+    kept[C] = kept[A];
+    reports.report[C].kept_power = true;
+    reports.n_reports = N_NODES;
+    (void)decide(A);
+    assert_string_equal(relation_of(B), "conflict");
+
+    ovnha_repl_attempt(&kept[C], "c", "g2");
+    assert_string_equal(decide(A), "not-in-sync");
+}
+
+static void a_node_without_a_state_belongs_to_the_served_history(void **state)
+{
+    (void)state;
+    make_b_foreign();
+    memset(&kept[C], 0, sizeof kept[C]);
+    reports.n_reports = N_NODES;
+    assert_string_equal(decide(C), "histories-differ");
+    reports.report[A].serves = true;
+    assert_string_equal(decide(C), "not-in-sync");
+    assert_string_equal(relation_of(A), "same");
+    assert_string_equal(relation_of(B), "foreign");
+}
+
+#define TEST(name) cmocka_unit_test_setup(name, set_up)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_foreign_node_never_stops_a_serving_one),
+        TEST(without_service_only_the_side_that_served_here_continues),
+        TEST(a_lone_foreign_node_waits_for_the_history_in_the_cib),
+        TEST(a_foreign_cib_counts_until_its_voters_disprove_it),
+        TEST(a_discarded_node_takes_the_chosen_state),
+        TEST(a_history_that_was_written_after_the_choice_needs_another),
+        TEST(a_choice_stops_a_serving_node_only_if_it_is_served_too),
+        TEST(two_choices_wait_for_a_third),
+        TEST(a_later_generation_from_cloned_disks_is_a_conflict),
+        TEST(a_later_generation_counts_unless_every_named_node_denies_it),
+        TEST(a_node_without_a_state_belongs_to_the_served_history),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -69,6 +69,7 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         {"sb-port-reassigned", .flag = &job->db[1].has_reassigned_port},
         {"nb-wider", .flag = &job->db[0].resync.is_wider},
         {"nb-feeder", .flag = &job->db[0].resync.has_feeder},
+        {"unstarted-daemon", .flag = &job->barred.all},
         {"disk", .values = "works slow hung failed", .choice = &job->disk.state},
         {"disk-path", .text = job->disk.path},
         {"can-vote", .flag = &job->disk.can_vote},
@@ -91,6 +92,10 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         job->db[1].resync = (struct ovnha_resync_facts){.is_guarded = true,
                                                         .bytes = OVNHA_RESUME_MIN_BYTES};
         return !value;
+    }
+    if (strcmp(key, "barred") == 0) {
+        job->barred.n = 1;
+        return value && ovnha_text_copy(job->barred.node[0], OVNHA_NODE_SIZE, value);
     }
     if (strncmp(key, "port-", 5) == 0 && promotion->n_probes < OVNHA_PEER_PROBES_MAX) {
         struct ovnha_peer_probe *probe = &promotion->probe[promotion->n_probes++];

@@ -73,7 +73,7 @@ static void obey_peer(struct resident *r, const struct resident_peer *peer)
         peer->report.serves && strcmp(peer->state.kept.active, peer->state.node) == 0;
 
     if (counts) {
-        ovnha_sync_obey_record(r, &peer->state.kept, is_served);
+        ovnha_resident_obey_record(r, &peer->state.kept, is_served);
     }
 }
 
@@ -136,7 +136,7 @@ bool ovnha_sync_may_replace_shared(const struct resident *r,
 void ovnha_sync_obey_shared(struct resident *r)
 {
     if (ovnha_sync_shares_history(r)) {
-        ovnha_sync_obey_record(r, ovnha_sync_shared(r), false);
+        ovnha_resident_obey_record(r, ovnha_sync_shared(r), false);
     }
 }
 

@@ -84,8 +84,8 @@ enum ovnha_result ovnha_sync_store(struct resident *r,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 /* Accepts another node's record if it supersedes ours.  `served`: it comes from its
  * own active node.  On a slow disk, it is saved and takes effect after the return. */
-void ovnha_sync_obey_record(struct resident *r, const struct ovnha_repl_state *record,
-                            bool served);
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
+                                bool served);
 /* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
 void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
 

@@ -155,8 +155,8 @@ static void ban_if_reverted(const struct resident *r,
     }
 }
 
-void ovnha_sync_obey_record(struct resident *r, const struct ovnha_repl_state *record,
-                            bool served)
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
+                                bool served)
 {
     struct resident_store *store = &r->sync->store;
     const struct ovnha_repl_state *newest =

@@ -103,6 +103,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/deciding_rows.c \
 	agent/resident/reporting/inquiry.c \
 	agent/resident/reporting/northd_stall.c \
+	agent/resident/reporting/own_history.c \
 	agent/resident/reporting/private.h \
 	agent/resident/reporting/relay_clients.c \
 	agent/resident/reporting/reporting.c \

@@ -75,6 +75,8 @@ enum ovnha_tristate ovnha_resident_holds_tails(struct resident *r,
 void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *request);
 /* Replies with the reason for a refusal, or "". */
 void ovnha_resident_object_to_loss(struct resident *r, struct ovnha_request *request);
+/* The same objection for `ovnha status`.  NULL if there is none that lasts. */
+json_t *ovnha_resident_describe_loss_objection(const struct resident *r);
 
 /* Restart in place, after a crash or when quorum returns. */
 

@@ -9,8 +9,6 @@ cli_libcli_a_SOURCES += \
 	cli/move/preflight.c \
 	cli/move/preflight.h \
 	cli/move/preflight_target.c \
-	cli/move/reinit_check.c \
-	cli/move/reinit_check.h \
 	cli/move/restart_check.c \
 	cli/move/restart_check.h
 

@@ -15,13 +15,14 @@
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"
+#include "cli/status/histories.h"
 #include "cli/view/bundle.h"
+#include "cli/view/reinit_check.h"
 #include "cleanup.h"
 #include "constraint.h"
 #include "libovnha/protocol/reinit_request.h"
 #include "move.h"
 #include "mover.h"
-#include "reinit_check.h"
 
 #define LOOK_MS     300
 #define BAN_MS      (90L * 1000)
@@ -59,6 +60,17 @@ static void check_files(const struct reinit *reinit, struct ovnha_verify_session
     json_decref(answers);
 }
 
+/* Only the daemons know the history of another node. */
+static void check_history(const struct reinit *reinit, struct ovnha_findings *findings)
+{
+    ovnha_activity_step("Reading the history of %s", reinit->node);
+
+    struct ovnha_overview *overview = ovnha_overview_gather(reinit->before->db->id, NULL);
+
+    ovnha_find_discarded_history(overview, reinit->node, findings);
+    ovnha_overview_free(overview);
+}
+
 static void check(struct reinit *reinit, const struct ovnha_cli_node *node,
                   struct ovnha_findings *findings)
 {
@@ -71,6 +83,7 @@ static void check(struct reinit *reinit, const struct ovnha_cli_node *node,
         check_files(reinit, &session, node, findings);
     }
     if (findings->worst != OVNHA_CRITICAL) {
+        check_history(reinit, findings);
         ovnha_say(findings, OVNHA_FINE,
                   "%s will be stopped, its database files moved to ovnha's "
                   "quarantine directory, and its databases loaded from %s",

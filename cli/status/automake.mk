@@ -12,6 +12,11 @@ cli_libcli_a_SOURCES += \
 	cli/status/findings_node.c \
 	cli/status/fold.c \
 	cli/status/fold.h \
+	cli/status/advice.c \
+	cli/status/advice.h \
+	cli/status/histories.c \
+	cli/status/histories.h \
+	cli/status/histories_text.c \
 	cli/status/node_table.c \
 	cli/status/service.c \
 	cli/status/service.h \

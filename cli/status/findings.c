@@ -3,7 +3,6 @@
  *
  * Critical: clients are not served, or will not be much longer.  A warning: they are, but
  * somebody should look before the next failure.  Not known: nobody could be asked. */
-#include "cli/view/best_copy.h"
 #include "cli/view/lockout.h"
 #include "cli/view/overview.h"
 
@@ -22,6 +21,8 @@
 #include <stdio.h>
 #include <string.h>
 #include "cli/view/rollout.h"
+#include "advice.h"
+#include "histories.h"
 #include "outage.h"
 #include "overload.h"
 #include "rejected.h"
@@ -331,6 +332,11 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
     const char *node = o->self, *reason = o->reason;
     enum ovnha_reason code = o->reason_code;
 
+    /* The reason of a held node says nothing about the site. */
+    if (code == OVNHA_REASON_OTHER_HISTORY || code == OVNHA_REASON_HISTORIES_DIFFER) {
+        reason = "";
+        code = OVNHA_REASON_NONE;
+    }
     /* Why the only in-sync node is refused says more than that this one is not in sync.
      */
     for (size_t i = 0; i < o->n_nodes && code == OVNHA_REASON_NOT_IN_SYNC; i++) {
@@ -394,6 +400,8 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
                      "start the cluster on %s, after adding that node again if it was "
                      "removed; or stop its clients and power it off",
                      o->cluster.record.active);
+    } else if (ovnha_histories_are_undecided(o)) {
+        return; /* that has its own finding */
     } else if (n == 0 && (!all_in_sync_are_banned(o) || o->n_awaited > 0)) {
         say_nobody(o, f);
     }
@@ -482,7 +490,7 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
 {
     const struct ovnha_repl_state *record = &o->cluster.record;
 
-    if (!o->cluster.record_known) {
+    if (!o->cluster.record_known || ovnha_histories_are_undecided(o)) {
         return;
     }
     if (!record->generation.uuid[0]) {
@@ -581,26 +589,6 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
  * All of it.
  */
 
-/* Advice to accept a loss names the node, unless the administrator has to choose. */
-static void name_best_copy(const struct ovnha_overview *o, struct ovnha_findings *f)
-{
-    const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
-    const struct ovnha_overview_node *best = better ? better : ovnha_find_best_copy(o);
-
-    if (!best || best->heard != OVNHA_HEARD_ALL) {
-        return;
-    }
-    for (struct ovnha_finding *one = f->finding; one < f->finding + f->n; one++) {
-        char *command = strstr(one->advice, ": ovnha accept-loss");
-
-        if (command) {
-            snprintf(command, sizeof one->advice - (size_t)(command - one->advice),
-                     ", run on %s, which has the best remaining data: ovnha accept-loss",
-                     best->name);
-        }
-    }
-}
-
 /* Findings of the same severity keep their order. */
 static void put_worst_first(struct ovnha_findings *findings)
 {
@@ -625,6 +613,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         judge_unfenced(o, f);
         judge_quorum(o, f);
     }
+    ovnha_find_other_histories(o, f);
     judge_bans(o, f);
     if (o->cluster_known) {
         judge_roles(o, f);
@@ -657,6 +646,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
     ovnha_advise_on_outages(o, f);
-    name_best_copy(o, f);
+    ovnha_check_advice(o, f);
     put_worst_first(f);
 }

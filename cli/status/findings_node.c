@@ -606,10 +606,11 @@ static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
     const bool active = ovnha_overview_is_active(o, node);
-    const enum duty duty = active ? TO_SERVE
-                           : o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)
-                               ? TO_WAIT
-                               : TO_FOLLOW;
+    const bool is_disputed =
+        node->history.state == OVNHA_HISTORY_HELD || ovnha_histories_are_undecided(o);
+    const bool lacks_source =
+        is_disputed || (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster));
+    const enum duty duty = active ? TO_SERVE : lacks_source ? TO_WAIT : TO_FOLLOW;
     const bool runs = ovnha_overview_runs(o, node), changes = node->seen->pending_op[0];
     const bool is_steady = runs && !changes;
     const bool has_failed = !is_steady && has_crashed_server(node);
@@ -638,7 +639,7 @@ static void judge_copy(const struct ovnha_overview *o,
     judge_changes(o, node, f);
     ovnha_find_tls_trouble(f, node);
     (void)ovnha_find_not_ready(f, o, node);
-    if (o->cluster.record_known && runs) {
+    if (o->cluster.record_known && runs && !is_disputed) {
         judge_sync(o, node, f);
     }
     if (node->set_aside > 0) {

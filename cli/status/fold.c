@@ -333,8 +333,8 @@ static const struct rule {
 } rules[] = {
     /* Without quorum, Pacemaker neither fences nor starts anything. */
     {{F(NO_QUORUM)},
-     {F(NOBODY_PROMOTED), F(ROLE_MOVES), F(NO_DC), F(OFFLINE), F(UNCLEAN), F(STOPPED),
-      F(ONE_IN_SYNC), F(NO_SUCCESSOR)},
+     {F(NOBODY_PROMOTED), F(HISTORIES_DIFFER), F(ROLE_MOVES), F(NO_DC), F(OFFLINE),
+      F(UNCLEAN), F(STOPPED), F(ONE_IN_SYNC), F(NO_SUCCESSOR)},
      always},
 
     /* Split brain. */
@@ -360,7 +360,7 @@ static const struct rule {
     {{F(FAILED_ACTION)}, {F(NOBODY_PROMOTED)}, promotion_failed},
     {{F(NOT_READY)}, {F(NOBODY_PROMOTED)}, cause_qualifies_without_score},
     {{F(UNCLEAN), F(OFFLINE), F(STANDBY)}, {F(ROLE_MOVES)}, cause_was_active},
-    {{F(NOBODY_PROMOTED)}, {F(OFFLINE)}, effect_is_awaited},
+    {{F(NOBODY_PROMOTED), F(HISTORIES_DIFFER)}, {F(OFFLINE)}, effect_is_awaited},
     {{F(TARGET_ROLE)}, {F(STOPPED)}, always},
     {{F(ALL_BANNED)}, {F(BANNED)}, always},
     {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)},
@@ -394,7 +394,8 @@ static const struct rule {
     {{F(NORTHD), SERVER_DOWN, F(DISK)}, {F(NORTHD_STALLED)}, same_node},
     {{F(GATE_NOT_READY), F(DISK), F(RELAY_STOPPED)}, {F(NOT_READY)}, same_node},
     {{F(CERTIFICATE)}, {F(NOT_READY)}, own_certificate_has_expired},
-    {{F(NOBODY_PROMOTED), F(VIP_DOWN), F(VIP_ELSEWHERE), F(NO_QUORUM), F(TARGET_ROLE)},
+    {{F(NOBODY_PROMOTED), F(HISTORIES_DIFFER), F(VIP_DOWN), F(VIP_ELSEWHERE),
+      F(NO_QUORUM), F(TARGET_ROLE)},
      {F(RELAYS_LOST), F(RELAY_CUT_OFF)},
      always},
 
@@ -421,11 +422,11 @@ static const struct rule {
 
     /* Why no failover is possible. */
     {{F(NO_FENCING)}, {F(CANNOT_FENCE)}, always},
-    {{NODE_DOWN, F(NOT_IN_SYNC)},
+    {{NODE_DOWN, F(NOT_IN_SYNC), F(OTHER_HISTORY)},
      {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)},
      cause_is_missing_replica},
     {{F(SYNCHRONOUS_DEGRADED), F(SYNCHRONOUS_BLOCKED)}, {F(ONE_IN_SYNC)}, always},
-    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED), F(NOT_READY)},
+    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED), F(NOT_READY), F(OTHER_HISTORY)},
      {F(NO_SUCCESSOR)},
      cause_prevents_failover},
 

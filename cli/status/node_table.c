@@ -61,6 +61,11 @@ static struct cell role_of(const struct ovnha_overview_node *node)
 static struct cell sync_of(const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
+    if (node->history.state != OVNHA_HISTORY_OF_SITE) {
+        return cell(OVNHA_YELLOW, node->history.state == OVNHA_HISTORY_HELD
+                                      ? "other history"
+                                      : "undecided");
+    }
     if (!o->cluster.record_known || !ovnha_repl_exists(&o->cluster.record) ||
         (node->excluded && !node->in_sync)) {
         return or_dash("");

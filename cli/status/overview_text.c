@@ -11,6 +11,7 @@
 #include "cli/view/judge.h"
 #include "decision.h"
 #include "fold.h"
+#include "histories.h"
 #include "relays.h"
 #include "text.h"
 #include "values.h"
@@ -326,6 +327,7 @@ void ovnha_overview_print(FILE *out, const struct ovnha_overview *o,
     for (size_t i = 0; i < folding.n_causes; i++) {
         print_cause(&page, findings, &folding, folding.cause[i]);
     }
+    ovnha_print_histories(out, o);
     print_summary(&page, o, findings);
 
     const size_t n_folded = findings->n - folding.n_causes;

@@ -241,6 +241,8 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
 {
     const struct ovnha_cli_node *seen = node->seen;
     const struct ovnha_overview_decision *decision = &node->decision;
+    const struct ovnha_node_history *history = &node->history;
+    const bool is_named = history->identity.id[0];
     const bool recorded = o->cluster.record_known;
     const bool opened = recorded && ovnha_repl_exists(&o->cluster.record);
     const bool here = node->in_cluster, answered = node->heard == OVNHA_HEARD_ALL;
@@ -283,6 +285,19 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
         {"reason", text(node->reason), NO_METRIC},
         {"reason_code", text(ovnha_reason_name(node->reason_code)), NO_METRIC},
         {"standing", text(node->standing), NO_METRIC},
+        {"history.id", text(history->identity.id), NO_METRIC},
+        {"history.state",
+         text(history->group ? ovnha_history_state_name(history->state) : ""), NO_METRIC},
+        {"history.foreign",
+         truth(history->state != OVNHA_HISTORY_OF_SITE, history->is_foreign), NO_METRIC},
+        {"history.origin", text(history->identity.origin), NO_METRIC},
+        {"history.chosen_at", number(is_named ? history->identity.chosen_at : -1),
+         NO_METRIC},
+        {"history.written_at", number(is_named ? history->written_at : -1), NO_METRIC},
+        {"history.logical_switches", number(is_named ? history->n_switches : -1),
+         NO_METRIC},
+        {"history.logical_routers", number(is_named ? history->n_routers : -1),
+         NO_METRIC},
         {"decision.verdict.row", text(decision->verdict.name), NO_METRIC},
         {"decision.verdict.reason", text(decision->verdict.reason), NO_METRIC},
         {"decision.score.row", text(decision->score.name), NO_METRIC},

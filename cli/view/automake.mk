@@ -27,6 +27,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/finding.c \
 	cli/view/finding.h \
 	cli/view/finding_kinds.h \
+	cli/view/histories.c \
+	cli/view/histories.h \
 	cli/view/hold_search.c \
 	cli/view/hold_search.h \
 	cli/view/holders.c \
@@ -57,6 +59,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/overview_read.c \
 	cli/view/pending.c \
 	cli/view/pending.h \
+	cli/view/reinit_check.c \
+	cli/view/reinit_check.h \
 	cli/view/relay.c \
 	cli/view/relay.h \
 	cli/view/restore_mark.c \

@@ -35,12 +35,17 @@ static bool only_others_prevent_promotion(const struct ovnha_overview_node *node
 {
     return node->reason_code == OVNHA_REASON_IN_SYNC ||
            node->reason_code == OVNHA_REASON_AWAITS_NODES ||
-           node->reason_code == OVNHA_REASON_AWAITS_VOTERS;
+           node->reason_code == OVNHA_REASON_AWAITS_VOTERS ||
+           node->reason_code == OVNHA_REASON_HISTORIES_DIFFER ||
+           node->reason_code == OVNHA_REASON_OTHER_HISTORY;
 }
 
 bool ovnha_has_complete_copy(const struct ovnha_overview_node *node)
 {
-    return node->in_sync && is_intact(node) && only_others_prevent_promotion(node);
+    const bool is_disputed = node->history.state != OVNHA_HISTORY_OF_SITE;
+    const bool is_in_sync = is_disputed ? node->history.is_in_sync : node->in_sync;
+
+    return is_in_sync && is_intact(node) && only_others_prevent_promotion(node);
 }
 
 static enum quality quality_of(const struct ovnha_overview_node *node)
@@ -54,38 +59,89 @@ static enum quality quality_of(const struct ovnha_overview_node *node)
     return ovnha_has_data(node) ? SOME_DATA : NO_DATA;
 }
 
-static const struct ovnha_overview_node *find_first_best(const struct ovnha_overview *o)
+/* No history is better than another.  A node without a history is compared with any node
+ * that is not held. */
+static bool are_comparable(const struct ovnha_overview_node *a,
+                           const struct ovnha_overview_node *b)
 {
-    const struct ovnha_overview_node *best = NULL;
-
-    for (size_t i = 0; i < o->n_nodes; i++) {
-        if (quality_of(&o->node[i]) > (best ? quality_of(best) : NO_DATA)) {
-            best = &o->node[i];
-        }
+    if (a->history.group && b->history.group) {
+        return a->history.group == b->history.group;
     }
-    return best;
+    return a->history.state != OVNHA_HISTORY_HELD &&
+           b->history.state != OVNHA_HISTORY_HELD;
 }
 
 const struct ovnha_overview_node *ovnha_find_better_copy(const struct ovnha_overview *o,
                                                          const char *node)
 {
     const struct ovnha_overview_node *own = ovnha_overview_node(o, node);
-    const struct ovnha_overview_node *best = find_first_best(o);
+    const struct ovnha_overview_node *best = own;
 
-    if (!own || !best) {
-        return NULL;
+    for (size_t i = 0; own && i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *other = &o->node[i];
+
+        if (are_comparable(own, other) && quality_of(other) > quality_of(best)) {
+            best = other;
+        }
     }
-    return quality_of(best) > quality_of(own) ? best : NULL;
+    return best == own ? NULL : best;
 }
 
 const struct ovnha_overview_node *ovnha_find_best_copy(const struct ovnha_overview *o)
 {
-    const struct ovnha_overview_node *best = find_first_best(o);
+    const struct ovnha_overview_node *best = NULL;
+    enum quality highest = NO_DATA;
 
-    for (size_t i = 0; best && i < o->n_nodes; i++) {
-        if (&o->node[i] != best && quality_of(&o->node[i]) == quality_of(best)) {
-            return NULL;
+    if (ovnha_histories_are_undecided(o)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->history.state == OVNHA_HISTORY_HELD) {
+            continue;
+        }
+        if (quality_of(node) > highest) {
+            best = node;
+            highest = quality_of(node);
+        } else if (quality_of(node) == highest) {
+            best = NULL;
         }
     }
     return best;
+}
+
+static int rank_in_history(const struct ovnha_overview_node *node)
+{
+    if (node->serving) {
+        return 2 * (IN_SYNC + 1);
+    }
+    return 2 * (int)quality_of(node) + !node->loss_objection[0];
+}
+
+const struct ovnha_overview_node *
+ovnha_find_best_of_history(const struct ovnha_overview *o, size_t group)
+{
+    const struct ovnha_overview_node *best = NULL;
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->history.group != group) {
+            continue;
+        }
+        if (!best || rank_in_history(node) > rank_in_history(best)) {
+            best = node;
+        }
+    }
+    return best;
+}
+
+bool ovnha_may_accept_loss(const struct ovnha_overview *o,
+                           const struct ovnha_overview_node *node)
+{
+    if (node->heard != OVNHA_HEARD_ALL) {
+        return false;
+    }
+    return !node->loss_objection[0] && !ovnha_find_better_copy(o, node->name);
 }

@@ -169,6 +169,13 @@ bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_
     if (!text || ovnha_repl_parse(text, &own, NULL) != OVNHA_OK) {
         return false;
     }
+    const json_t *dispute = json_object_get(reply, "dispute");
+    const char *of_site = json_string_value(json_object_get(dispute, "site-record"));
+
+    if (dispute) {
+        (void)ovnha_cli_take_record(cluster, of_site ? of_site : "");
+        return true;
+    }
     /* A node whose state file is invalid reports an empty state. */
     if (ovnha_repl_exists(&own) || !cluster->record_known) {
         (void)ovnha_cli_take_record(cluster, text);

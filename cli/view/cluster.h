@@ -326,7 +326,8 @@ const char *ovnha_cli_cluster_property(const struct ovnha_cli_cluster *cluster,
 bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text);
 
 /* Takes the replication state from a daemon's reply to ovnha/judge in place of the CIB's,
- * which can be seconds older.  Returns false if the reply has no valid state. */
+ * which can be seconds older.  If that node's history is disputed, takes the site's state
+ * from the reply, or keeps the CIB's.  Returns false if the reply has no valid state. */
 bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_t *reply);
 
 size_t ovnha_cli_cluster_count_running(const struct ovnha_cli_cluster *cluster);

@@ -15,6 +15,8 @@ enum ovnha_finding_trait {
  * in cli/ovnha.schema.json, and never change their meaning. */
 #define OVNHA_FINDING_KINDS(X)                                                           \
     X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE | OVNHA_AWAITS_PACEMAKER)      \
+    X(HISTORIES_DIFFER, "histories-differ", OVNHA_IS_OUTAGE)                             \
+    X(OTHER_HISTORY, "other-history", 0)                                                 \
     X(NO_CLUSTER, "no-cluster", 0)                                                       \
     X(NOT_ASKED, "not-asked", 0)                                                         \
     X(NOT_GUARDED, "not-guarded", 0)                                                     \

@@ -14,6 +14,7 @@
 
 #include "cluster.h"
 #include "finding.h"
+#include "histories.h"
 #include "libovnha/protocol/reason.h"
 #include "listeners.h"
 
@@ -197,6 +198,8 @@ struct ovnha_overview_node {
     enum ovnha_reason reason_code;
     char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
     struct ovnha_overview_decision decision;
+    struct ovnha_node_history history;
+    char loss_objection[OVNHA_ERR_SIZE]; /* why its daemon refuses accept-loss, or "" */
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     int64_t in_doubt;  /* those of them whose loss is not certain */
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
@@ -251,6 +254,7 @@ struct ovnha_overview {
     enum ovnha_reason reason_code;
     size_t n_awaited;
     char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
+    struct ovnha_histories histories;
 
     /* The synchronous databases, by the parameters or else by the daemons. */
     size_t n_synchronous;

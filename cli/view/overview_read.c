@@ -433,6 +433,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "reason", node->reason);
     node->reason_code = reason_code(from, node->reason);
     WORD(from, "standing", node->standing);
+    WORD(from, "loss-objection", node->loss_objection);
     take_decision(&node->decision, json_object_get(from, "decision"));
     WORD(northd, "status", node->northd);
     WORD(northd, "version", node->northd_version);
@@ -559,7 +560,11 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
     json_object_foreach(nodes, name, answer)
     {
         json_t *change = json_object_get(answer, "change");
+        struct ovnha_overview_node *node = ovnha_overview_node(overview, name);
 
+        if (node) {
+            ovnha_take_history(overview, node, json_object_get(answer, "history"));
+        }
         if (flag(answer, "serving") && change) { /* what others remember is older */
             json_t *times = json_object_get(answer, "role-change");
 
@@ -599,8 +604,10 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
             "this command");
     }
     overview->serving = flag(judged, "serving");
-    overview->holder_serves = flag(judged, "holder-serves");
-    overview->holder_untracked = flag(judged, "holder-untracked");
+    if (!json_object_get(judged, "dispute")) { /* else another history's active node */
+        overview->holder_serves = flag(judged, "holder-serves");
+        overview->holder_untracked = flag(judged, "holder-untracked");
+    }
     WORD(judged, "candidacy", overview->candidacy);
     WORD(judged, "reason", overview->reason);
     overview->reason_code = reason_code(judged, overview->reason);
@@ -672,7 +679,7 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
         ovnha_overview_node(overview, overview->cluster.record.active);
 
     if (active && active->heard == OVNHA_HEARD_ABSENT) {
-        active->serving = flag(judged, "holder-serves");
+        active->serving = overview->holder_serves;
     }
     /* Pacemaker can forget the role of a node that serves. */
     if (active && active->serving && active->in_cluster && overview->cluster.quorate &&
@@ -720,6 +727,7 @@ void ovnha_overview_complete(struct ovnha_overview *overview)
         node->in_sync = ovnha_members_find(&record->in_sync, node->name) != NULL;
         node->leaving = ovnha_members_find(&record->leaving, node->name) != NULL;
     }
+    ovnha_group_histories(overview);
 }
 
 void ovnha_overview_free(struct ovnha_overview *overview)

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "cli/move/reinit_check.h"
+#include "cli/view/reinit_check.h"
 #include "libovnha/protocol/reinit_request.h"
 
 static struct ovnha_cli_node nodes[3];

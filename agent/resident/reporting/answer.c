@@ -234,30 +234,6 @@ static json_t *northd_to_json(const struct resident *r)
     return northd;
 }
 
-/* This node's history, and how that of each present peer relates to it. */
-static json_t *history_to_json(const struct resident *r)
-{
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-
-    if (!record->generation.uuid[0]) {
-        return NULL;
-    }
-    json_t *peers = json_object();
-
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const struct resident_peer *peer = ovnha_peers_at(r, p);
-
-        if (peer->state.present) {
-            json_object_set_new(peers, peer->state.node,
-                                json_string(ovnha_relation_name(peer->report.relation)));
-        }
-    }
-    return json_pack("{s:s,s:s,s:I,s:I,s:o}", "id", ovnha_history_id(record), "origin",
-                     ovnha_history_origin_name(record->history.origin), "chosen-at",
-                     (json_int_t)record->history.chosen_at_ms, "written-at",
-                     (json_int_t)ovnha_sync_last_write_ms(r), "peers", peers);
-}
-
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
     const struct ovnha_role_decision *decision = ovnha_decision(r);
@@ -301,7 +277,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"last-backup", json_integer(ovnha_last_backup_read(r->context->paths.record))},
         {"change", json_incref(r->reporting->change)},
         {"role-change", ovnha_role_history_to_json(r)},
-        {"history", history_to_json(r)},
+        {"history", ovnha_reporting_own_history(r)},
+        {"loss-objection", ovnha_resident_describe_loss_objection(r)},
         {"standing", json_string(ovnha_standing_name(ovnha_sync_standing(r)))},
         {"decision", ovnha_reporting_deciding_rows(r)},
         {"score", score->is_known ? json_integer(score->score) : NULL},

@@ -160,6 +160,12 @@ struct resident_reporting {
 /* This node's part of the report. */
 json_t *ovnha_resident_answer_to_json(const struct resident *r);
 
+/* This node's history, and how that of each present peer relates to it; or NULL. */
+json_t *ovnha_reporting_own_history(const struct resident *r);
+/* NULL unless this node's state may not be the site's.  The object has "site-record" if
+ * that is known. */
+json_t *ovnha_reporting_dispute(const struct resident *r);
+
 /* {"ms", "failing"} on the active node, and otherwise null. */
 json_t *ovnha_reporting_northd_stall(const struct resident *r);
 

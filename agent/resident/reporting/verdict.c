@@ -76,6 +76,7 @@ static json_t *decision_to_json(const struct resident *r)
              !decision->holder_serves),
         "withheld", ovnha_reachability_list_withheld(r));
 
+    json_object_set_new(json, "dispute", ovnha_reporting_dispute(r));
     free(record);
     return json;
 }

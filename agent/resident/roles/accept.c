@@ -179,6 +179,16 @@ static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
     return result == OVNHA_OK ? ovnha_resident_replace_record(r, &record, err) : result;
 }
 
+json_t *ovnha_resident_describe_loss_objection(const struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (check(r, &err) == OVNHA_OK) {
+        return NULL;
+    }
+    return strcmp(err.text, OVNHA_ACCEPT_BUSY) == 0 ? NULL : json_string(err.text);
+}
+
 void ovnha_resident_object_to_loss(struct resident *r, struct ovnha_request *request)
 {
     struct ovnha_err err;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_CLI_MOVE_REINIT_CHECK_H
-#define OVNHA_CLI_MOVE_REINIT_CHECK_H
+#ifndef OVNHA_CLI_VIEW_REINIT_CHECK_H
+#define OVNHA_CLI_VIEW_REINIT_CHECK_H
 
 #include <jansson.h>
 
-#include "cli/view/cluster.h"
-#include "cli/view/finding.h"
+#include "cluster.h"
+#include "finding.h"
 
 /* Whether `ovnha reinit` may rebuild a node.  Pure; critical findings refuse it. */
 

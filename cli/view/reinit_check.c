@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "cli/view/judge.h"
-#include "cli/view/judge_synchronous.h"
-#include "move.h"
+#include "judge.h"
+#include "judge_synchronous.h"
+#include "move_constraint.h"
 
 static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *node)
 {

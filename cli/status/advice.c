@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps `ovnha status` from advising a command that would be refused. */
+#include "advice.h"
+
+#include <string.h>
+
+#include "cli/view/reinit_check.h"
+#include "cli/view/best_copy.h"
+#include "cli/view/judge.h"
+
+static size_t room_from(const struct ovnha_finding *finding, const char *at)
+{
+    return sizeof finding->advice - (size_t)(at - finding->advice);
+}
+
+/* The command ends the last clause of the advice. */
+static char *find_last_clause(struct ovnha_finding *finding)
+{
+    char *separator = strrchr(finding->advice, ';');
+
+    return separator ? separator + strlen("; ") : finding->advice;
+}
+
+/*
+ * accept-loss.
+ */
+
+/* Prefers this node.  Returns NULL if every node refuses. */
+static const struct ovnha_overview_node *find_accepting(const struct ovnha_overview *o)
+{
+    const struct ovnha_overview_node *found = NULL;
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+        const bool is_preferred = !found || strcmp(node->name, o->self) == 0;
+
+        if (node->history.state == OVNHA_HISTORY_HELD) {
+            continue;
+        }
+        if (is_preferred && ovnha_may_accept_loss(o, node)) {
+            found = node;
+        }
+    }
+    return found;
+}
+
+static void explain_refused_loss(const struct ovnha_overview *o,
+                                 struct ovnha_finding *finding)
+{
+    const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
+    const struct ovnha_overview_node *best =
+        better ? better : ovnha_overview_node(o, o->self);
+    char *clause = find_last_clause(finding);
+
+    if (!best) {
+        return;
+    }
+    if (best->heard == OVNHA_HEARD_ALL) {
+        snprintf(clause, room_from(finding, clause),
+                 "%.128s cannot accept a loss now (%.300s)", best->name,
+                 best->loss_objection);
+    } else {
+        snprintf(clause, room_from(finding, clause),
+                 "no node can accept a loss until the resource runs on %.128s, or that "
+                 "node is stopped (pcs cluster stop %.128s)",
+                 best->name, best->name);
+    }
+}
+
+static void check_accept_loss(const struct ovnha_overview *o,
+                              struct ovnha_finding *finding)
+{
+    char *command = strstr(finding->advice, OVNHA_BY_ACCEPTING_LOSS);
+
+    if (!command) {
+        return;
+    }
+    const struct ovnha_overview_node *node = find_accepting(o);
+
+    if (!node) {
+        explain_refused_loss(o, finding);
+        return;
+    }
+    if (finding->kind == OVNHA_FINDING_HISTORIES_DIFFER) {
+        return; /* it names its nodes */
+    }
+    const bool is_best =
+        ovnha_find_better_copy(o, o->self) || node == ovnha_find_best_copy(o);
+
+    if (is_best) {
+        snprintf(command, room_from(finding, command),
+                 ", run on %s, which has the best remaining data" OVNHA_BY_ACCEPTING_LOSS,
+                 node->name);
+    } else if (strcmp(node->name, o->self) != 0) {
+        snprintf(command, room_from(finding, command),
+                 ", run on %s" OVNHA_BY_ACCEPTING_LOSS, node->name);
+    }
+}
+
+/*
+ * reinit.
+ */
+
+static const struct ovnha_finding *find_refusal(const struct ovnha_findings *checks)
+{
+    for (size_t i = 0; i < checks->n; i++) {
+        if (checks->finding[i].severity == OVNHA_CRITICAL) {
+            return &checks->finding[i];
+        }
+    }
+    return NULL;
+}
+
+static void check_reinit(const struct ovnha_overview *o, struct ovnha_finding *finding)
+{
+    const struct ovnha_overview_node *node = ovnha_overview_node(o, finding->node);
+
+    if (!strstr(finding->advice, ": ovnha reinit ")) {
+        return;
+    }
+    if (!node || !node->in_cluster) {
+        return;
+    }
+    struct ovnha_findings checks = {.n = 0};
+
+    ovnha_reinit_check(&o->cluster, node->seen, &checks);
+
+    const struct ovnha_finding *refusal = find_refusal(&checks);
+    char *clause = find_last_clause(finding);
+
+    if (refusal) {
+        snprintf(clause, room_from(finding, clause),
+                 "%.128s cannot be reinitialized now (%.300s)", node->name,
+                 refusal->text);
+    }
+}
+
+void ovnha_check_advice(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < f->n; i++) {
+        if (o->helper_known) {
+            check_accept_loss(o, &f->finding[i]);
+        }
+        if (o->cluster_known) {
+            check_reinit(o, &f->finding[i]);
+        }
+    }
+}

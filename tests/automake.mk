@@ -395,6 +395,7 @@ integration_tests = \
 	tests/integration/test_daemon_real \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
+	tests/integration/test_held_file_real \
 	tests/integration/test_forecast_real \
 	tests/integration/test_managed_real \
 	tests/integration/test_ordering_probe_real \

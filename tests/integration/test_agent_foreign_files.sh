@@ -79,6 +79,7 @@ nbctl 1 ls-add unmounted
 expect 1 monitor 9 "$restart" "${as_promoted[@]}"
 expect 1 stop 0
 is "[data-loss] the rows of the open file are kept" "$(switches_in "$(kept preserved path)")" "real unmounted"
+refused "the file is not put back below the mount point" grep -qs unmounted "$nb"
 
 expecting="the server compacts onto a mounted file"
 start_empty
@@ -153,6 +154,34 @@ nbctl 1 ls-add only
 rm "$nb"
 expect 1 stop 0
 is "[data-loss] the stop keeps the rows" "$(switches_in "$(kept preserved path)")" only
+is "[data-loss] and puts the file back" "$(switches_in "$nb")" only
+
+expecting="the directory is emptied"
+start_empty
+expect 1 promote 0
+nbctl 1 ls-add before
+access=$(stat -c '%a %U' "$nb")
+find /var/lib/ovn -mindepth 1 -delete
+nbctl 1 ls-add after
+expect 1 monitor 9 "$restart" "${as_promoted[@]}"
+expect 1 stop 0
+is "the file has its permissions again" "$(stat -c '%a %U' "$nb")" "$access"
+expect 1 start 0
+is "[data-loss] every row is served again" "$(switches 1 | xargs)" "after before"
+
+expecting="the directory is emptied, and gets another file"
+find /var/lib/ovn -mindepth 1 -delete
+cp "$work/original" "$nb"
+expect 1 stop 0
+ok "[data-loss] that file is untouched" cmp "$nb" "$work/original"
+
+expecting="an empty volume is mounted"
+start_empty
+rm "$volume/ovnnb_db.db"
+mount --bind "$volume" /var/lib/ovn
+expect 1 stop 0
+refused "the hidden file is not copied to it" test -e "$nb"
+umount /var/lib/ovn
 
 expecting="the directory is deleted"
 expect 3 start 0
@@ -161,6 +190,14 @@ nbctl 3 ls-add last
 rm -r "$(dbdir 3)"
 expect 3 stop 0
 is "[data-loss] the stop still keeps the rows" "$(switches_in "$(dbdir 3)"/ovnha-aside.nb.*)" last
+is "[data-loss] and puts the file back" "$(switches_in "$(dbdir 3)/ovnnb_db.db")" last
+
+expecting="the directory is moved away"
+expect 3 start 0
+mv "$(dbdir 3)" "$(dbdir 3).old"
+mkdir "$(dbdir 3)"
+expect 3 stop 0
+ok "[data-loss] the new one gets the file" cmp "$(dbdir 3)"{,.old}/ovnnb_db.db
 
 expecting="many conversions"
 start_empty

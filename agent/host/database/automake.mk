@@ -16,6 +16,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/database/file_integrity.h \
 	agent/host/database/file_notes.c \
 	agent/host/database/file_notes.h \
+	agent/host/database/file_origin.c \
+	agent/host/database/file_origin.h \
 	agent/host/database/installed_schema.c \
 	agent/host/database/installed_schema.h \
 	agent/host/database/open_file.c \

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "file_origin.h"
 #include "libovnha/base/close.h"
 
 /* Until the daemon has noted a file that the server has just compacted. */
@@ -94,6 +95,9 @@ struct ovnha_integrity_verdict ovnha_integrity_check(const struct ovnha_context 
         log->size = status.st_size;
         log->buffer_length = 0;
         ovnha_database_file_scan(log, note.last, noted.chain, &file);
+        if (ovnha_file_origin_is(log->fd, noted.inode)) {
+            noted.inode = status.st_ino;
+        }
     }
     ovnha_close(log->fd);
     struct ovnha_integrity_verdict verdict =

@@ -19,6 +19,7 @@
 #include "disk_probe.h"
 #include "file_integrity.h"
 #include "file_notes.h"
+#include "file_origin.h"
 #include "open_file.h"
 
 #define INTERVAL_MS 1000
@@ -126,7 +127,8 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
     }
     const char *pidfile = sync->files.pidfile[i];
     const bool is_other_inode =
-        sync->identity[i].inode && sync->identity[i].inode != now->st_ino;
+        sync->identity[i].inode && sync->identity[i].inode != now->st_ino &&
+        !ovnha_file_origin_is(fd, sync->identity[i].inode);
     const enum ovnha_tristate is_servers =
         is_other_inode && pidfile ? ovnha_server_has_open(pidfile, now) : OVNHA_YES;
     const bool continues =

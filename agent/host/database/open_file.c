@@ -106,6 +106,7 @@ void ovnha_open_file_check(const struct ovnha_context *context, size_t i,
     const pid_t pid = ovnha_pidfile_holder(context->paths.pidfile[i]);
 
     file->relation = OVNHA_FILE_NO_SERVER;
+    file->pid = pid;
     for (int n = 0; pid > 0 && file->relation != OVNHA_FILE_OWN && n < CHECKS_MAX; n++) {
         file->relation = compare(context, i, pid, file);
     }

@@ -24,6 +24,7 @@ enum ovnha_file_relation {
 
 struct ovnha_open_file {
     enum ovnha_file_relation relation;
+    pid_t pid;         /* of the server, or 0 */
     int fd;            /* the server's descriptor; speeds up the next check */
     char detached[48]; /* the server's file in /proc if it is not the path's; or "" */
 

@@ -9,6 +9,7 @@
 #include "agent/host/checks/database_check.h"
 #include "agent/host/database/installed_schema.h"
 #include "agent/host/preserve/conversion.h"
+#include "agent/host/preserve/held_file.h"
 #include "agent/host/preserve/overwrite.h"
 #include "agent/host/service/ovn_ctl.h"
 #include "agent/host/service/ovn_services.h"
@@ -109,5 +110,5 @@ enum ovnha_result ovnha_substep_keep_open_file(struct step_run *s, struct ovnha_
 
 enum ovnha_result ovnha_substep_end_server(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_ovn_ctl_stop_server(s->context, s->db, err);
+    return ovnha_held_file_outlive(s->context, s->db, ovnha_ovn_ctl_stop_server, err);
 }

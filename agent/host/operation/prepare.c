@@ -4,6 +4,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/preserve/foreign_file.h"
+#include "agent/host/preserve/held_file.h"
 #include "agent/host/preserve/overwrite.h"
 #include "hung_disk.h"
 #include "mixed_guard.h"
@@ -25,6 +26,12 @@ static void protect_files(const struct preparations *p)
     }
 }
 
+static enum ovnha_result kill_as_hung(const struct ovnha_context *context, size_t i,
+                                      struct ovnha_err *err)
+{
+    return ovnha_kill_server(context, i, "it is hung", err);
+}
+
 /* A file that was replaced under the server would be lost with the process. */
 static enum ovnha_result kill_hung(const struct preparations *p, struct ovnha_err *err)
 {
@@ -41,7 +48,7 @@ static enum ovnha_result kill_hung(const struct preparations *p, struct ovnha_er
             ovnha_log(LOG_ERR, "%s: the file that the server has open is not kept: %s",
                       facts->settings.db[i].database->name, err->text);
         }
-        result = ovnha_kill_server(p->context, i, "it is hung", err);
+        result = ovnha_held_file_outlive(p->context, i, kill_as_hung, err);
     }
     return result;
 }

@@ -10,6 +10,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/preserve/conversion_history.h \
 	agent/host/preserve/foreign_file.c \
 	agent/host/preserve/foreign_file.h \
+	agent/host/preserve/held_file.c \
+	agent/host/preserve/held_file.h \
 	agent/host/preserve/kept_store.c \
 	agent/host/preserve/kept_store.h \
 	agent/host/preserve/overwrite.c \

@@ -70,6 +70,24 @@ const char *ovnha_storage_mismatch(const struct resident *r, size_t i)
                : ovnha_storage_file_problem(r, i);
 }
 
+/* A crashed server's file must be back before anything starts another server.  During a
+ * stop, the agent has preserved a file that cannot be put back. */
+static void follow_server(struct resident *r, size_t i)
+{
+    struct ovnha_open_file *file = &r->storage->files.open[i];
+    struct ovnha_held_file *held = &r->storage->files.held[i];
+
+    ovnha_held_file_update(r->context, i, file, held);
+    const bool is_absent =
+        ovnha_instance_facts(r)->server[i].presence == OVNHA_PRESENCE_ABSENT;
+    const bool has_ended = file->pid > 0 ? file->pid != held->server : is_absent;
+
+    if (held->server && has_ended) {
+        ovnha_held_file_put_back(r->context, i,
+                                 ovnha_resident_phase(r) != RESIDENT_LEAVING, held);
+    }
+}
+
 void ovnha_storage_check_open_files(struct resident *r)
 {
     const bool had_moved = ovnha_storage_has_moved(r);
@@ -77,7 +95,7 @@ void ovnha_storage_check_open_files(struct resident *r)
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         struct ovnha_open_file *file = &r->storage->files.open[i];
 
-        ovnha_open_file_check(r->context, i, file);
+        follow_server(r, i);
         if (file->relation == OVNHA_FILE_CHANGED && file->is_short &&
             !r->storage->files.synced[i].replaced &&
             !*ovnha_scrub_damage(&r->storage->files.scrub, i)) {

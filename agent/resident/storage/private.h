@@ -4,6 +4,7 @@
 
 #include "agent/host/repair/compactor.h"
 #include "agent/host/database/open_file.h"
+#include "agent/host/preserve/held_file.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/storage/scrub.h"
 
@@ -29,6 +30,7 @@ struct resident_files {
     ovnha_msec compaction_fails_until[OVNHA_DB_MAX]; /* after an I/O error; or 0 */
     bool is_flush_overdue;
     struct ovnha_open_file open[OVNHA_DB_MAX];
+    struct ovnha_held_file held[OVNHA_DB_MAX];
     bool has_returned; /* a change of mounts was undone; the child must start again */
     struct ovnha_compactor compactor;
     uint64_t size[OVNHA_DB_MAX];    /* of the file, before any reload in progress */

@@ -101,6 +101,9 @@ void ovnha_storage_stop(struct resident *r)
     storage->files.sync = NULL;
     ovnha_scrub_stop(&storage->files.scrub);
     ovnha_task_abandon(&storage->files.compactor.task);
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        ovnha_held_file_destroy(&storage->files.held[i]);
+    }
 }
 
 void ovnha_storage_request_compaction(struct resident *r, size_t i)

@@ -20,6 +20,7 @@ unit_tests = \
 	tests/unit/test_relay_rule \
 	tests/unit/test_service_search \
 	tests/unit/test_client_stamp \
+	tests/unit/test_better_kept \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_liveness \
@@ -225,6 +226,7 @@ tests_integration_test_verify_real_SOURCES = \
 	cli/base/verify_session.c \
 	tests/integration/test_verify_real.c
 tests_unit_test_xml_LDADD = agent/libxml.a $(RULES_LIBS) $(LIBXML_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_better_kept_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)

@@ -4,9 +4,13 @@
 agent_libagent_a_SOURCES += \
 	agent/state/bounded_io.c \
 	agent/state/bounded_io.h \
+	agent/state/file_summary.c \
+	agent/state/file_summary.h \
 	agent/state/files.c \
 	agent/state/files.h \
 	agent/state/kept_directory.h \
+	agent/state/kept_list.c \
+	agent/state/kept_list.h \
 	agent/state/json_file.c \
 	agent/state/json_file.h \
 	agent/state/last_backup.c \

@@ -21,6 +21,7 @@
 #include "cli/view/cluster.h"
 #include "cli/view/overview.h"
 
+#include "better_kept.h"
 #include "stakes.h"
 
 #define DEFAULT_WAIT_MS 180000
@@ -153,7 +154,7 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
 {
     struct ovnha_err err;
     static struct ovnha_role_changes history;
-    char *objection = NULL, path[PATH_MAX];
+    char *objection = NULL, *reply = NULL, path[PATH_MAX];
     size_t n_damaged;
 
     if (ask_when_idle(waiting, resource, "ovnha/object-to-loss", &objection, &err) !=
@@ -183,6 +184,13 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
         fprintf(stderr, "ovnha: %s\n", err.text);
     }
     ovnha_print_stakes(stdout, overview, &history);
+    json_t *report = ovnha_cli_ask(resource, "ovnha/status", &reply, &err) == OVNHA_OK
+                         ? json_loads(reply, 0, NULL)
+                         : NULL;
+
+    ovnha_print_better_kept(stdout, overview, report);
+    json_decref(report);
+    free(reply);
     ovnha_overview_free(overview);
     printf("\nThis command makes the databases of THIS node authoritative. Changes\n"
            "that exist only on other nodes will be lost. If the missing nodes can be\n"

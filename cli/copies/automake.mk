@@ -2,6 +2,8 @@
 # Copies of the data: backups, what was set aside, which one is to serve.
 
 cli_libcli_a_SOURCES += \
+	cli/copies/better_kept.c \
+	cli/copies/better_kept.h \
 	cli/copies/stakes.c \
 	cli/copies/stakes.h \
 	cli/copies/scratch.c \

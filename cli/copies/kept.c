@@ -24,20 +24,19 @@
 
 static const struct {
     const char *reason, *text;
-    bool may_be_damaged;
 } reasons[] = {
-    {"lost", "has changes that are lost or in doubt", false},
-    {"uncompared", "not compared with the active database", false},
-    {"reviewed", "marked as reviewed", false},
-    {"resync", "contents before a resync", false},
-    {"converted", "contents before a schema conversion", false},
-    {"compacted", "Northbound's history, for 'ovnha undo'", false},
-    {"diverged", "differed from the active database", false},
-    {"replaced", "was put in place under a running server", false},
-    {"reinit", "was replaced by 'ovnha reinit'", false},
-    {"damaged", "was damaged when its server started", true},
-    {"repaired", "was rewritten from its server's memory", true},
-    {"unknown", "was damaged, had diverged or was replaced by 'ovnha reinit'", true},
+    {"lost", "has changes that are lost or in doubt"},
+    {"uncompared", "not compared with the active database"},
+    {"reviewed", "marked as reviewed"},
+    {"resync", "contents before a resync"},
+    {"converted", "contents before a schema conversion"},
+    {"compacted", "Northbound's history, for 'ovnha undo'"},
+    {"diverged", "differed from the active database"},
+    {"replaced", "was put in place under a running server"},
+    {"reinit", "was replaced by 'ovnha reinit'"},
+    {"damaged", "was damaged when its server started"},
+    {"repaired", "was rewritten from its server's memory"},
+    {"unknown", "was damaged, had diverged or was replaced by 'ovnha reinit'"},
 };
 
 static size_t find_reason(const struct ovnha_kept_file *file)
@@ -53,7 +52,7 @@ static size_t find_reason(const struct ovnha_kept_file *file)
 
 static bool is_for_restore(const struct ovnha_kept_file *file)
 {
-    return !reasons[find_reason(file)].may_be_damaged && !file->name[0] &&
+    return !ovnha_kept_may_be_damaged(file) && !file->name[0] &&
            file->store != OVNHA_KEPT_UNDO;
 }
 
@@ -96,7 +95,7 @@ static void format_command(const struct ovnha_cli *cli,
     const char *resource = cli->resource ? cli->resource : "";
     char since[OVNHA_STAMP_ZONED_SIZE];
 
-    if (reasons[find_reason(file)].may_be_damaged) {
+    if (ovnha_kept_may_be_damaged(file)) {
         snprintf(command, COMMAND_SIZE, "ovsdb-tool show-log -m %s",
                  OVNHA_SHELL(file->path));
     } else if (file->store == OVNHA_KEPT_UNDO) {

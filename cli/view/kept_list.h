@@ -4,11 +4,9 @@
 
 #include <ovnha/facts.h>
 
-#include "libovnha/copies/kept_files.h"
+#include "agent/state/kept_list.h"
 
-/* Adds the files of all stores of `resource` to `list`, and sorts it by time.  `aside`
- * names the database files.  After a failure, `list` has the files of the stores that
- * could be read. */
+/* ovnha_kept_list_all() for `resource`. */
 enum ovnha_result ovnha_cli_list_kept(const char *resource,
                                       const struct ovnha_aside_store *aside,
                                       struct ovnha_kept_list *list,

@@ -52,6 +52,7 @@ struct ovnha_kept_file {
     char name[OVNHA_ASIDE_NAME_SIZE]; /* for "ovnha salvage", or "" */
     time_t time;
     uint64_t size;                    /* in bytes */
+    uint64_t marked_size;             /* of a hard link whose file may grow; or 0 */
     unsigned long series, number;     /* order the files even if the clock is set back */
     uint64_t rows;                    /* of a previous file */
     char generation[OVNHA_UUID_SIZE]; /* of a previous file; "" without a marker */

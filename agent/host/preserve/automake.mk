@@ -2,6 +2,8 @@
 # Database files that are kept.
 
 agent_libagent_a_SOURCES += \
+	agent/host/preserve/best_kept.c \
+	agent/host/preserve/best_kept.h \
 	agent/host/preserve/conversion.c \
 	agent/host/preserve/conversion.h \
 	agent/host/preserve/conversion_check.c \

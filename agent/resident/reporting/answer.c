@@ -258,6 +258,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"restarting", json_boolean(ovnha_resident_is_restarting(r))},
         {"set-aside", json_integer((json_int_t)set_aside)},
         {"in-doubt", json_integer((json_int_t)in_doubt)},
+        {"kept", ovnha_storage_kept_to_json(r)},
         {"master-ip", json_string(ovnha_instance_settings(r)->master_ip)},
         {"northd", northd_to_json(r)},
         {"databases", databases},

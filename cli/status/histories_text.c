@@ -65,12 +65,12 @@ struct ovnha_history_words ovnha_history_contents(const struct ovnha_overview_no
 }
 
 static void print_identity(FILE *out, const struct ovnha_history_identity *identity,
-                           const char *place, const char *relation)
+                           const char *relation)
 {
     char when[OVNHA_STAMP_SIZE];
 
-    fprintf(out, "history      %.8s %s: %s", identity->id[0] ? identity->id : "unnamed",
-            place, relation);
+    fprintf(out, "history      %.8s: %s", identity->id[0] ? identity->id : "unnamed",
+            relation);
     if (identity->chosen_at > 0) {
         ovnha_stamp_local(identity->chosen_at * 1000, when);
         fprintf(out, "; chosen by accept-loss at %s", when);
@@ -111,17 +111,15 @@ void ovnha_print_histories(FILE *out, const struct ovnha_overview *o)
     fputc('\n', out);
     for (size_t group = 1; group <= o->histories.n_groups; group++) {
         const struct ovnha_overview_node *best = ovnha_find_best_of_history(o, group);
-        char place[sizeof "on " + OVNHA_OVERVIEW_TEXT];
 
-        snprintf(place, sizeof place, "on %s", ovnha_history_nodes(o, group).text);
-        print_identity(out, &best->history.identity, place, describe_relation(best));
-        fprintf(out, INDENT "%s\n", ovnha_history_contents(best).text);
+        print_identity(out, &best->history.identity, describe_relation(best));
+        fprintf(out, INDENT "on %s: %s\n", ovnha_history_nodes(o, group).text,
+                ovnha_history_contents(best).text);
         if (best->history.state == OVNHA_HISTORY_HELD) {
             print_how_to_keep(out, best);
         }
     }
     if (o->histories.n_groups == 1) {
-        print_identity(out, &o->histories.cib.identity, "in the CIB",
-                       "on no reachable node");
+        print_identity(out, &o->histories.cib.identity, "in the CIB, but on no reachable node");
     }
 }

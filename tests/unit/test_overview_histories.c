@@ -111,10 +111,10 @@ static void test_a_foreign_node_needs_reinit(void **state)
     assert_string_equal(findings.finding[0].code, "other-history");
     shows("node3 does not replicate, because it has the databases of another cluster\n"
           "next step    to discard its history: ovnha reinit node3\n");
-    shows("history      6a0d2ab2 on node1, node2: the site's, being served\n"
-          "             last served a write at 2026-11-21 16:36:40; holds 40 logical "
-          "switches, 2 logical routers, 2.5 MB\n"
-          "history      0badc0de on node3: another cluster's; chosen by accept-loss at "
+    shows("history      6a0d2ab2: the site's, being served\n"
+          "             on node1, node2: last served a write at 2026-11-21 16:36:40; "
+          "holds 40 logical switches, 2 logical routers, 2.5 MB\n"
+          "history      0badc0de: another cluster's; chosen by accept-loss at "
           "2023-11-14 22:13:20\n");
     shows("ovnha ban --force\n               2. on node3: ovnha accept-loss\n");
     omits_useless_advice();
@@ -171,7 +171,7 @@ static void test_a_daemon_without_histories_can_be_foreign(void **state)
     begin_with_rival("", "foreign");
     report("node3", "");
     judge();
-    shows("history      unnamed on node3: another cluster's\n");
+    shows("history      unnamed: another cluster's\n");
     shows("ovnha reinit node3");
 }
 
@@ -253,7 +253,7 @@ static void test_only_the_cib_has_another_history(void **state)
         shows("the CIB names another history than that of node1, and node2 may have it");
         shows(cases[i][1]);
         shows("instead, run on node1: ovnha accept-loss");
-        shows("history      6a0d2ab2 in the CIB");
+        shows("history      6a0d2ab2: in the CIB");
         omits("best remaining data");
         omits_useless_advice();
     }

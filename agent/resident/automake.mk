@@ -113,6 +113,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/verdict.c \
 	agent/resident/reporting/verify.c \
 	agent/resident/reporting/verify.h \
+	agent/resident/reporting/waits.c \
 	agent/resident/reporting/where.c \
 	agent/resident/resident.h \
 	agent/resident/roles.h \

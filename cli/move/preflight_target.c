@@ -34,7 +34,7 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
         ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);
     } else if (obstacles & OVNHA_IS_OUT_OF_SYNC) {
         (void)ovnha_find_not_in_sync(f, OVNHA_CRITICAL, cluster, node->name,
-                                     OVNHA_REASON_NONE, "");
+                                     OVNHA_REASON_NONE, "", 0);
     } else {
         ovnha_say(f, OVNHA_FINE, "%s is in sync (generation %.8s, number %llu)",
                   node->name, record->generation.uuid,

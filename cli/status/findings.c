@@ -246,8 +246,9 @@ static bool advise_on_awaited(const struct ovnha_overview *o,
     } else if (node->seen->standby) {
         ovnha_advise(f, "end the standby: ovnha unstandby %s; %s", node->name, otherwise);
     } else if (has_failed_instance(node)) {
-        ovnha_by_waiting(
-            f, &o->cluster, OVNHA_WAIT_LONG_S, "the recovery of the instance",
+        ovnha_by_waiting_since(
+            f, &o->cluster, ovnha_promotion_progress_at(o), OVNHA_WAIT_LONG_S,
+            "the recovery of the instance",
             "fix its failure on %s (crm_mon -1 -rf), and run: crm_resource --cleanup --resource %s; %s",
             node->name, o->resource, otherwise);
     } else {
@@ -308,8 +309,8 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
         ovnha_advise(f, "for the reason, run as root on %s: ovnha status",
                      find_running(o)->name);
     } else {
-        ovnha_by_waiting(
-            f, &o->cluster, OVNHA_WAIT_S, "the promotion",
+        ovnha_by_waiting_since(
+            f, &o->cluster, ovnha_promotion_progress_at(o), OVNHA_WAIT_S, "the promotion",
             "fix what 'ovnha doctor' and 'crm_mon -1 -Arf' show, and run: crm_resource --cleanup --resource %s",
             o->resource);
     }
@@ -383,8 +384,9 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         ovnha_findings_add(
             f, OVNHA_CRITICAL, OVNHA_FINDING_ROLE_MOVES, "",
             "no node is promoted yet: a Pacemaker transition is in progress");
-        ovnha_by_waiting(
-            f, &o->cluster, OVNHA_WAIT_LONG_S, "the end of the transition",
+        ovnha_by_waiting_since(
+            f, &o->cluster, ovnha_promotion_progress_at(o), OVNHA_WAIT_LONG_S,
+            "the end of the transition",
             "relieve the disk or the CPUs of the node that has the pending action (crm_mon -1)");
     } else if (n == 0 && ovnha_cli_bars_promotion(target_role)) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_TARGET_ROLE, "",

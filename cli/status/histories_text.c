@@ -120,6 +120,7 @@ void ovnha_print_histories(FILE *out, const struct ovnha_overview *o)
         }
     }
     if (o->histories.n_groups == 1) {
-        print_identity(out, &o->histories.cib.identity, "in the CIB, but on no reachable node");
+        print_identity(out, &o->histories.cib.identity,
+                       "in the CIB, but on no reachable node");
     }
 }

@@ -524,7 +524,7 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
 
 bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severity,
                             const struct ovnha_cli_cluster *cluster, const char *node,
-                            enum ovnha_reason code, const char *reason)
+                            enum ovnha_reason code, const char *reason, int64_t since)
 {
     const struct ovnha_repl_state *record = &cluster->record;
 
@@ -542,8 +542,8 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     if (!reason[0]) {
         ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
     } else if (!ovnha_reason_has_remedy(code)) {
-        ovnha_by_waiting(
-            f, cluster, OVNHA_WAIT_LONG_S, "the resync",
+        ovnha_by_waiting_since(
+            f, cluster, since, OVNHA_WAIT_LONG_S, "the resync",
             "fix what 'ovnha doctor' finds on %s; if it finds nothing and another node is active: ovnha reinit %s",
             node, node);
     }

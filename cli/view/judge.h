@@ -94,10 +94,11 @@ void ovnha_find_failed_action(struct ovnha_findings *findings,
                               const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure);
 
-/* By the record, if there is one.  `reason`: its helper's, or "". */
+/* By the record, if there is one.  `reason`: its daemon's, or "".  `since`: the start of
+ * the resync, as in waiting.h. */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const struct ovnha_cli_cluster *cluster, const char *node,
-                            enum ovnha_reason code, const char *reason);
+                            enum ovnha_reason code, const char *reason, int64_t since);
 /* The next step for a replica that waits for a lost node although another one is active.
  * Returns false unless that node's removal is pending for lack of fencing. */
 bool ovnha_by_confirming_loss(struct ovnha_findings *findings,

@@ -15,6 +15,7 @@
 #include "libovnha/base/printable.h"
 #include "relay.h"
 #include "vip.h"
+#include "waiting.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
                                                 const char *name)
@@ -549,6 +550,7 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
         if (node && json_is_object(answer)) {
             take_answer(node, answer);
             take_certificate_end(overview, node, answer);
+            ovnha_take_waits(&overview->cluster, node, json_object_get(answer, "waits"));
             take_reported_mode(overview, node);
             if (node == ovnha_overview_synchronous_node(overview)) {
                 take_confirming(overview, answer);

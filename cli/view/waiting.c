@@ -11,7 +11,8 @@
 
 /* No interface has the time of a change of the membership or of the configuration, which
  * includes the replication state.  These files are written then, by this host's clock. */
-#define STATE_FILES "/var/lib/{corosync/ringid_*,pacemaker/cib/cib.xml}"
+#define MEMBERSHIP_FILES   "/var/lib/corosync/ringid_*"
+#define CONFIGURATION_FILE "/var/lib/pacemaker/cib/cib.xml"
 
 int64_t ovnha_cli_last_operation(const xmlNode *element)
 {
@@ -42,17 +43,14 @@ static int64_t last_own_operation(const struct ovnha_cli_cluster *cluster)
     return last;
 }
 
-void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
+/* Returns the latest of `last` and the times at which the matching files were written. */
+static int64_t last_written(const char *pattern, int64_t last)
 {
-    int64_t last = last_own_operation(cluster);
     struct stat status;
     glob_t files;
 
-    if (glob(STATE_FILES, GLOB_BRACE, NULL, &files) != 0) {
-        return;
-    }
-    if (last > cluster->now / 1000 + OVNHA_WAIT_S) {
-        last = 0; /* a wrong clock must not postpone the deadline */
+    if (glob(pattern, 0, NULL, &files) != 0) {
+        return last;
     }
     for (size_t i = 0; i < files.gl_pathc; i++) {
         if (stat(files.gl_pathv[i], &status) == 0 && status.st_mtime > last) {
@@ -60,14 +58,64 @@ void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
         }
     }
     globfree(&files);
-    cluster->progress_at = last;
+    return last;
 }
 
-void ovnha_by_waiting(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
-                      int limit_s, const char *event, const char *format, ...)
+void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
 {
-    const long long waited_s =
-        cluster->progress_at ? cluster->now / 1000 - cluster->progress_at : 0;
+    int64_t last = last_own_operation(cluster);
+
+    if (last > cluster->now / 1000 + OVNHA_WAIT_S) {
+        last = 0; /* a wrong clock must not postpone the deadline */
+    }
+    cluster->progress_at = last_written(MEMBERSHIP_FILES, last);
+    cluster->configured_at = last_written(CONFIGURATION_FILE, cluster->progress_at);
+}
+
+static int64_t take_start(const struct ovnha_cli_cluster *cluster, const json_t *age_ms)
+{
+    if (!json_is_integer(age_ms)) {
+        return 0;
+    }
+    return cluster->now / 1000 - json_integer_value(age_ms) / 1000;
+}
+
+void ovnha_take_waits(const struct ovnha_cli_cluster *cluster,
+                      struct ovnha_overview_node *node, const json_t *waits)
+{
+    node->awaits_promotion_since =
+        take_start(cluster, json_object_get(waits, "promotion-ms"));
+    node->awaits_resync_since = take_start(cluster, json_object_get(waits, "resync-ms"));
+}
+
+/* The earliest time counts, because a failing instance restarts its daemon. */
+int64_t ovnha_promotion_progress_at(const struct ovnha_overview *o)
+{
+    int64_t earliest = INT64_MAX;
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const int64_t since = o->node[i].awaits_promotion_since;
+
+        if (since > 0 && since < earliest) {
+            earliest = since;
+        }
+    }
+    return earliest == INT64_MAX ? o->cluster.progress_at : earliest;
+}
+
+/* For an earlier daemon, the CIB shows when the node left the in-sync set. */
+int64_t ovnha_resync_progress_at(const struct ovnha_overview *o,
+                                 const struct ovnha_overview_node *node)
+{
+    return node->awaits_resync_since > 0 ? node->awaits_resync_since
+                                         : o->cluster.configured_at;
+}
+
+void ovnha_by_waiting_since(struct ovnha_findings *f,
+                            const struct ovnha_cli_cluster *cluster, int64_t since,
+                            int limit_s, const char *event, const char *format, ...)
+{
+    const long long waited_s = since ? cluster->now / 1000 - since : 0;
     char step[OVNHA_FINDING_TEXT - 128];
     va_list args;
 

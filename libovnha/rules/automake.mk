@@ -16,6 +16,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/relay_rule.h \
 	libovnha/rules/service_search.c \
 	libovnha/rules/service_search.h \
+	libovnha/rules/stagnation.h \
 	libovnha/rules/takeover.c \
 	libovnha/rules/takeover.h \
 	libovnha/rules/carrier.c \

@@ -9,6 +9,8 @@
 
 #include "cli/status/histories.h"
 #include "cli/view/best_copy.h"
+#include "cli/view/waiting.h"
+#include "libovnha/rules/stagnation.h"
 #include "tests/unit/overview_text.h"
 
 #define NOBODY_SERVES                                                                    \
@@ -334,6 +336,57 @@ static void test_reinit_is_not_advised_while_it_is_refused(void **state)
     omits("ovnha reinit");
 }
 
+/*
+ * Deadlines.
+ */
+
+/* The CIB has just changed, and an operation has just run. */
+static void report_waits(const char *name, int promotion_s, int resync_s)
+{
+    json_t *waits = json_pack("{s:i,s:i}", "promotion-ms", promotion_s * 1000,
+                              "resync-ms", resync_s * 1000);
+
+    o.cluster.progress_at = o.cluster.configured_at = o.cluster.now / 1000;
+    ovnha_take_waits(&o.cluster, node(name), waits);
+    json_decref(waits);
+}
+
+static void test_activity_does_not_restart_a_deadline(void **state)
+{
+    (void)state;
+    begin(NOBODY_SERVES);
+    report_waits("node1", 1, 0);
+    report_waits("node2", 45, 0);
+    judge();
+    shows("wait up to 15 s for the promotion");
+
+    change(&o, "node1 promoting");
+    report_waits("node2", 120, 0);
+    judge();
+    shows("the end of the transition is overdue");
+
+    begin("in-sync node1 node2");
+    report_waits("node3", 0, 100);
+    judge();
+    shows("wait up to 20 s for the resync");
+}
+
+static void test_only_a_new_step_is_progress(void **state)
+{
+    struct ovnha_stagnation wait = {.is_waiting = false};
+
+    (void)state;
+    ovnha_stagnation_observe(&wait, true, 2, 10);
+    ovnha_stagnation_observe(&wait, true, 1, 20);
+    ovnha_stagnation_observe(&wait, true, 2, 30);
+    assert_int_equal(wait.since, 10);
+    ovnha_stagnation_observe(&wait, true, 3, 40);
+    assert_int_equal(wait.since, 40);
+    ovnha_stagnation_observe(&wait, false, 3, 50);
+    ovnha_stagnation_observe(&wait, true, 1, 60);
+    assert_int_equal(wait.since, 60);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -352,6 +405,8 @@ int main(void)
         cmocka_unit_test(test_accept_loss_is_advised_where_the_daemon_accepts),
         cmocka_unit_test(test_accept_loss_is_not_advised_beside_a_better_copy),
         cmocka_unit_test(test_reinit_is_not_advised_while_it_is_refused),
+        cmocka_unit_test(test_activity_does_not_restart_a_deadline),
+        cmocka_unit_test(test_only_a_new_step_is_progress),
     };
 
     setenv("TZ", "UTC", 1);

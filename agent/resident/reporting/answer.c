@@ -280,6 +280,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"role-change", ovnha_role_history_to_json(r)},
         {"history", ovnha_reporting_own_history(r)},
         {"loss-objection", ovnha_resident_describe_loss_objection(r)},
+        {"waits", ovnha_reporting_waits(r)},
         {"standing", json_string(ovnha_standing_name(ovnha_sync_standing(r)))},
         {"decision", ovnha_reporting_deciding_rows(r)},
         {"score", score->is_known ? json_integer(score->score) : NULL},

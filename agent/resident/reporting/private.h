@@ -10,6 +10,7 @@
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 #include "libovnha/rules/admission.h"
 #include "libovnha/rules/northd_stall.h"
+#include "libovnha/rules/stagnation.h"
 
 /* Clients are woken in steps: as many in each as the server can take. */
 #define WAKE_STEP_MS  100
@@ -154,6 +155,7 @@ struct resident_reporting {
     struct resident_inquiry inquiry;
     json_t *change; /* when and why this node was last promoted; NULL: unknown */
     struct ovnha_verify verify;
+    struct ovnha_stagnation promotion_wait, resync_wait; /* written in waits.c */
     struct ovnha_role_history *role_history; /* private to its file; may be NULL */
 };
 
@@ -165,6 +167,9 @@ json_t *ovnha_reporting_own_history(const struct resident *r);
 /* NULL unless this node's state may not be the site's.  The object has "site-record" if
  * that is known. */
 json_t *ovnha_reporting_dispute(const struct resident *r);
+
+/* {"promotion-ms", "resync-ms"}: for how long each wait has made no progress. */
+json_t *ovnha_reporting_waits(const struct resident *r);
 
 /* {"ms", "failing"} on the active node, and otherwise null. */
 json_t *ovnha_reporting_northd_stall(const struct resident *r);

@@ -25,8 +25,8 @@ static bool have_one_generation(const struct ovnha_repl_state *a,
  * Forks.  Disks that were cloned for a test cluster keep the identity of their history.
  */
 
-/* A disk that was reverted to a snapshot has an outdated state, but its host has booted.
- */
+/* Whether `node` has stored nothing after `state`.  That proves nothing if its host has
+ * booted, because its disk may have been reverted to a snapshot. */
 static bool vouches(const struct ovnha_promotion_facts *facts, const char *node,
                     const struct ovnha_repl_state *state)
 {
@@ -38,11 +38,11 @@ static bool vouches(const struct ovnha_promotion_facts *facts, const char *node,
     if (!report->kept_power) {
         return false;
     }
-    if (report->record->attempt_node[0]) {
+    if (!have_one_generation(report->record, state)) {
         return false;
     }
-    return have_one_generation(report->record, state) &&
-           report->record->revision <= state->revision;
+    return report->record->revision < state->revision ||
+           ovnha_repl_same(report->record, state);
 }
 
 static bool all_vouch(const struct ovnha_promotion_facts *facts,
@@ -55,6 +55,25 @@ static bool all_vouch(const struct ovnha_promotion_facts *facts,
         }
     }
     return true;
+}
+
+/* Only a node that the last revision names can open the next generation, and it stores
+ * that before any other node does. */
+static bool has_no_successor(const struct ovnha_promotion_facts *facts,
+                             const struct ovnha_repl_state *state)
+{
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_repl_state *last = facts->report[i].record;
+
+        if (!have_one_generation(last, state)) {
+            continue;
+        }
+        if (all_vouch(facts, &last->in_sync, last) &&
+            all_vouch(facts, &last->leaving, last)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool is_generation_served(const struct ovnha_promotion_facts *facts,
@@ -70,9 +89,8 @@ static bool is_generation_served(const struct ovnha_promotion_facts *facts,
     return false;
 }
 
-/* Only a node that `state` names can open the next generation, and it stores that first.
- * If none of them has, `later` was opened on a copy of their disks.  A generation that is
- * being served counts all the same, so that two nodes never stay active. */
+/* Whether `later` was opened on a copy of the disks that have `state`.  A generation that
+ * is being served counts all the same, so that two nodes never stay active. */
 static bool is_fork(const struct ovnha_promotion_facts *facts,
                     const struct ovnha_repl_state *later,
                     const struct ovnha_repl_state *state)
@@ -93,8 +111,7 @@ static bool is_fork(const struct ovnha_promotion_facts *facts,
     if (is_generation_served(facts, later)) {
         return false;
     }
-    return all_vouch(facts, &state->in_sync, state) &&
-           all_vouch(facts, &state->leaving, state);
+    return has_no_successor(facts, state);
 }
 
 /*
@@ -110,9 +127,9 @@ static enum ovnha_relation relate_states(const struct ovnha_promotion_facts *fac
     if (relation != OVNHA_RELATION_SAME) {
         return relation;
     }
-    const bool has_forked = is_fork(facts, a, b) || is_fork(facts, b, a);
+    const bool have_parted = is_fork(facts, a, b) || is_fork(facts, b, a);
 
-    return has_forked ? OVNHA_RELATION_CONFLICT : OVNHA_RELATION_SAME;
+    return have_parted ? OVNHA_RELATION_CONFLICT : OVNHA_RELATION_SAME;
 }
 
 /* What the nodes of one history report together. */
@@ -318,6 +335,22 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
     }
 }
 
+static bool has_forked(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_repl_state *own = own_state(facts);
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_repl_state *other = facts->report[i].record;
+        const bool has_same_identity =
+            ovnha_history_relate(own, other) == OVNHA_RELATION_SAME;
+
+        if (has_same_identity && is_fork(facts, own, other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void remove_state(struct ovnha_node_report *report)
 {
     report->record = &no_state;
@@ -336,6 +369,7 @@ void ovnha_dispute_resolve(struct ovnha_promotion_facts *facts)
     for (size_t i = 0; i < facts->n_reports; i++) {
         facts->report[i].relation = relate(facts, facts->report[i].record, own);
     }
+    facts->dispute.has_forked = has_forked(facts);
     weigh_rivals(facts, &own_side);
     weigh_shared(facts, &own_side);
 

@@ -22,6 +22,10 @@ struct ovnha_dispute {
     char node[OVNHA_NODE_SIZE];
     enum ovnha_relation relation; /* of the history of `node` to this node's */
 
+    /* This node's state comes from a clone of the site.  The proof ends when another host
+     * fails, so the node must store ovnha_history_fork() at once. */
+    bool has_forked;
+
     enum ovnha_relation shared; /* of the CIB's history to this node's */
     bool replaces_shared;       /* that is another one, and not the site's */
 };

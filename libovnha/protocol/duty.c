@@ -363,10 +363,20 @@ static bool is_dispensable(const struct ovnha_duty_facts *facts,
     return 2 * (tally.with - stores(partner, &facts->record)) > tally.members;
 }
 
+/* Unlike a host with an empty disk, it is not admitted in the place of its former ID. */
+static bool has_other_history(const struct ovnha_partner *partner)
+{
+    return partner->blank && ovnha_repl_exists(&partner->kept);
+}
+
 /* A voter that cannot vote would only raise the majority. */
 static bool should_dismiss(const struct ovnha_duty_facts *facts,
                            const struct ovnha_partner *partner)
 {
+    if (has_other_history(partner)) {
+        return ovnha_voters_find(&facts->record.voters, partner->node) &&
+               others_can_settle(facts, partner);
+    }
     return is_voter(facts, partner) &&
            (partner->removed || (partner->leaves && others_can_settle(facts, partner)) ||
             (partner->has_failed_disk && is_dispensable(facts, partner)));

@@ -101,6 +101,8 @@ enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,
     const bool lacks_generation = !id_a[0] || !id_b[0];
     const bool predates_identities = a->history.origin == OVNHA_ORIGIN_UPGRADE ||
                                      b->history.origin == OVNHA_ORIGIN_UPGRADE;
+    const bool has_fork =
+        a->history.origin == OVNHA_ORIGIN_FORK || b->history.origin == OVNHA_ORIGIN_FORK;
 
     if (lacks_generation) {
         return OVNHA_RELATION_SAME;
@@ -116,6 +118,9 @@ enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,
     }
     if (names_as_superseded(&b->history, id_a)) {
         return OVNHA_RELATION_SUPERSEDED;
+    }
+    if (has_fork) {
+        return OVNHA_RELATION_CONFLICT;
     }
     if (predates_identities) {
         return relate_by_voters(a, b);
@@ -144,6 +149,12 @@ void ovnha_history_continue(struct ovnha_repl_state *state)
         history->origin = OVNHA_ORIGIN_FIRST_START;
         ovnha_text_copy(history->id, sizeof history->id, state->attempt.uuid);
     }
+}
+
+void ovnha_history_fork(struct ovnha_repl_state *state)
+{
+    state->history = (struct ovnha_history){.origin = OVNHA_ORIGIN_FORK};
+    ovnha_text_copy(state->history.id, sizeof state->history.id, state->generation.uuid);
 }
 
 void ovnha_history_inherit(struct ovnha_repl_state *state,
@@ -188,6 +199,7 @@ const char *ovnha_history_origin_name(enum ovnha_history_origin origin)
         [OVNHA_ORIGIN_UPGRADE] = "upgrade",
         [OVNHA_ORIGIN_FIRST_START] = "first-start",
         [OVNHA_ORIGIN_ACCEPT_LOSS] = "accept-loss",
+        [OVNHA_ORIGIN_FORK] = "fork",
     };
 
     return names[origin];

@@ -19,6 +19,8 @@ enum ovnha_history_origin {
     OVNHA_ORIGIN_UPGRADE,     /* it began under a version that stores no identity */
     OVNHA_ORIGIN_FIRST_START, /* no node had a replication state */
     OVNHA_ORIGIN_ACCEPT_LOSS,
+    OVNHA_ORIGIN_FORK, /* it continues a clone of the disks of another (dispute.h) */
+    OVNHA_N_ORIGINS,
 };
 
 /* A history that no longer fits is in conflict with the new one, or foreign to it. */
@@ -54,6 +56,9 @@ const char *ovnha_history_id(const struct ovnha_repl_state *state);
 
 /* Call before the attempt of `state` becomes its generation. */
 void ovnha_history_continue(struct ovnha_repl_state *state);
+
+/* Gives `state` an identity of its own, which conflicts with the one that it had. */
+void ovnha_history_fork(struct ovnha_repl_state *state);
 
 /* Restores the identity that an earlier version has dropped from `state`, if `known`
  * belongs to the same history. */

@@ -32,7 +32,7 @@ static bool read_id(const json_t *json, char id[OVNHA_UUID_SIZE])
 
 static bool read_origin(const char *name, enum ovnha_history_origin *origin)
 {
-    for (int i = OVNHA_ORIGIN_UPGRADE; i <= OVNHA_ORIGIN_ACCEPT_LOSS; i++) {
+    for (int i = 0; i < OVNHA_N_ORIGINS; i++) {
         *origin = (enum ovnha_history_origin)i;
         if (strcmp(name, ovnha_history_origin_name(*origin)) == 0) {
             return true;

@@ -724,6 +724,14 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
     }
 }
 
+/* A node of another history stores no attempt of this one. */
+static bool can_vote(const struct ovnha_promotion_facts *facts, const char *node)
+{
+    const struct ovnha_node_report *report = find_report(facts, node);
+
+    return report && report->relation == OVNHA_RELATION_SAME;
+}
+
 /* "voters".  Exactly half is enough if the others turn out to be off (majority.h). */
 static void check_reachable(const struct evaluation *e, const struct ovnha_voters *voters,
                             struct ovnha_candidacy_verdict *verdict)
@@ -734,7 +742,7 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
                                         80}; /* without the other words */
 
     for (size_t i = 0; i < voters->n; i++) {
-        tally.with += find_report(facts, voters->voter[i].node) != NULL;
+        tally.with += can_vote(facts, voters->voter[i].node);
     }
     if (facts->quorate != OVNHA_YES || verdict->candidacy == OVNHA_MAY_NOT ||
         tally.with == 0 || !ovnha_tally_is_hopeless(&tally)) {
@@ -745,7 +753,7 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
     for (size_t i = 0; i < voters->n; i++) {
         const char *node = voters->voter[i].node;
 
-        if (!find_report(facts, node)) {
+        if (!can_vote(facts, node)) {
             list_node(&missing, node,
                       ovnha_voters_find(&facts->off, node) ? " (offline)" : "");
             await(verdict, node);

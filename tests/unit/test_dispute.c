@@ -240,11 +240,40 @@ static void a_later_generation_from_cloned_disks_is_a_conflict(void **state)
     reports.report[A].kept_power = true;
     assert_string_equal(decide(A), "in-sync");
     assert_string_equal(relation_of(B), "conflict");
+    assert_false(facts.dispute.has_forked);
     assert_string_equal(decide(B), "histories-differ");
+    assert_true(facts.dispute.has_forked);
 
     reports.report[B].serves = true;
     assert_string_equal(decide(A), "not-in-sync");
     assert_string_equal(relation_of(B), "same");
+}
+
+static void a_fork_stays_a_conflict_when_its_proof_has_ended(void **state)
+{
+    (void)state;
+    promote(&kept[B], B, "clone");
+    ovnha_history_fork(&kept[B]);
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(relation_of(B), "conflict");
+
+    /* The site has not had a promotion since its upgrade. */
+    memset(&kept[A].history, 0, sizeof kept[A].history);
+    reports.report[A].kept_power = true;
+    assert_string_equal(decide(B), "histories-differ");
+    assert_false(facts.dispute.has_forked);
+}
+
+static void a_node_of_another_history_is_no_voter(void **state)
+{
+    (void)state;
+    ovnha_voters_put(&kept[A].voters, "c", "site-c");
+    ovnha_repl_join(&kept[A], "c", "token");
+    make_b_foreign();
+    reports.shared = kept[A];
+    reports.report[A].kept_power = true;
+    reports.lived_through = true;
+    assert_string_equal(decide(A), "awaits-voters");
 }
 
 static void a_later_generation_counts_unless_every_named_node_denies_it(void **state)
@@ -264,7 +293,12 @@ static void a_later_generation_counts_unless_every_named_node_denies_it(void **s
     (void)decide(A);
     assert_string_equal(relation_of(B), "conflict");
 
-    ovnha_repl_attempt(&kept[C], "c", "g2");
+    ovnha_repl_attempt(&kept[C], "c", "g3");
+    (void)decide(A);
+    assert_string_equal(relation_of(B), "conflict");
+
+    /* b may have been promoted since. */
+    ovnha_repl_join(&kept[C], "b", "token");
     assert_string_equal(decide(A), "not-in-sync");
 }
 
@@ -295,6 +329,8 @@ int main(void)
         TEST(a_choice_stops_a_serving_node_only_if_it_is_served_too),
         TEST(two_choices_wait_for_a_third),
         TEST(a_later_generation_from_cloned_disks_is_a_conflict),
+        TEST(a_fork_stays_a_conflict_when_its_proof_has_ended),
+        TEST(a_node_of_another_history_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),
         TEST(a_node_without_a_state_belongs_to_the_served_history),
     };

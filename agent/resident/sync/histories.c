@@ -42,6 +42,21 @@ static void log_relation(const char *node, enum ovnha_relation relation)
     }
 }
 
+static void store_fork(struct resident *r)
+{
+    struct ovnha_repl_state forked = r->sync->record;
+    struct ovnha_err err;
+
+    ovnha_history_fork(&forked);
+    if (ovnha_sync_store(r, &forked, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+        return;
+    }
+    qb_log(LOG_ERR, "this node's disk has run in a clone of this cluster, so its history "
+                    "now has an identity of its own");
+    ovnha_resident_tell(r);
+}
+
 static void relate_peers(struct resident *r)
 {
     struct ovnha_promotion_facts facts;
@@ -62,6 +77,9 @@ static void relate_peers(struct resident *r)
     }
     if (facts.dispute.outcome == OVNHA_DISPUTE_LOST) {
         ovnha_sync_standing_event(r, OVNHA_ON_OTHER_HISTORY);
+    }
+    if (facts.dispute.has_forked && !r->sync->unkept) {
+        store_fork(r);
     }
 }
 

@@ -60,16 +60,27 @@ static bool all_vouch(const struct ovnha_promotion_facts *facts,
 /* Only a node that the last revision names can open the next generation, and it stores
  * that before any other node does. */
 static bool has_no_successor(const struct ovnha_promotion_facts *facts,
-                             const struct ovnha_repl_state *state)
+                             const struct ovnha_repl_state *last)
+{
+    return all_vouch(facts, &last->in_sync, last) &&
+           all_vouch(facts, &last->leaving, last);
+}
+
+/* Whether a node of the generation of `state` shows that `later` does not continue it. */
+static bool is_disproven(const struct ovnha_promotion_facts *facts,
+                         const struct ovnha_repl_state *later,
+                         const struct ovnha_repl_state *state)
 {
     for (size_t i = 0; i < facts->n_reports; i++) {
-        const struct ovnha_repl_state *last = facts->report[i].record;
+        const struct ovnha_node_report *report = &facts->report[i];
 
-        if (!have_one_generation(last, state)) {
+        if (!have_one_generation(report->record, state)) {
             continue;
         }
-        if (all_vouch(facts, &last->in_sync, last) &&
-            all_vouch(facts, &last->leaving, last)) {
+        if (ovnha_history_has_parted(later, report->record, report->final_barrier)) {
+            return true;
+        }
+        if (has_no_successor(facts, report->record)) {
             return true;
         }
     }
@@ -111,7 +122,7 @@ static bool is_fork(const struct ovnha_promotion_facts *facts,
     if (is_generation_served(facts, later)) {
         return false;
     }
-    return has_no_successor(facts, state);
+    return is_disproven(facts, later, state);
 }
 
 /*

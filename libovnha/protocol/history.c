@@ -2,6 +2,7 @@
 /* The identity of a history, and how two replication states relate. */
 #include "history.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/text.h>
@@ -153,7 +154,7 @@ void ovnha_history_continue(struct ovnha_repl_state *state)
 
 void ovnha_history_fork(struct ovnha_repl_state *state)
 {
-    state->history = (struct ovnha_history){.origin = OVNHA_ORIGIN_FORK};
+    state->history.origin = OVNHA_ORIGIN_FORK;
     ovnha_text_copy(state->history.id, sizeof state->history.id, state->generation.uuid);
 }
 
@@ -192,6 +193,53 @@ void ovnha_history_supersede(struct ovnha_history *chosen,
         add_superseded(chosen, discarded->history.superseded[i]);
     }
 }
+
+/*
+ * Ancestors.
+ */
+
+void ovnha_history_add_ancestor(struct ovnha_repl_state *state, const char *barrier)
+{
+    struct ovnha_history *history = &state->history;
+    struct ovnha_ancestor *newest = &history->ancestor[0];
+
+    if (!state->generation.uuid[0]) {
+        return;
+    }
+    if (history->n_ancestors < OVNHA_ANCESTORS_MAX) {
+        history->n_ancestors++;
+    }
+    memmove(newest + 1, newest, (history->n_ancestors - 1) * sizeof *newest);
+    *newest = (struct ovnha_ancestor){.counter = state->generation.counter};
+    snprintf(newest->generation, OVNHA_SHORT_UUID_SIZE, "%.8s", state->generation.uuid);
+    snprintf(newest->barrier, OVNHA_SHORT_UUID_SIZE, "%.8s", barrier);
+}
+
+static bool abbreviates(const char *short_uuid, const char *uuid)
+{
+    return strncmp(short_uuid, uuid, OVNHA_SHORT_UUID_SIZE - 1) == 0;
+}
+
+bool ovnha_history_has_parted(const struct ovnha_repl_state *later,
+                              const struct ovnha_repl_state *state, const char *barrier)
+{
+    for (size_t i = 0; i < later->history.n_ancestors; i++) {
+        const struct ovnha_ancestor *ancestor = &later->history.ancestor[i];
+
+        if (ancestor->counter != state->generation.counter) {
+            continue;
+        }
+        if (!abbreviates(ancestor->generation, state->generation.uuid)) {
+            return true;
+        }
+        return barrier[0] && !abbreviates(ancestor->barrier, barrier);
+    }
+    return false;
+}
+
+/*
+ * Names.
+ */
 
 const char *ovnha_history_origin_name(enum ovnha_history_origin origin)
 {

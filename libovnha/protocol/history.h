@@ -26,6 +26,17 @@ enum ovnha_history_origin {
 /* A history that no longer fits is in conflict with the new one, or foreign to it. */
 #define OVNHA_SUPERSEDED_MAX 16
 
+/* An earlier generation, as the node that opened the next one had it.  The first eight
+ * digits of each UUID are enough to tell a clone's from the site's. */
+#define OVNHA_ANCESTORS_MAX   32
+#define OVNHA_SHORT_UUID_SIZE 9
+
+struct ovnha_ancestor {
+    uint64_t counter;
+    char generation[OVNHA_SHORT_UUID_SIZE];
+    char barrier[OVNHA_SHORT_UUID_SIZE]; /* the last one in the databases, or "" */
+};
+
 struct ovnha_history {
     char id[OVNHA_UUID_SIZE]; /* the UUID of its first known generation, or "" */
     enum ovnha_history_origin origin;
@@ -34,6 +45,10 @@ struct ovnha_history {
     int64_t chosen_at_ms;
     size_t n_superseded;
     char superseded[OVNHA_SUPERSEDED_MAX][OVNHA_UUID_SIZE];
+
+    /* Newest first.  Generations that an earlier version has ended are missing. */
+    size_t n_ancestors;
+    struct ovnha_ancestor ancestor[OVNHA_ANCESTORS_MAX];
 };
 
 /* How one state relates to another. */
@@ -54,8 +69,14 @@ enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,
  * "" if the state has no generation. */
 const char *ovnha_history_id(const struct ovnha_repl_state *state);
 
-/* Call before the attempt of `state` becomes its generation. */
+/* Call both before the attempt of `state` becomes its generation. */
 void ovnha_history_continue(struct ovnha_repl_state *state);
+void ovnha_history_add_ancestor(struct ovnha_repl_state *state, const char *barrier);
+
+/* Whether `later` is known not to continue `state`.  `barrier` is that of the switchover
+ * that ended the generation of `state`, or "". */
+bool ovnha_history_has_parted(const struct ovnha_repl_state *later,
+                              const struct ovnha_repl_state *state, const char *barrier);
 
 /* Gives `state` an identity of its own, which conflicts with the one that it had. */
 void ovnha_history_fork(struct ovnha_repl_state *state);

@@ -18,9 +18,19 @@ json_t *ovnha_history_to_json(const struct ovnha_history *history)
     for (size_t i = 0; i < history->n_superseded; i++) {
         json_array_append_new(superseded, json_string(history->superseded[i]));
     }
-    return json_pack("{s:i,s:s,s:s,s:I,s:o}", "format", FORMAT, "id", history->id,
+    json_t *ancestors = json_array();
+
+    for (size_t i = 0; i < history->n_ancestors; i++) {
+        const struct ovnha_ancestor *ancestor = &history->ancestor[i];
+
+        json_array_append_new(ancestors,
+                              json_pack("[I,s,s]", (json_int_t)ancestor->counter,
+                                        ancestor->generation, ancestor->barrier));
+    }
+    return json_pack("{s:i,s:s,s:s,s:I,s:o,s:o}", "format", FORMAT, "id", history->id,
                      "origin", ovnha_history_origin_name(history->origin), "chosen-at",
-                     (json_int_t)history->chosen_at_ms, "supersedes", superseded);
+                     (json_int_t)history->chosen_at_ms, "supersedes", superseded,
+                     "ancestors", ancestors);
 }
 
 static bool read_id(const json_t *json, char id[OVNHA_UUID_SIZE])
@@ -55,6 +65,34 @@ static bool read_superseded(const json_t *json, struct ovnha_history *history)
     return json_is_array(json);
 }
 
+static bool read_ancestor(json_t *json, struct ovnha_ancestor *ancestor)
+{
+    const char *generation;
+    const char *barrier;
+    json_int_t counter;
+
+    if (json_unpack(json, "[I,s,s]", &counter, &generation, &barrier) != 0) {
+        return false;
+    }
+    ancestor->counter = (uint64_t)counter;
+    return ovnha_text_copy(ancestor->generation, OVNHA_SHORT_UUID_SIZE, generation) &&
+           ovnha_text_copy(ancestor->barrier, OVNHA_SHORT_UUID_SIZE, barrier);
+}
+
+static bool read_ancestors(const json_t *json, struct ovnha_history *history)
+{
+    history->n_ancestors = json_array_size(json);
+    if (history->n_ancestors > OVNHA_ANCESTORS_MAX) {
+        return false;
+    }
+    for (size_t i = 0; i < history->n_ancestors; i++) {
+        if (!read_ancestor(json_array_get(json, i), &history->ancestor[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool ovnha_history_from_json(json_t *json, struct ovnha_history *history)
 {
     const json_int_t format = json_integer_value(json_object_get(json, "format"));
@@ -76,7 +114,8 @@ bool ovnha_history_from_json(json_t *json, struct ovnha_history *history)
     }
     history->chosen_at_ms = chosen_at;
     return read_id(id, history->id) && read_origin(origin, &history->origin) &&
-           read_superseded(superseded, history);
+           read_superseded(superseded, history) &&
+           read_ancestors(json_object_get(json, "ancestors"), history);
 }
 
 char *ovnha_history_format_property(const struct ovnha_repl_state *state)

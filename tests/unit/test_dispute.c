@@ -24,11 +24,18 @@ static struct ovnha_repl_state kept[N_NODES];
 static struct ovnha_promotion_facts reports;
 static struct ovnha_promotion_facts facts; /* as the last node has resolved them */
 
-static void promote(struct ovnha_repl_state *record, int node, const char *uuid)
+static void promote_after(struct ovnha_repl_state *record, int node, const char *uuid,
+                          const char *barrier)
 {
     ovnha_repl_attempt(record, names[node], uuid);
+    ovnha_history_add_ancestor(record, barrier);
     ovnha_repl_open(record);
     ovnha_repl_settle(record);
+}
+
+static void promote(struct ovnha_repl_state *record, int node, const char *uuid)
+{
+    promote_after(record, node, uuid, "");
 }
 
 static void start(struct ovnha_repl_state *record, int active, const char *cluster)
@@ -249,6 +256,34 @@ static void a_later_generation_from_cloned_disks_is_a_conflict(void **state)
     assert_string_equal(relation_of(B), "same");
 }
 
+static void a_clone_lacks_the_barrier_with_which_the_site_stopped(void **state)
+{
+    (void)state;
+    ovnha_repl_join(&kept[A], "b", "token");
+    ovnha_text_copy(reports.report[A].final_barrier, OVNHA_UUID_SIZE, "stopped-here");
+    kept[B] = kept[A];
+    promote_after(&kept[B], B, "g2", "stopped-here");
+    promote(&kept[B], B, "g3");
+    assert_string_equal(decide(B), "in-sync");
+
+    kept[B] = kept[A];
+    promote_after(&kept[B], B, "clone", "earlier");
+    promote(&kept[B], B, "clone-2");
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+    assert_true(facts.dispute.has_forked);
+}
+
+static void a_clone_lacks_the_later_generations_of_the_site(void **state)
+{
+    (void)state;
+    promote(&kept[A], A, "g2");
+    promote(&kept[B], B, "clone");
+    promote(&kept[B], B, "clone-2");
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+}
+
 static void a_fork_stays_a_conflict_when_its_proof_has_ended(void **state)
 {
     (void)state;
@@ -329,6 +364,8 @@ int main(void)
         TEST(a_choice_stops_a_serving_node_only_if_it_is_served_too),
         TEST(two_choices_wait_for_a_third),
         TEST(a_later_generation_from_cloned_disks_is_a_conflict),
+        TEST(a_clone_lacks_the_barrier_with_which_the_site_stopped),
+        TEST(a_clone_lacks_the_later_generations_of_the_site),
         TEST(a_fork_stays_a_conflict_when_its_proof_has_ended),
         TEST(a_node_of_another_history_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),

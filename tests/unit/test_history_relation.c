@@ -189,15 +189,34 @@ static void a_foreign_state_inherits_no_identity(void **state)
     assert_string_equal(other.history.id, "");
 }
 
+static void only_the_last_ancestors_are_known(void **state)
+{
+    (void)state;
+    for (int i = 0; i < OVNHA_ANCESTORS_MAX; i++) {
+        ovnha_history_add_ancestor(&other, "earlier");
+        promote(&other, "b", "clone");
+    }
+    assert_true(ovnha_history_has_parted(&other, &site, "final"));
+    assert_false(ovnha_history_has_parted(&other, &site, "earlier"));
+    assert_false(ovnha_history_has_parted(&other, &site, ""));
+
+    ovnha_history_add_ancestor(&other, "earlier");
+    assert_int_equal(other.history.n_ancestors, OVNHA_ANCESTORS_MAX);
+    assert_false(ovnha_history_has_parted(&other, &site, "final"));
+}
+
 static void the_text_of_a_state_keeps_its_history(void **state)
 {
     (void)state;
     accept_loss(&site, "a", "b", "chosen");
+    ovnha_history_add_ancestor(&site, "0123456789");
     char *text = ovnha_repl_format(&site);
 
-    assert_non_null(strstr(text, "\"history\":{\"chosen-at\":1234,\"format\":1,\"id\":"
-                                 "\"chosen\",\"origin\":\"accept-loss\",\"supersedes\":"
-                                 "[\"site\"]}"));
+    assert_non_null(strstr(text,
+                           "\"history\":{"
+                           "\"ancestors\":[[2,\"chosen\",\"01234567\"]],"
+                           "\"chosen-at\":1234,\"format\":1,\"id\":\"chosen\","
+                           "\"origin\":\"accept-loss\",\"supersedes\":[\"site\"]}"));
     assert_int_equal(ovnha_repl_parse(text, &other, NULL), OVNHA_OK);
     assert_memory_equal(&other.history, &site.history, sizeof site.history);
 
@@ -258,6 +277,7 @@ int main(void)
         TEST(a_choice_supersedes_what_an_earlier_version_did_meanwhile),
         TEST(an_earlier_version_continues_a_chosen_history),
         TEST(a_foreign_state_inherits_no_identity),
+        TEST(only_the_last_ancestors_are_known),
         TEST(the_text_of_a_state_keeps_its_history),
         TEST(the_property_in_the_cib_counts_for_its_generation),
         TEST(reinit_keeps_only_a_state_that_the_active_node_continues),

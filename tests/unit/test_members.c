@@ -185,6 +185,17 @@ static void who_is_lost_stays_a_member(void **state)
     assert_string_equal(members(), "abc");
 }
 
+/* It would never be admitted in the place of that voter. */
+static void a_voter_is_dismissed_if_its_host_has_another_history(void **state)
+{
+    (void)state;
+    ovnha_text_copy(partner[0].id, sizeof partner[0].id, "foreign");
+    partner[0].blank = true;
+    partner[0].attachment[0] = '\0';
+    assert_string_equal(go_on(), "dismiss b, settle");
+    assert_string_equal(members(), "ac");
+}
+
 /* Its dismissal could not settle without the lost node, and would block its return. */
 static void a_restart_beside_a_lost_node_keeps_the_member(void **state)
 {
@@ -360,6 +371,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(nothing_is_left_to_do),
+        TEST(a_voter_is_dismissed_if_its_host_has_another_history),
         TEST(who_comes_keeps_the_record_first),
         TEST(who_has_no_record_is_not_admitted),
         TEST(who_goes_in_order_is_no_member),

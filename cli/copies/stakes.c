@@ -65,6 +65,8 @@ static void print_risk(FILE *out, const struct ovnha_overview *o,
         fputs("This node is not known to be in sync and intact, so any number of\n"
               "acknowledged writes can be lost.\n",
               out);
+    } else if (o->histories.differ) {
+        fputs("This node is in sync within its own history.\n", out);
     } else if (self->synchronous.durable) {
         fputs("No acknowledged write to", out);
         for (size_t i = 0; i < o->n_synchronous; i++) {
@@ -86,6 +88,15 @@ void ovnha_print_stakes(FILE *out, const struct ovnha_overview *o,
     char when[OVNHA_STAMP_SIZE];
 
     if (!self) {
+        return;
+    }
+    /* This node's records do not cover the nodes of another history. */
+    if (o->histories.differ) {
+        fprintf(out,
+                "\nEvery history other than %.8s will be DISCARDED, with all of its "
+                "writes.\n",
+                self->history.identity.id[0] ? self->history.identity.id : "this one");
+        print_risk(out, o, self);
         return;
     }
     fputs("\nLast known to serve, by this node's records:\n", out);

@@ -277,12 +277,15 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
     snprintf(mode, sizeof mode,
              "synchronous  {synchronous.databases}%s[, writes await {synchronous.awaited}]\n",
              options[ovnha_overview_is_durable(o)][o->synchronous_strict]);
+    const bool has_state = !ovnha_histories_are_undecided(o);
     const char *const lines[] = {
         "quorum       {cluster.quorate}[, DC {cluster.coordinator}]\n",
-        "generation   {record.generation~}, number {record.number}, started by "
-        "{record.active}\n",
-        "in sync      {record.in_sync}\n",
-        "out of sync  {record.leaving} (pending removal from the in-sync set)\n",
+        has_state ? "generation   {record.generation~}, number {record.number}, started "
+                    "by {record.active}\n"
+                  : "",
+        has_state ? "in sync      {record.in_sync}\n" : "",
+        has_state ? "out of sync  {record.leaving} (pending removal from the in-sync set)\n"
+                  : "",
         mode,
         "promotion    in progress on {record.attempt}\n",
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "cli/copies/stakes.h"
 #include "cli/status/histories.h"
 #include "cli/view/best_copy.h"
 #include "cli/view/waiting.h"
@@ -198,7 +199,27 @@ static void test_the_administrator_chooses_while_nobody_serves(void **state)
           "next step    run on the node whose history you want to keep (node1 or node3): "
           "ovnha accept-loss\n");
     omits("reinit");
+    omits("\nin sync");
+    omits("\ngeneration");
     omits_useless_advice();
+}
+
+static void test_the_preview_of_accept_loss_names_what_it_discards(void **state)
+{
+    static const struct ovnha_role_changes changes;
+
+    (void)state;
+    begin_with_rival(NOBODY_SERVES, "foreign");
+    node("node1")->synchronous.durable = true;
+    judge();
+
+    FILE *out = fmemopen(page, sizeof page, "w");
+
+    ovnha_print_stakes(out, &o, &changes);
+    fclose(out);
+    shows("Every history other than 6a0d2ab2 will be DISCARDED");
+    omits("No acknowledged write");
+    omits("Last known to serve");
 }
 
 static void test_copies_are_compared_only_within_a_history(void **state)
@@ -397,6 +418,7 @@ int main(void)
         cmocka_unit_test(test_a_daemon_without_histories_can_be_foreign),
         cmocka_unit_test(test_a_superseded_node_needs_no_command),
         cmocka_unit_test(test_the_administrator_chooses_while_nobody_serves),
+        cmocka_unit_test(test_the_preview_of_accept_loss_names_what_it_discards),
         cmocka_unit_test(test_copies_are_compared_only_within_a_history),
         cmocka_unit_test(test_a_banned_history_leaves_the_choice),
         cmocka_unit_test(test_a_failover_is_no_time_to_choose),

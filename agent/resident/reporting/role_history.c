@@ -138,6 +138,12 @@ static ovnha_msec find_outage(const struct ovnha_role_history *h,
     return h->ended_at;
 }
 
+static bool begins_chosen_history(const struct ovnha_repl_state *record)
+{
+    return record->history.origin == OVNHA_ORIGIN_ACCEPT_LOSS &&
+           strcmp(record->history.id, record->generation.uuid) == 0;
+}
+
 /* Without the attempt, this node may have missed any number of generations. */
 static void begin_generation(const struct resident *r, struct ovnha_role_history *h)
 {
@@ -150,6 +156,9 @@ static void begin_generation(const struct resident *r, struct ovnha_role_history
     if (saw_attempt) {
         ovnha_text_copy(change.from, sizeof change.from, h->current.to);
         change.cause = find_cause(r, h, change.to);
+    }
+    if (begins_chosen_history(ovnha_sync_record(r))) {
+        change.cause = OVNHA_CAUSE_ACCEPT_LOSS;
     }
     h->ended_at = saw_attempt ? find_outage(h, change.cause) : 0;
     h->is_own = saw_attempt && strcmp(change.to, ovnha_instance_node(r)) == 0;

@@ -178,7 +178,9 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     }
     const int code = ovnha_cli_show(stdout, cli, overview);
 
-    print_copies(overview);
+    if (!overview->histories.differ) { /* the status has compared them */
+        print_copies(overview);
+    }
     ovnha_cli_state_path(resource, OVNHA_STATE_HISTORY, path);
     if (ovnha_role_changes_read(path, &history, &n_damaged, &err) != OVNHA_OK) {
         fprintf(stderr, "ovnha: %s\n", err.text);

@@ -464,11 +464,13 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "the parameter synchronous is not in effect on %s (ovnha %s): "
                            "acknowledged writes can be lost while that node is active",
                            node->name, node->version);
-        ovnha_by_waiting_since(f, &o->cluster, o->cluster.configured_at, OVNHA_WAIT_S, "the restart of the resource",
-                         "upgrade ovnha on %.128s if its "
-                         "version lacks the parameter, and restart the instance: ovnha "
-                         "standby %.128s; ovnha unstandby %.128s",
-                         node->name, node->name, node->name);
+        ovnha_by_waiting_since(
+            f, &o->cluster, o->cluster.configured_at, OVNHA_WAIT_S,
+            "the restart of the resource",
+            "upgrade ovnha on %.128s if its "
+            "version lacks the parameter, and restart the instance: ovnha "
+            "standby %.128s; ovnha unstandby %.128s",
+            node->name, node->name, node->name);
     }
 }
 

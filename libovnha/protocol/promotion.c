@@ -724,12 +724,20 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
     }
 }
 
-/* A node of another history stores no attempt of this one. */
-static bool can_vote(const struct ovnha_promotion_facts *facts, const char *node)
+/* Returns NULL if the voter can store an attempt.  Otherwise, a note for its name. */
+static const char *explain_missing_vote(const struct ovnha_promotion_facts *facts,
+                                        const struct ovnha_voters *voters,
+                                        const char *node)
 {
     const struct ovnha_node_report *report = find_report(facts, node);
 
-    return report && report->relation == OVNHA_RELATION_SAME;
+    if (!report) {
+        return ovnha_voters_find(&facts->off, node) ? " (offline)" : "";
+    }
+    if (report->relation != OVNHA_RELATION_SAME) {
+        return " (other history)";
+    }
+    return has_new_id(voters, report) ? " (new voter ID)" : NULL;
 }
 
 /* "voters".  Exactly half is enough if the others turn out to be off (majority.h). */
@@ -740,22 +748,30 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
     struct ovnha_tally tally = {.members = voters->n};
     struct node_list missing = {.room = sizeof verdict->reason -
                                         80}; /* without the other words */
+    size_t n_reported = 0;
 
     for (size_t i = 0; i < voters->n; i++) {
-        tally.with += can_vote(facts, voters->voter[i].node);
+        n_reported += find_report(facts, voters->voter[i].node) != NULL;
+        tally.with += !explain_missing_vote(facts, voters, voters->voter[i].node);
     }
     if (facts->quorate != OVNHA_YES || verdict->candidacy == OVNHA_MAY_NOT ||
-        tally.with == 0 || !ovnha_tally_is_hopeless(&tally)) {
+        !ovnha_tally_is_hopeless(&tally)) {
+        return;
+    }
+    /* A node that waits anyway names the missing nodes, and explains their new IDs. */
+    const bool lacks_reports = n_reported > 0 && 2 * n_reported < voters->n;
+
+    if (verdict->candidacy == OVNHA_MUST_WAIT && !lacks_reports) {
         return;
     }
     verdict->preferred = false;
     verdict->n_awaited = 0;
     for (size_t i = 0; i < voters->n; i++) {
         const char *node = voters->voter[i].node;
+        const char *note = explain_missing_vote(facts, voters, node);
 
-        if (!can_vote(facts, node)) {
-            list_node(&missing, node,
-                      ovnha_voters_find(&facts->off, node) ? " (offline)" : "");
+        if (note) {
+            list_node(&missing, node, note);
             await(verdict, node);
         }
     }

@@ -311,6 +311,18 @@ static void a_node_of_another_history_is_no_voter(void **state)
     assert_string_equal(decide(A), "awaits-voters");
 }
 
+/* b was active, and lost its voter ID before the admission of a was settled. */
+static void a_node_with_a_new_id_is_no_voter(void **state)
+{
+    (void)state;
+    ovnha_voters_put(&kept[A].before, "b", "site-b");
+    kept[B] = reports.shared = kept[A];
+    ovnha_repl_join(&kept[A], "b", "token");
+    reports.report[B].id = "new-b";
+    reports.lived_through = true;
+    assert_string_equal(decide(A), "awaits-voters");
+}
+
 static void a_later_generation_counts_unless_every_named_node_denies_it(void **state)
 {
     (void)state;
@@ -368,6 +380,7 @@ int main(void)
         TEST(a_clone_lacks_the_later_generations_of_the_site),
         TEST(a_fork_stays_a_conflict_when_its_proof_has_ended),
         TEST(a_node_of_another_history_is_no_voter),
+        TEST(a_node_with_a_new_id_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),
         TEST(a_node_without_a_state_belongs_to_the_served_history),
     };

@@ -19,8 +19,7 @@ void ovnha_resident_load_change(struct resident *r);
 /* Queues a request for the decision, and with `of_all` for all nodes' reports. */
 void ovnha_reporting_ask(struct resident *r, struct ovnha_request *request, bool of_all);
 bool ovnha_reporting_is_asked(const struct resident *r);
-/* Call both on every turn. */
-void ovnha_reporting_note_last_write(struct resident *r);
+/* Call on every turn. */
 void ovnha_reporting_time_waits(struct resident *r);
 /* Call one of these at the end of each turn. */
 void ovnha_reporting_answer(struct resident *r);

@@ -287,6 +287,31 @@ static void test_a_compacted_file_is_another_one(void **state)
     ovnha_file_sync_stop(files);
 }
 
+static void test_a_compaction_is_no_write(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+
+    SKIP_WITHOUT_SERVERS();
+    start_server(server);
+    insert(server, 100);
+    insert(server, 100);
+    struct ovnha_file_sync *files = start_syncing(server);
+
+    UNTIL(ovnha_file_sync_look(files, 0).written > 0);
+    const int64_t written = ovnha_file_sync_look(files, 0).written;
+
+    control(server, "ovsdb-server/compact", "OVN_Northbound");
+    UNTIL(is_synced(files, server));
+    ovnha_file_sync_stop(files);
+
+    files = start_syncing(server);
+    UNTIL(ovnha_file_sync_look(files, 0).written > 0);
+    assert_int_equal(ovnha_file_sync_look(files, 0).written, written);
+    insert(server, 100);
+    UNTIL(ovnha_file_sync_look(files, 0).written > written);
+    ovnha_file_sync_stop(files);
+}
+
 /* A disk that takes its time keeps nobody but the child waiting. */
 static void test_a_stalled_flush_is_visible(void **state)
 {
@@ -857,6 +882,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AT_PLACE(test_tails),
         AT_PLACE(test_what_is_written_is_synced),
+        AT_PLACE(test_a_compaction_is_no_write),
         AT_PLACE(test_what_is_not_new_is_not_synced),
         AT_PLACE(test_a_compacted_file_is_another_one),
         AT_PLACE(test_a_stalled_flush_is_visible),

@@ -73,7 +73,7 @@ static int with_notes(void **state)
     const struct ovnha_database_file file = scan();
 
     note = ovnha_database_file_note(&file);
-    noted = (struct ovnha_file_identity){file.chain, inode};
+    noted = (struct ovnha_file_identity){.chain = file.chain, .inode = inode};
     restore();
     return 0;
 }

@@ -53,6 +53,7 @@ enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *nam
             identities[i].chain = chain ? strtoull(chain, NULL, 16) : 0;
             identities[i].inode =
                 (uint64_t)json_integer_value(json_object_get(noted, "inode"));
+            identities[i].written = json_integer_value(json_object_get(noted, "written"));
         }
         if (noted) {
             ok = json_unpack(noted, "{s:s,s:s,s:I}", "first", &first, "last", &last,
@@ -103,6 +104,8 @@ static enum ovnha_result store(const char *path, json_t *json, const char *const
                                 json_sprintf("%016" PRIx64, identities[i].chain));
             json_object_set_new(json_object_get(json, names[i]), "inode",
                                 json_integer((json_int_t)identities[i].inode));
+            json_object_set_new(json_object_get(json, names[i]), "written",
+                                json_integer(identities[i].written));
         }
     }
     char *text = json ? json_dumps(json, JSON_INDENT(1) | JSON_SORT_KEYS) : NULL;

@@ -8,7 +8,7 @@
 #include <ovnha/err.h>
 
 /* What was last seen on disk of each database file, beside the record: JSON,
- * {DATABASE: {first, last, date, chain, inode}}.  One file, so that one write a second
+ * {DATABASE: {first, last, date, chain, inode, written}}.  One file, so that one write a second
  * does for all. */
 
 /* Versions before 0.3.0 ignore these members and drop them when they write.  0 stands for
@@ -16,6 +16,7 @@
 struct ovnha_file_identity {
     uint64_t chain; /* see database_file.h */
     uint64_t inode;
+    int64_t written; /* the date of the last record, not counting a compaction */
 };
 
 /* A file that is absent, or does not name a database, leaves its note blank.  One that

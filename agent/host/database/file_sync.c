@@ -148,10 +148,16 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
     }
     const bool is_append = !continues || now->st_size > kept->synced.st_size;
 
+    /* A compaction or a repair must not make an old history look recent. */
+    const bool is_snapshot =
+        file.look.first_is_servers && strcmp(file.look.first, file.last) == 0;
+    const int64_t before = sync->identity[i].written;
+    const int64_t written = is_snapshot && before ? before : file.date;
+
     kept->file = file;
     kept->followed = true;
     sync->note[i] = ovnha_database_file_note(&file);
-    sync->identity[i] = (struct ovnha_file_identity){file.chain, now->st_ino};
+    sync->identity[i] = (struct ovnha_file_identity){file.chain, now->st_ino, written};
     sync->to_note = true;
     return is_append && (file.report.status == OVNHA_DB_LOG_END ||
                          file.report.status == OVNHA_DB_LOG_INCOMPLETE);
@@ -361,7 +367,8 @@ static void sync_for_ever(int fd, void *aux)
                 atomic_store(&sync->told[i].length,
                              (uint64_t)sync->kept[i].synced.st_size);
             }
-            atomic_store(&sync->told[i].written, sync->kept[i].file.date);
+            atomic_store(&sync->told[i].written,
+                         sync->kept[i].followed ? sync->identity[i].written : 0);
         }
         if (!last) {
             probe_disks(sync);

@@ -41,7 +41,7 @@ struct ovnha_files {
 struct ovnha_file_synced {
     uint64_t length; /* that much of the file is on disk, and was noted if it could be */
     unsigned times;  /* it was synced */
-    int64_t written; /* when its last record was, in ms since 1970; 0: not known */
+    int64_t written; /* when its last transaction was, in ms since 1970; 0: not known */
     int errnum;      /* why the file cannot be opened or is not on disk, or 0 */
     bool unnoted;    /* the notes cannot be written */
     bool replaced;   /* it is not the file that was noted */

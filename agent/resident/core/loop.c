@@ -154,7 +154,6 @@ static void answer(struct resident *r)
     ovnha_resident_check_promotion(r);
     ovnha_resident_check_handover(r);
     ovnha_resident_update_gates(r);
-    ovnha_reporting_note_last_write(r);
     ovnha_reporting_time_waits(r);
     ovnha_reporting_answer(r);
     ovnha_resident_check_exit(r);

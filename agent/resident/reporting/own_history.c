@@ -104,18 +104,6 @@ static void add_counts(const struct resident *r, size_t i, json_t *history)
     json_decref(results);
 }
 
-/* A repair or a compaction also writes the files of a node that serves no client.  That
- * must not make an old history look recent. */
-void ovnha_reporting_note_last_write(struct resident *r)
-{
-    const bool gets_writes =
-        ovnha_resident_may_acknowledge(r) || ovnha_instance_attachment(r)[0];
-
-    if (gets_writes || !r->reporting->last_write_ms) {
-        r->reporting->last_write_ms = ovnha_sync_last_write_ms(r);
-    }
-}
-
 json_t *ovnha_reporting_own_history(const struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
@@ -128,7 +116,7 @@ json_t *ovnha_reporting_own_history(const struct resident *r)
 
     json_object_update_new(history,
                            ovnha_json_object((const struct ovnha_json_member[]){
-                               {"written-at", json_integer(r->reporting->last_write_ms)},
+                               {"written-at", json_integer(ovnha_sync_last_write_ms(r))},
                                {"in-sync", json_boolean(is_in_sync)},
                                {"peers", relations_to_json(r)},
                                {"cib", cib_to_json(r)},

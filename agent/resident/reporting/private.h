@@ -155,7 +155,6 @@ struct resident_reporting {
     struct resident_inquiry inquiry;
     json_t *change; /* when and why this node was last promoted; NULL: unknown */
     struct ovnha_verify verify;
-    int64_t last_write_ms; /* since 1970, or 0; written in own_history.c */
     struct ovnha_stagnation promotion_wait, resync_wait; /* written in waits.c */
     struct ovnha_role_history *role_history; /* private to its file; may be NULL */
 };

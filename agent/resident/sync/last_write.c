@@ -13,20 +13,24 @@ void ovnha_sync_load_last_write(struct resident *r)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
     struct ovnha_file_note notes[OVNHA_DB_MAX] = {{.date = 0}};
+    struct ovnha_file_identity identities[OVNHA_DB_MAX] = {{.written = 0}};
     const char *names[OVNHA_DB_MAX] = {NULL};
 
     for (size_t i = 0; i < settings->n_dbs; i++) {
         names[i] = settings->db[i].database->name;
     }
-    if (ovnha_file_notes_read(r->context->paths.files, names, notes, NULL,
+    if (ovnha_file_notes_read(r->context->paths.files, names, notes, identities,
                               settings->n_dbs, NULL) != OVNHA_OK) {
         return;
     }
     for (size_t i = 0; i < settings->n_dbs; i++) {
-        const bool is_date = notes[i].date != OVNHA_CONTINUITY_NEVER;
+        /* Versions before 1.4.0 have noted only the date of the last record. */
+        const int64_t written =
+            identities[i].written ? identities[i].written : notes[i].date;
+        const bool is_date = written != OVNHA_CONTINUITY_NEVER;
 
-        if (is_date && notes[i].date > r->sync->noted_write_ms) {
-            r->sync->noted_write_ms = notes[i].date;
+        if (is_date && written > r->sync->noted_write_ms) {
+            r->sync->noted_write_ms = written;
         }
     }
 }

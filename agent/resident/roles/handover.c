@@ -148,6 +148,13 @@ static bool is_joining(const struct resident *r, const struct ovnha_partner *pee
            !ovnha_repl_is_current(ovnha_sync_record(r), peer->node);
 }
 
+/* A node of another history does not replicate until an administrator acts. */
+static bool can_join(const struct resident_peer *peer)
+{
+    return peer->state.present && !peer->state.leaves &&
+           peer->report.relation == OVNHA_RELATION_SAME;
+}
+
 /* A replica that is still loading may be in sync before the demote runs out of time;
  * meanwhile clients are served.  Beside others that are, it is waited for for a moment:
  * after a promotion all attach anew, and Pacemaker may have chosen one already. */
@@ -159,8 +166,7 @@ static bool some_may_yet_join(const struct resident *r)
     bool present = false, joining = false, current = false;
 
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        present = present || (ovnha_peers_at(r, i)->state.present &&
-                              !ovnha_peers_at(r, i)->state.leaves);
+        present = present || can_join(ovnha_peers_at(r, i));
         current = current || ovnha_repl_is_current(ovnha_sync_record(r),
                                                    ovnha_peers_at(r, i)->state.node);
         joining = joining || is_joining(r, &ovnha_peers_at(r, i)->state);

@@ -331,6 +331,10 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/commands.h \
 	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
+	tests/simulation/dispute_orders.c \
+	tests/simulation/dispute_stories.c \
+	tests/simulation/disputes.c \
+	tests/simulation/disputes.h \
 	tests/simulation/evidence_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
@@ -342,7 +346,11 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/host_stories.c \
 	tests/lib/resident_state.h \
 	tests/simulation/hosts.h \
+	tests/simulation/images.c \
+	tests/simulation/images.h \
 	tests/simulation/lag_stories.c \
+	tests/simulation/lineages.c \
+	tests/simulation/lineages.h \
 	tests/simulation/manual_stories.c \
 	tests/simulation/move_stories.c \
 	tests/simulation/command_stories.c \
@@ -358,6 +366,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/promotion_stories.c \
 	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \
+	tests/simulation/reinit.c \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
 	tests/simulation/stories.h \

@@ -9,6 +9,8 @@
 
 #include <ovnha/unixctl.h>
 
+#include "libovnha/base/wall_clock.h"
+
 /*
  * What daemons say of themselves.
  */
@@ -187,10 +189,13 @@ static void assert_is_now(json_int_t seconds, json_int_t before)
 
 static void assert_says_what_time_it_is(struct host *active, json_int_t before)
 {
+    /* The daemon may repeat an answer that it has just given. */
+    const int64_t earliest_ms = ovnha_wall_clock_ms() - 1000;
     json_t *status = status_of(active, active);
     const json_t *change = json_object_get(status, "change");
 
-    assert_is_now(json_integer_value(json_object_get(status, "time")) / 1000, before);
+    assert_in_range(json_integer_value(json_object_get(status, "time")), earliest_ms,
+                    ovnha_wall_clock_ms());
     assert_is_now(json_integer_value(json_object_get(change, "at")), before);
     json_decref(status);
 }

@@ -42,6 +42,9 @@ bool remove_node(struct host *host);
  * Returns NULL if there is no place, or if a configured host is absent. */
 struct host *add_node(bool has_new_name);
 
+/* reinit.c: runs `ovnha reinit`, and returns whether the start has moved the files. */
+bool reinit_node(struct host *host);
+
 /* Runs one of these commands, drawn at random, and prints it. */
 void rewrite_any_bookkeeping(struct host *host);
 /* Starts Pacemaker where it was stopped, and adds a host for one that was removed. */

@@ -6,13 +6,13 @@
 #include <stdlib.h>
 
 #include <ovnha/compaction.h>
-#include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
 #include "agent/host/database/damage_report.h"
 #include "agent/state/writer.h"
 #include "agent/host/repair/compactor.h"
 #include "agent/state/record_file.h"
+#include "images.h"
 
 /*
  * Machines.
@@ -32,21 +32,7 @@ MOCK(void, ovnha_machine, char text[OVNHA_MACHINE_SIZE])
 
 static void copy_disk(const struct host *from, struct host *to)
 {
-    char files[96];
-    const char *const argv[] = {"cp", "-r", files, to->directory, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
-    struct ovnha_spawn_result result;
-
-    replace_disk(to);
-    snprintf(files, sizeof files, "%s/lib", from->directory);
-    assert_int_equal(ovnha_spawn_run(&spawn, &result, INT64_MAX, NULL), OVNHA_OK);
-    to->shared = from->shared;
-    to->epoch = from->epoch;
-    for (size_t i = 0; i < DATABASES; i++) {
-        json_decref(to->copy[i].keys);
-        to->copy[i] = from->copy[i];
-        to->copy[i].keys = json_copy(from->copy[i].keys);
-    }
+    restore_image(to, take_image(from));
 }
 
 /* The others wait for it, and it does not wait for itself. */

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/random.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -22,8 +23,12 @@
 #include "agent/base/log.h"
 #include "agent/base/log_qb.h"
 #include "agent/loop/loop_timer.h"
+#include "images.h"
 
 #define NEVER INT64_MAX
+
+/* The wall clock of all hosts when the simulated clock is 0. */
+#define EPOCH_S 1800000000
 
 /* For a command to be answered. */
 #define ANSWER_MS 20000
@@ -57,6 +62,16 @@ static struct ovnha_loop_timer *timers;
 MOCK(ovnha_msec, ovnha_now, void)
 {
     return now;
+}
+
+MOCK(int, clock_gettime, clockid_t clock, struct timespec *time)
+{
+    if (clock != CLOCK_REALTIME) {
+        return real_clock_gettime(clock, time);
+    }
+    time->tv_sec = EPOCH_S + now / 1000;
+    time->tv_nsec = now % 1000 * 1000000;
+    return 0;
 }
 
 /* Timers for the same moment run in the order of their creation. */
@@ -365,7 +380,7 @@ void power_on(struct host *host)
     }
     host->is_on = true;
     host->lacks_pacemaker = host->has_left_running = false;
-    host->has_met_all = false;
+    host->has_met_all = host->has_forced_quorum = false;
     host->side = 0;
     clear_memory(host);
     (void)mkdir(place(host, "run"), 0700);
@@ -383,12 +398,17 @@ void power_off(struct host *host)
     regroup();
 }
 
+void clear_copy(struct copy *copy)
+{
+    json_decref(copy->keys);
+    memset(copy, 0, sizeof *copy);
+    copy->keys = json_object();
+}
+
 static void clear_copies(struct host *host)
 {
     for (size_t i = 0; i < DATABASES; i++) {
-        json_decref(host->copy[i].keys);
-        memset(&host->copy[i], 0, sizeof host->copy[i]);
-        host->copy[i].keys = json_object();
+        clear_copy(&host->copy[i]);
     }
 }
 
@@ -613,5 +633,6 @@ void end_hosts(void)
     while (timers) {
         ovnha_loop_timer_close(timers);
     }
+    free_images();
     clear(directory);
 }

@@ -34,6 +34,8 @@ struct copy {
     unsigned version;        /* no two contents have the same */
     unsigned client_version; /* the last version that a client made */
     json_t *keys;            /* ovnha's own */
+    int lineage;             /* lineages.h */
+    int64_t written_at_ms;   /* the last change of its file, by the wall clock */
     bool write[WRITES_MAX];
 };
 
@@ -179,6 +181,7 @@ struct host {
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
+    bool has_forced_quorum; /* of three hosts; it ends when another host joins */
     uint64_t ring;
     struct ovnha_repl_state shared; /* in its CIB, ... */
     struct ovnha_repl_state before; /* ... there before the last change, and ... */
@@ -208,6 +211,8 @@ void pass(ovnha_msec ms);
 /* Call this later, unless the host's helper has ended by then. */
 void later(struct host *host, int ms, void (*run)(void *aux), void *aux);
 int any_of(int n); /* 0 to n - 1 */
+
+void clear_copy(struct copy *copy);
 
 void power_on(struct host *host);
 void power_off(struct host *host);
@@ -275,6 +280,9 @@ void execute_gate_step(const struct ovnha_step *step);
 bool has_unloaded_files(const struct host *host);
 void load_file(struct host *host, size_t i);
 
+/* reinit.c: returns the output, or NULL if the tool fails.  The caller frees it. */
+char *run_crm_attribute(const char *action, const char *name);
+
 /* attribute_stories.c */
 void store_attribute(const struct host *host, const char *name, const char *value);
 
@@ -291,6 +299,10 @@ void set_back_cib(struct host *host);
 /* The same with the configuration of another cluster. */
 void push_foreign_cib(struct host *host, const struct ovnha_repl_state *record);
 bool is_quorate(const struct host *host);
+/* An administrator gives quorum to a host that is alone. */
+void force_quorum(struct host *host);
+/* Whether the other hosts then have quorum too, and so a Pacemaker of their own. */
+bool has_two_quorums(void);
 /* Pacemaker is about to stop, and will no longer write the CIB's file. */
 void freeze_saved_cib(struct host *host);
 /* Checks what must hold when `here` sends a swap. */

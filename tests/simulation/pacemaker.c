@@ -30,14 +30,29 @@ unsigned n_voluntary_moves, n_failed_operations;
 int promoted_max;
 bool fencing_fails;
 
-struct host *promoted_host(void)
+/* Whether the Pacemaker of `viewer` manages `host`.  NULL stands for any Pacemaker. */
+static bool is_managed_with(const struct host *viewer, const struct host *host)
+{
+    if (!is_quorate(host)) {
+        return false;
+    }
+    return !viewer || !has_two_quorums() || is_reached(viewer, host);
+}
+
+static struct host *find_promoted(const struct host *viewer)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].managed.role == ROLE_PROMOTED && is_quorate(&hosts[i])) {
+        if (hosts[i].managed.role == ROLE_PROMOTED &&
+            is_managed_with(viewer, &hosts[i])) {
             return &hosts[i];
         }
     }
     return NULL;
+}
+
+struct host *promoted_host(void)
+{
+    return find_promoted(NULL);
 }
 
 unsigned count_role_changes(void)
@@ -57,6 +72,9 @@ unsigned count_role_changes(void)
 static void tell_others(const struct host *promoted)
 {
     for (size_t i = 0; i < n_hosts; i++) {
+        if (has_two_quorums() && !is_reached(promoted, &hosts[i])) {
+            continue;
+        }
         if (&hosts[i] != promoted && hosts[i].managed.role == ROLE_STARTED) {
             ovnha_text_copy(hosts[i].managed.notify_of, OVNHA_NODE_SIZE, promoted->name);
         }
@@ -155,7 +173,7 @@ const char *agent_variable(const char *name, void *environment)
 static json_t *environment_of(const struct host *host)
 {
     const struct managed *managed = &host->managed;
-    const struct host *promoted = promoted_host();
+    const struct host *promoted = find_promoted(host);
     json_t *environment = json_copy(host->environment);
     json_t *added = json_pack(
         "{s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "OCF_RESKEY_CRM_meta_timeout", "60000",
@@ -455,7 +473,7 @@ static bool is_somebody_unclean(void)
     return is;
 }
 
-static void promote_best(void)
+static void promote_best(const struct host *viewer)
 {
     struct host *best = NULL;
     int n_promoted = 0;
@@ -464,7 +482,7 @@ static void promote_best(void)
         struct host *host = &hosts[i];
 
         /* A promotion does not wait for the probe of an instance that will not start. */
-        if (!runs_pacemaker(host) || !is_quorate(host) ||
+        if (!runs_pacemaker(host) || !is_managed_with(viewer, host) ||
             (host->managed.is_unknown &&
              (host->is_in_maintenance || host->managed.is_standby))) {
             continue;
@@ -519,7 +537,9 @@ static void look(void *aux)
         }
     }
     if (!is_in_maintenance && !is_somebody_unclean()) {
-        promote_best();
+        for (size_t i = 0; i < (has_two_quorums() ? n_hosts : 1); i++) {
+            promote_best(&hosts[i]);
+        }
     }
     later(NULL, LOOK_MS, look, aux);
 }
@@ -532,16 +552,19 @@ void begin_pacemaker(void)
     later(NULL, LOOK_MS, look, NULL);
 }
 
-/* The helper asks for it as `ovnha-helper cluster-facts`. */
+/* Apart from crm_attribute, the daemon runs only `ovnha-helper cluster-facts`. */
 MOCK(enum ovnha_result, ovnha_spawn_capture, const struct ovnha_spawn *spawn,
      char **output, size_t limit, ovnha_msec deadline, struct ovnha_err *err)
 {
-    const struct host *promoted = promoted_host();
+    const struct host *promoted = find_promoted(here);
 
-    (void)spawn;
     (void)limit;
     (void)deadline;
-    (void)err;
+    if (strcmp(spawn->argv[0], "crm_attribute") == 0) {
+        *output = run_crm_attribute(spawn->argv[1], spawn->argv[4]);
+        return *output ? OVNHA_OK
+                       : ovnha_fail(err, OVNHA_ERR_MISSING, "no such attribute");
+    }
     json_t *facts = json_pack("{s:b,s:s}", "managed", !is_in_maintenance, "promoted",
                               promoted ? promoted->name : "");
 

@@ -291,13 +291,6 @@ static void take_snapshot(struct host *host)
     pass(SHORT_MS);
 }
 
-static void power_off_all(void)
-{
-    for (size_t i = 0; i < n_hosts; i++) {
-        power_off(&hosts[i]);
-    }
-}
-
 /* The replicas stop after the demotion, so they stay in sync. */
 static void shut_down_and_revert(void)
 {

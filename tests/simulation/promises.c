@@ -9,6 +9,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/state/record_file.h"
+#include "lineages.h"
 
 #define WRITE_MS 100
 
@@ -31,6 +32,7 @@
 
 bool clients_rest;
 int write_every_ms;
+const struct host *must_serve;
 
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
@@ -41,6 +43,7 @@ static ovnha_msec recorded_at, alone_at, known_at, quorate_at[HOSTS_MAX],
 /* How new each host's record was at the last moment, and at its last attempt. */
 static struct kept {
     uint64_t generation, revision, attempt;
+    int lineage;
 } kept[HOSTS_MAX], attempted[HOSTS_MAX];
 
 /*
@@ -157,7 +160,7 @@ static int next_missing_write(const bool *has_write, int first)
     return missing ? (int)(missing - has_write) : n_written;
 }
 
-/* What was acknowledged, by whomever and whenever. */
+/* Every write that was acknowledged in the host's lineage. */
 void assert_keeps_all(const struct host *host)
 {
     for (size_t db = 0; db < DATABASES; db++) {
@@ -165,6 +168,9 @@ void assert_keeps_all(const struct host *host)
 
         for (int i = next_missing_write(has_write, 0); i < n_written;
              i = next_missing_write(has_write, i + 1)) {
+            if (!includes_write(lineage_of(host), i)) {
+                continue;
+            }
             if (is_to_be_kept[i]) {
                 fail_msg("%s lacks write %d", host->name, i);
             }
@@ -172,6 +178,42 @@ void assert_keeps_all(const struct host *host)
                 fail_msg("%s lacks write %d, which a gate acknowledged", host->name, i);
             }
         }
+    }
+}
+
+/* Only an administrator's choice lets one lineage replace another.  So no write after a
+ * choice is lost to a lineage that it discarded, and none to a foreign one. */
+static bool may_replace(int lineage, const struct copy *copy)
+{
+    const bool is_empty = copy->version == 0;
+
+    return is_empty || lineage == copy->lineage || discards(lineage, copy->lineage);
+}
+
+void assert_may_overwrite(const struct host *replica, const struct host *source, size_t i)
+{
+    if (!may_replace(source->copy[i].lineage, &replica->copy[i])) {
+        fail_msg("%s replicates lineage %d from %s over lineage %d", replica->name,
+                 source->copy[i].lineage, source->name, replica->copy[i].lineage);
+    }
+}
+
+static void watch_service(const struct host *host)
+{
+    if (host == must_serve && !accepts_writes(host)) {
+        fail_msg("%s has stopped serving", host->name);
+    }
+    if (is_foreign(lineage_of(host)) && accepts_writes(host)) {
+        fail_msg("%s serves the databases of a test cluster", host->name);
+    }
+}
+
+/* The state of another lineage would stop a node that serves. */
+static void assert_may_obey(const struct host *host, int lineage)
+{
+    if (!may_replace(lineage, &host->copy[0])) {
+        fail_msg("%s has lineage %d, and obeys lineage %d", host->name, lineage_of(host),
+                 lineage);
     }
 }
 
@@ -186,8 +228,12 @@ static void watch_record(const struct host *host)
         return;
     }
     const struct kept now = {record->generation.counter, record->revision,
-                             ovnha_repl_counter(record)};
+                             ovnha_repl_counter(record), lineage_of_state(record)};
 
+    if (before->generation && now.generation && now.lineage != before->lineage) {
+        assert_may_obey(host, now.lineage);
+        *before = now;
+    }
     if (ovnha_repl_exists(record) &&
         (now.attempt < before->attempt || now.generation < before->generation ||
          (now.generation == before->generation && now.revision < before->revision))) {
@@ -208,10 +254,12 @@ static void watch_opening(const struct host *host)
     if (!record) {
         return;
     }
-    if (strcmp(record->attempt_node, host->name) == 0 &&
-        record->attempt.counter != attempt->attempt) {
+    const bool is_noted = record->attempt.counter == attempt->attempt &&
+                          before->lineage == attempt->lineage;
+
+    if (strcmp(record->attempt_node, host->name) == 0 && !is_noted) {
         *attempt = (struct kept){record->generation.counter, record->revision,
-                                 record->attempt.counter};
+                                 record->attempt.counter, before->lineage};
     }
     if (strcmp(record->active, host->name) != 0 || record->attempt_node[0] ||
         record->generation.counter != attempt->attempt ||
@@ -238,6 +286,7 @@ static void watch_knowledge(const struct host *active)
 
     for (size_t i = 0; i < n_hosts; i++) {
         n += hosts[i].managed.role != ROLE_STOPPED &&
+             kept[i].lineage == kept[active - hosts].lineage &&
              kept[i].generation < kept[active - hosts].generation;
     }
     if (2 * n < n_hosts || is_split()) {
@@ -367,7 +416,9 @@ static void watch_all(void)
 {
     size_t n_writable = 0;
 
+    note_generations();
     for (size_t i = 0; i < n_hosts; i++) {
+        watch_service(&hosts[i]);
         watch_writes(&hosts[i], &n_writable);
         watch_opening(&hosts[i]);
         watch_record(&hosts[i]);
@@ -376,7 +427,7 @@ static void watch_all(void)
         watch_recording(&hosts[i]);
         watch_northd(&hosts[i]);
     }
-    if (n_writable <= 1 || is_split()) {
+    if (n_writable <= 1 || is_split() || has_two_quorums()) {
         alone_at = ovnha_now();
     } else if (ovnha_now() > alone_at + BESIDE_ANOTHER_MS) {
         fail_msg("two hosts take writes");
@@ -478,6 +529,8 @@ void assert_serves_again(struct host *active)
 void begin(size_t n, unsigned seed)
 {
     begin_hosts(n, seed, watch_all);
+    begin_lineages();
+    must_serve = NULL;
     n_written = 0;
     write_every_ms = WRITE_MS;
     memset(kept, 0, sizeof kept);
@@ -496,6 +549,7 @@ int set_up(void **state)
 int tear_down(void **state)
 {
     (void)state;
+    must_serve = NULL;
     end_hosts();
     return 0;
 }
@@ -506,6 +560,13 @@ void power_on_all(void)
         if (!hosts[i].is_on) {
             power_on(&hosts[i]);
         }
+    }
+}
+
+void power_off_all(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        power_off(&hosts[i]);
     }
 }
 

@@ -19,6 +19,7 @@
 #include "agent/state/record_file.h"
 #include "tests/lib/resident_state.h"
 #include "bookkeeping.h"
+#include "lineages.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */
 static void assert_is_on_disk(const struct ovnha_repl_state *full)
@@ -228,8 +229,33 @@ bool is_quorate(const struct host *host)
 {
     uint32_t members[HOSTS_MAX];
 
-    return n_hosts == 2 ? host->has_met_all
-                        : 2 * (size_t)list_members(host, members) > count_configured();
+    if (n_hosts == 2) {
+        return host->has_met_all;
+    }
+    if (host->has_forced_quorum) {
+        return true;
+    }
+    return 2 * (size_t)list_members(host, members) > count_configured();
+}
+
+void force_quorum(struct host *host)
+{
+    host->has_met_all = true;
+    host->has_forced_quorum = n_hosts > 2;
+    regroup();
+}
+
+bool has_two_quorums(void)
+{
+    bool is_forced = false, is_regular = false;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        is_forced |= hosts[i].has_forced_quorum;
+    }
+    for (size_t i = 0; i < n_hosts && is_forced; i++) {
+        is_regular |= !hosts[i].has_forced_quorum && is_quorate(&hosts[i]);
+    }
+    return is_regular;
 }
 
 static void tell_quorum(void *aux)
@@ -294,13 +320,22 @@ static bool ring_lacks_quorum(const struct ovnha_provider *p)
  * The CIB: each host has a copy, and the one that was changed more often wins.
  */
 
+/* Pacemaker keeps only one of two different CIBs, even if their epochs are equal. */
+static bool gives_way(const struct host *host, const struct host *from)
+{
+    if (host->epoch != from->epoch) {
+        return host->epoch < from->epoch;
+    }
+    return lineage_of_state(&host->shared) != lineage_of_state(&from->shared);
+}
+
 static void share(const struct host *from)
 {
     for (size_t i = 0; i < n_hosts && !from->lacks_pacemaker; i++) {
         if (hosts[i].lacks_pacemaker) {
             continue;
         }
-        if (is_reached(from, &hosts[i]) && hosts[i].epoch < from->epoch) {
+        if (is_reached(from, &hosts[i]) && gives_way(&hosts[i], from)) {
             hosts[i].shared = from->shared;
             hosts[i].before = from->before;
             hosts[i].is_set_back = from->is_set_back;
@@ -336,6 +371,9 @@ static struct ovnha_repl_state foreign;
  * others may have gone on, and their records are the newer ones. */
 static void assert_may_replace(const struct ovnha_repl_state *fresh)
 {
+    if (lineage_of_state(&here->shared) != lineage_of(here)) {
+        return; /* numbers order states only within a history */
+    }
     if (ovnha_repl_exists(&here->shared) && !ovnha_repl_same(&here->shared, &foreign) &&
         ovnha_repl_compare(fresh, &here->shared) <= 0) {
         fail_msg("%s replaces a newer record in the CIB", here->name);
@@ -582,6 +620,7 @@ void regroup(void)
         share(&hosts[i]);
         hosts[i].ring++;
         hosts[i].has_met_all |= list_members(&hosts[i], members) == count_configured();
+        hosts[i].has_forced_quorum &= list_members(&hosts[i], members) == 1;
     }
     update_bookkeeping();
     regroup_helpers();

@@ -39,6 +39,8 @@
 #include "agent/host/checks/units.h"
 #include "agent/host/operation/worker.h"
 #include "libovnha/base/server_progress.h"
+#include "libovnha/base/wall_clock.h"
+#include "lineages.h"
 #include "stories.h"
 
 /* No process of ours has such a number, nor a descriptor. */
@@ -124,6 +126,7 @@ static void load(struct copy *copy, const struct copy *from)
         json_decref(copy->keys);
         *copy = *from;
         copy->keys = json_copy(from->keys);
+        copy->written_at_ms = ovnha_wall_clock_ms();
     }
 }
 
@@ -153,6 +156,7 @@ static void replicate_one(struct host *replica, size_t i)
     }
     server->linked = source != NULL;
     if (source && is_up(source, i) && gate_forwards(source, i)) {
+        assert_may_overwrite(replica, source, i);
         load(&replica->copy[i], &source->copy[i]);
     }
 }
@@ -237,9 +241,11 @@ bool accepts_writes(const struct host *host)
 void write_row(struct host *host, int n)
 {
     written_at[n] = ovnha_now();
+    note_write(host, n);
     for (size_t i = 0; i < (clients_skip_southbound ? 1 : DATABASES); i++) {
         host->copy[i].write[n] = true;
         host->copy[i].version = host->copy[i].client_version = ++last_version;
+        host->copy[i].written_at_ms = ovnha_wall_clock_ms();
     }
     for (size_t h = 0; h < n_hosts && clients_skip_southbound; h++) {
         hosts[h].copy[1].write[n] = true; /* no host can lack it */
@@ -316,6 +322,7 @@ static json_t *mutate(struct copy *copy, json_t *mutations)
                         json_array_get(item, 1));
     }
     copy->version = ++last_version;
+    copy->written_at_ms = ovnha_wall_clock_ms();
     return json_object();
 }
 
@@ -808,6 +815,7 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
 {
     (void)files;
     return (struct ovnha_file_synced){.needs_rewrite = here->has_failed_sync && i == 0,
+                                      .written = here->copy[i].written_at_ms,
                                       .unwritable = here->has_full_disk ? ENOSPC : 0,
                                       .flushed_at = here->write_ms ? 1 : 0,
                                       .flush_ms = here->flush_ms,

@@ -32,9 +32,11 @@ struct stories {
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
     northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
     power_stories, promotion_stories, client_stories, move_stories, command_stories,
-    slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories;
+    slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories,
+    dispute_stories;
 
 void power_on_all(void);
+void power_off_all(void);
 /* Stops or starts the resource on all hosts at once. */
 void set_all_standby(bool is_standby);
 /* The host's disk was reverted, so its record may be older than before. */
@@ -49,6 +51,11 @@ bool somebody_serves(void);
 /* A minute later one serves, the others are in sync with it, and nothing is lost. */
 void assert_all_is_well(void);
 void assert_keeps_all(const struct host *host);
+/* Call it before database `i` of the replica gets the contents of the source's. */
+void assert_may_overwrite(const struct host *replica, const struct host *source,
+                          size_t i);
+/* While it is not NULL, this host must accept writes at every moment. */
+extern const struct host *must_serve;
 /* northd.c: where clients are served, ovn-northd works; elsewhere it waits. */
 void watch_northd(const struct host *host);
 void assert_northd_is_right(const struct host *host);
@@ -78,5 +85,7 @@ void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
 bool has_good_outcome(unsigned seed);
 /* command_stories.c: likewise, for the commands of an administrator. */
 void run_any_commands(unsigned seed, bool has_fault);
+/* dispute_orders.c: likewise, with accept-loss and disks from elsewhere. */
+void run_any_disputes(unsigned seed);
 
 #endif

@@ -17,13 +17,6 @@ static void move(void)
     }
 }
 
-static void lose_all_power(void)
-{
-    for (size_t i = 0; i < n_hosts; i++) {
-        power_off(&hosts[i]);
-    }
-}
-
 static void stall_all_replicas(void)
 {
     for (size_t i = 0; i < n_hosts; i++) {
@@ -64,7 +57,7 @@ static void do_anything(void)
         end_corosync(host);
         break;
     case 9:
-        lose_all_power();
+        power_off_all();
         break;
     case 10:
         host->is_stuck = !host->is_stuck;
@@ -194,6 +187,17 @@ static void test_any_commands_with_a_fault(void **state)
     }
 }
 
+static void test_any_disputes(void **state)
+{
+    const struct seeds seeds = choose_seeds(4);
+
+    (void)state;
+    for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
+        printf("# seed %u\n", seed);
+        run_any_disputes(seed);
+    }
+}
+
 static void test_any_lasting_faults(void **state)
 {
     const struct seeds seeds = choose_seeds(6);
@@ -212,6 +216,7 @@ static const struct CMUnitTest orders[] = {cmocka_unit_test(test_any_order),
 static const struct CMUnitTest commands[] = {
     cmocka_unit_test(test_any_commands),
     cmocka_unit_test(test_any_commands_with_a_fault)};
+static const struct CMUnitTest choices[] = {cmocka_unit_test(test_any_disputes)};
 static const struct CMUnitTest lasting[] = {cmocka_unit_test(test_any_lasting_faults)};
 
 static const struct {
@@ -240,6 +245,8 @@ static const struct {
     {"reload", &reload_stories},
     {"evidence", &evidence_stories},
     {"survivor", &survivor_stories},
+    {"dispute", &dispute_stories},
+    {"choice", &(const struct stories){choices, 1}},
 };
 
 #define STORIES_MAX 500

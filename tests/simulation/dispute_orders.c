@@ -66,9 +66,21 @@ static void try_accept_loss(struct host *host)
     }
 }
 
+/* Alone and with quorum, such a host cannot tell that it has left its own cluster. */
+static bool knows_only_test_cluster(const struct host *host)
+{
+    const bool has_cib_of_site =
+        ovnha_repl_exists(&host->shared) && !is_foreign(lineage_of_state(&host->shared));
+
+    return is_foreign(lineage_of(host)) && !has_cib_of_site;
+}
+
 /* The host misses some writes, and is then the only one that returns. */
 static void survive_alone(struct host *host)
 {
+    if (knows_only_test_cluster(host)) {
+        return;
+    }
     power_off(host);
     pass(any_of(2) ? STEP_MS : 0);
     power_off_all();

@@ -684,7 +684,8 @@ static void write_and_crash(struct server *server, char old[128])
 
     const struct ovnha_database_file file = look_for(server->database, "");
     const struct ovnha_file_note note = ovnha_database_file_note(&file);
-    const struct ovnha_file_identity noted = {file.chain, look_at_file(server).st_ino};
+    const struct ovnha_file_identity noted = {.chain = file.chain,
+                                              .inode = look_at_file(server).st_ino};
 
     assert_int_equal(ovnha_file_notes_write(notes, &name, &note, &noted, 1, NULL),
                      OVNHA_OK);

@@ -73,6 +73,8 @@ void ovnha_machine(char machine[OVNHA_MACHINE_SIZE]);
  * node. */
 void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id,
                             bool serves);
+/* Makes this node a new voter. */
+void ovnha_membership_renew_id(struct resident *r);
 /* For a generation, an attachment or a barrier. */
 void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE]);
 /* This node's name in the record if it was renamed since, otherwise "". */

@@ -793,7 +793,9 @@ static void decide_by_voters(struct evaluation *e,
         e->voters = &newest->before;
         evaluate(e, verdict);
     }
-    if (!ovnha_repl_has_only(newest, e->facts->self)) {
+    const bool is_alone = e->facts->n_reports <= 1;
+
+    if (!is_alone || !ovnha_repl_has_only(newest, e->facts->self)) {
         check_reachable(e, &newest->voters, verdict);
         check_reachable(e, &newest->before, verdict);
     }

@@ -286,6 +286,29 @@ static void a_discarded_node_replicates(void **state)
     assert_all_have(chosen);
 }
 
+/* A third node, or an old CIB, may have it as 1.3.0 has stored it. */
+static void a_discarded_state_stays_so_when_its_author_is_admitted(void **state)
+{
+    static struct ovnha_repl_state discarded;
+
+    (void)state;
+    begin_durable(2);
+    start_site();
+    power_off(a);
+    pass(STEP_MS);
+    restart_in_place(RESTARTS);
+    discarded = b->helper->sync->record;
+    memset(&discarded.history, 0, sizeof discarded.history);
+    power_off(b);
+    boot_alone(a);
+    const int chosen = choose(a);
+
+    join_without_pause(b);
+    assert_all_have(chosen);
+    assert_int_not_equal(ovnha_history_relate(&discarded, &a->helper->sync->record),
+                         OVNHA_RELATION_SAME);
+}
+
 static void a_discarded_node_replicates_if_both_boot_together(void **state)
 {
     const int chosen = start_and_choose_outdated_node();
@@ -415,6 +438,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_held_node_replicates_after_reinit),
     STORY(a_node_from_a_clone_of_the_site_is_held),
     STORY(a_discarded_node_replicates),
+    STORY(a_discarded_state_stays_so_when_its_author_is_admitted),
     STORY(a_discarded_node_replicates_if_both_boot_together),
     STORY(an_image_from_before_the_choice_replicates),
     STORY(a_discarded_history_that_is_served_needs_another_choice),

@@ -120,6 +120,11 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
     }
 }
 
+void ovnha_membership_renew_id(struct resident *r)
+{
+    (void)make_id(r);
+}
+
 const char *ovnha_resident_former_name(const struct resident *r)
 {
     const struct ovnha_voter *voter =

@@ -83,6 +83,20 @@ static void relate_peers(struct resident *r)
     }
 }
 
+/* States from before 1.4.0 are related by their voters.  If this node were admitted to
+ * the chosen history with its old ID, a discarded state would pass for a part of it. */
+static void leave_discarded_voters(struct resident *r,
+                                   const struct ovnha_repl_state *chosen)
+{
+    const char *id = ovnha_membership_voter_id(r);
+    const bool was_voter = ovnha_voters_find_id(&r->sync->record.voters, id);
+    const bool stays_voter = ovnha_voters_find_id(&chosen->voters, id);
+
+    if (was_voter && !stays_voter) {
+        ovnha_membership_renew_id(r);
+    }
+}
+
 static void obey_peer(struct resident *r, const struct resident_peer *peer)
 {
     const bool counts = peer->report.relation == OVNHA_RELATION_SAME ||
@@ -90,6 +104,9 @@ static void obey_peer(struct resident *r, const struct resident_peer *peer)
     const bool is_served =
         peer->report.serves && strcmp(peer->state.kept.active, peer->state.node) == 0;
 
+    if (peer->report.relation == OVNHA_RELATION_SUPERSEDES) {
+        leave_discarded_voters(r, &peer->state.kept);
+    }
     if (counts) {
         ovnha_resident_obey_record(r, &peer->state.kept, is_served);
     }

@@ -323,6 +323,33 @@ static const char *find_unseen_voter(const struct ovnha_promotion_facts *facts)
     return 2 * n_unseen >= voters->n ? unseen : NULL;
 }
 
+/* A foreign machine that replaces the CIB's only voter would disprove the CIB by its own
+ * report.  It takes a second node, if the cluster has one. */
+static const char *find_missing_witness(const struct ovnha_promotion_facts *facts)
+{
+    const char *missing = NULL;
+
+    for (size_t i = 0; i < facts->n_configured; i++) {
+        const char *node = facts->configured[i];
+
+        if (strcmp(node, facts->self) == 0) {
+            continue;
+        }
+        if (!may_hold_unseen_state(facts, node)) {
+            return NULL;
+        }
+        missing = node;
+    }
+    return missing;
+}
+
+static const char *find_awaited_node(const struct ovnha_promotion_facts *facts)
+{
+    const char *voter = find_unseen_voter(facts);
+
+    return voter ? voter : find_missing_witness(facts);
+}
+
 /* A saved configuration, or a node that joins, can bring any history into the CIB.  But
  * the CIB is also the only sign that a lone node is the one that came from elsewhere. */
 static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side *own)
@@ -337,7 +364,7 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
     if (dispute->outcome != OVNHA_DISPUTE_NONE) {
         return;
     }
-    const char *unseen = is_discarded || knows_better ? NULL : find_unseen_voter(facts);
+    const char *unseen = is_discarded || knows_better ? NULL : find_awaited_node(facts);
 
     if (unseen) {
         conclude(dispute, OVNHA_DISPUTE_IN_CIB, unseen, dispute->shared);

@@ -166,6 +166,26 @@ static void a_lone_foreign_node_waits_for_the_history_in_the_cib(void **state)
     assert_false(facts.dispute.replaces_shared);
 }
 
+static void a_foreign_node_that_replaces_the_only_voter_waits_for_another(void **state)
+{
+    (void)state;
+    ovnha_voters_remove(&reports.shared.voters, "a");
+    make_b_foreign();
+    reports.report[0] = reports.report[B];
+    reports.n_reports = 1;
+    assert_string_equal(decide(B), "awaits-nodes");
+    assert_string_equal(facts.dispute.node, "a");
+    assert_false(facts.dispute.replaces_shared);
+
+    /* A state in format 1 names no voters. */
+    reports.shared.voters.n = 0;
+    assert_string_equal(decide(B), "awaits-nodes");
+
+    ovnha_text_copy(reports.configured[0], OVNHA_NODE_SIZE, "b");
+    reports.n_configured = 1;
+    assert_string_equal(decide(B), "in-sync");
+}
+
 static void a_foreign_cib_counts_until_its_voters_disprove_it(void **state)
 {
     (void)state;
@@ -370,6 +390,7 @@ int main(void)
         TEST(a_foreign_node_never_stops_a_serving_one),
         TEST(without_service_only_the_side_that_served_here_continues),
         TEST(a_lone_foreign_node_waits_for_the_history_in_the_cib),
+        TEST(a_foreign_node_that_replaces_the_only_voter_waits_for_another),
         TEST(a_foreign_cib_counts_until_its_voters_disprove_it),
         TEST(a_discarded_node_takes_the_chosen_state),
         TEST(a_history_that_was_written_after_the_choice_needs_another),

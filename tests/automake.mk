@@ -275,11 +275,14 @@ tests_model_test_liveness_SOURCES = \
 tests_model_test_model_SOURCES = \
 	tests/model/absence.c \
 	tests/model/absence.h \
+	tests/model/choices.c \
 	tests/model/events.h \
 	tests/model/explore.c \
 	tests/model/explore.h \
 	tests/model/daemons.c \
 	tests/model/gate.c \
+	tests/model/histories.c \
+	tests/model/history_invariants.c \
 	tests/model/hosts.c \
 	tests/model/invariants.c \
 	tests/model/promotion.c \

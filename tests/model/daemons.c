@@ -70,6 +70,9 @@ bool on_hear(const struct config *config, struct world *world, struct step step)
     if (!protocol_supersedes(record, host->file, world->host[step.b].role == ACTIVE)) {
         return false;
     }
+    if (has(find_rivals(config, world, step.a).hosts, step.b)) {
+        return false;
+    }
     if (own->active == step.a + 1 || own->attempt_host == step.a + 1) {
         return false;
     }

@@ -2,6 +2,7 @@
 #ifndef OVNHA_TESTS_MODEL_EVENTS_H
 #define OVNHA_TESTS_MODEL_EVENTS_H
 
+#include "libovnha/protocol/history.h"
 #include "world.h"
 
 /* Shared by the files that implement world.h. */
@@ -53,16 +54,39 @@ static inline bool can_read(const struct host *host, record_id record)
     return !host->old || !protocol_record(record)->voters;
 }
 
+static inline bool knows_histories(const struct host *host)
+{
+    return !host->old && !host->is_1_3;
+}
+
+static inline bool has_final_barrier(const struct host *host)
+{
+    return host->final && host->final == protocol_record(host->file)->counter;
+}
+
+static inline unsigned line_of(const struct host *host)
+{
+    return protocol_record(host->file)->line;
+}
+
+/* A daemon takes the state of any other rival as soon as it has the report. */
+static inline uint8_t unheeded(struct rivals rivals)
+{
+    return rivals.hosts & (uint8_t)~rivals.superseding;
+}
+
 /* hosts.c: power, network, quorum and administration. */
 event_fn on_power_off, on_blackout, on_boot, on_crash, on_cut, on_heal, on_demote,
     on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_upgrade,
-    on_downgrade, on_push, on_revert;
+    on_downgrade, on_revert;
 bool quorate(const struct config *config, const struct world *world, unsigned h);
 /* The hosts whose daemons exchange messages with that of `h`, including `h`. */
 uint8_t present(const struct config *config, const struct world *world, unsigned h);
 void detach(struct host *host);
 void make_backup(struct host *host);
 void power_off(const struct config *config, struct world *world, unsigned h);
+/* Counts a permanent loss of what `h` has stored.  The model allows one. */
+bool destroy(struct world *world, unsigned h);
 /* The immediate effects of a step on quorum and connections. */
 void update_hosts(const struct config *config, struct world *world);
 
@@ -73,10 +97,45 @@ bool is_unbroken(const struct host *host);
 void update_gaps(const struct config *config, const struct world *before,
                  struct world *world);
 
+/* histories.c: what a host makes of the histories of others. */
+record_id with_history(record_id id, struct small_history history);
+void gather_reports(const struct config *config, const struct world *world, unsigned a,
+                    unsigned reported, struct reports *reports);
+struct rivals find_rivals(const struct config *config, const struct world *world,
+                          unsigned a);
+/* Whether the CIB has a record of the same history as `a`, or none. */
+bool shares_history(const struct config *config, const struct world *world, unsigned a);
+/* Whether `a` replaces the CIB's record, if it expected to find `known` there. */
+bool may_replace_shared(const struct config *config, const struct world *world,
+                        unsigned a, record_id known);
+
+/* The record as the version on `host` reads or writes it. */
+static inline record_id as_read(const struct config *config, const struct host *host,
+                                record_id id)
+{
+    static const struct small_history none;
+    static const struct small_history site = {.id = 1,
+                                              .origin = OVNHA_ORIGIN_FIRST_START};
+
+    if (config->mutation == ORDER_BY_NUMBER) {
+        return with_history(id, site);
+    }
+    if (knows_histories(host) || !protocol_record(id)->history.id) {
+        return id;
+    }
+    return with_history(id, none);
+}
+
+/* choices.c: the events that bring another history, or end one. */
+event_fn on_accept_loss, on_reinit, on_foreign_disk, on_clone, on_switch_version, on_push;
+/* The same as on_accept_loss(), beyond the bound on choices. */
+bool accept_loss(const struct config *config, struct world *world, struct step step);
+
 /* replication.c: the databases. */
 event_fn on_write, on_replicate, on_attach, on_load, on_confirm, on_notice, on_sync;
 bool write_token(const struct config *config, struct world *world, unsigned a,
                  unsigned b);
+void drop_queued_write(struct host *host);
 uint8_t unused_generation(const struct config *config, const struct world *world);
 void update_protection(const struct config *config, struct world *world);
 
@@ -88,6 +147,7 @@ bool is_committed(const struct config *config, const struct world *world, unsign
 bool is_attempt_committed(const struct config *config, const struct world *world,
                           unsigned a);
 uint8_t find_released(const struct config *config, const struct world *world, unsigned a);
+void receive_shared(const struct config *config, struct world *world, unsigned a);
 record_id without_old_voters(record_id id);
 /* Writes the file of `step.a`, and the CIB if `share`.  The CIB must have `expected` or
  * an older record. */
@@ -102,11 +162,22 @@ uint8_t find_covered(const struct config *config, const struct world *world, uns
 
 /* promotion.c */
 event_fn on_begin, on_attempt, on_mark, on_open, on_listen;
-/* Whether `a` takes the record in the CIB for that of another cluster. */
-bool finds_cib_foreign(const struct config *config, const struct world *world,
-                       unsigned a);
 /* The judgement of `a` when all present hosts have reported. */
 struct judgement judge(const struct config *config, const struct world *world,
                        unsigned a);
+
+/* invariants.c */
+void all_receive(const struct config *config, struct world *world);
+/* A whole promotion.  `delayed`: the hosts whose reports `a` lacks when it begins. */
+bool promote(const struct config *config, struct world *world, unsigned a,
+             unsigned delayed);
+
+/* history_invariants.c: each returns a violation, or NULL. */
+const char *check_lines(const struct config *config, const struct world *before,
+                        struct step step, const struct world *after);
+const char *check_relations(const struct config *config, const struct world *world);
+/* All hosts are up and connected, and none is active. */
+const char *check_reunion(const struct config *config, struct world world,
+                          size_t *refused);
 
 #endif

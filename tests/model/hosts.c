@@ -83,6 +83,9 @@ void power_off(const struct config *config, struct world *world, unsigned h)
     if (config->mutation == NO_FILE) {
         host->file = 0;
     }
+    if (config->mutation == FORK_NOT_STORED) {
+        host->file = with_history(host->file, protocol_record(world->cib[0])->history);
+    }
     for (unsigned i = 0; i < config->n; i++) {
         world->host[i].unclean &= (uint8_t)~bit(h);
     }
@@ -281,8 +284,7 @@ bool on_start(const struct config *config, struct world *world, struct step step
     return true;
 }
 
-/* The model allows one permanent loss. */
-static bool destroy(struct world *world, unsigned h)
+bool destroy(struct world *world, unsigned h)
 {
     return !world->destroyed++ && world->host[h].file;
 }
@@ -330,18 +332,6 @@ bool on_downgrade(const struct config *config, struct world *world, struct step 
     host->old = 1;
     host->file = 0;
     return possible;
-}
-
-/* Its generation number is above the initial one, and promotions can pass it. */
-bool on_push(const struct config *config, struct world *world, struct step step)
-{
-    struct small_record record = {.generation = ID_MAX, .counter = 2, .active = 1};
-
-    (void)step;
-    record.in_sync = record.voters = configured(config, world);
-    memset(record.voter_id, ID_MAX, config->n);
-    world->cib[0] = protocol_intern(&record);
-    return true;
 }
 
 /* The handover has proven that all hosts have the write.  The snapshot precedes it. */

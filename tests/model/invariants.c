@@ -2,27 +2,46 @@
 /* What must hold in every state. */
 #include "events.h"
 
-static bool all_receive(const struct config *config, struct world *world)
+void all_receive(const struct config *config, struct world *world)
 {
     for (unsigned h = 0; h < config->n; h++) {
         if (world->host[h].on && world->host[h].daemon != DEAD) {
             (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
         }
     }
-    return true;
 }
 
-/* `delayed`: the hosts whose reports `a` lacks when it begins. */
-static bool can_promote(const struct config *config, struct world world, unsigned a,
-                        unsigned delayed)
+bool promote(const struct config *config, struct world *world, unsigned a,
+             unsigned delayed)
 {
     const struct step begin = {.a = (uint8_t)a, .c = (uint8_t)delayed};
     const struct step step = {.a = (uint8_t)a};
 
-    return on_begin(config, &world, begin) && on_attempt(config, &world, step) &&
-           all_receive(config, &world) && on_mark(config, &world, step) &&
-           on_open(config, &world, step) && all_receive(config, &world) &&
-           on_listen(config, &world, step);
+    if (!on_begin(config, world, begin) || !on_attempt(config, world, step)) {
+        return false;
+    }
+    all_receive(config, world);
+    if (!on_mark(config, world, step) || !on_open(config, world, step)) {
+        return false;
+    }
+    all_receive(config, world);
+    return on_listen(config, world, step);
+}
+
+static bool can_promote(const struct config *config, struct world world, unsigned a,
+                        unsigned delayed)
+{
+    return promote(config, &world, a, delayed);
+}
+
+/* A host of another line can be promoted while it knows of no other, and a line that an
+ * administrator has discarded promises nothing.  history_invariants.c covers both. */
+static bool misses_write(const struct world *world, unsigned h)
+{
+    const struct host *host = &world->host[h];
+    const bool is_promised = world->write_line == world->line;
+
+    return !host->memory.write && is_promised && host->memory.line == world->line;
 }
 
 /*
@@ -130,7 +149,7 @@ static bool failover_loses_write(const struct config *config, struct world world
             (void)on_revive(config, &world, (struct step){.a = (uint8_t)h});
         }
         const bool lacks_write =
-            host->on && host->role == BACKUP && !host->memory.write && !host->excused;
+            host->on && host->role == BACKUP && misses_write(&world, h) && !host->excused;
 
         for (unsigned delayed = 0; lacks_write && delayed < bit(config->n); delayed++) {
             if (can_promote(config, world, h, delayed)) {
@@ -157,7 +176,7 @@ static bool blackout_loses_write(const struct config *config, struct world dark)
             }
         }
         for (unsigned h = 0; h < config->n; h++) {
-            const bool lacks_write = world.host[h].on && !world.host[h].memory.write;
+            const bool lacks_write = world.host[h].on && misses_write(&world, h);
 
             if (lacks_write && can_promote(config, world, h, 0)) {
                 return true;
@@ -193,7 +212,7 @@ static const char *check_acknowledged(const struct config *config,
                       generation_counter(host) > generation_counter(&world->host[step.a])
                 : h == step.a;
 
-        if (is_successor && !host->memory.write && !host->excused) {
+        if (is_successor && misses_write(world, h) && !host->excused) {
             return "a host that kept its power serves without the acknowledged write";
         }
         copies += h == step.a || has(world->host[step.a].gate.confirmed, h);
@@ -308,10 +327,14 @@ static bool restart_disqualifies(const struct config *config, const struct world
 const char *world_violation(const struct config *config, const struct world *before,
                             struct step step, const struct world *after)
 {
-    const bool lacks_write = !after->host[step.a].memory.write;
+    const bool lacks_write = misses_write(after, step.a);
+    const char *displaced = check_lines(config, before, step, after);
     const char *lost = check_acknowledged(config, after, step);
     const char *unavailable = check_availability(config, before, step, after);
 
+    if (displaced) {
+        return displaced;
+    }
     if (lost || unavailable) {
         return lost ? lost : unavailable;
     }
@@ -371,6 +394,9 @@ static const char *stuck_with(const struct config *config, struct world world,
     bool needs_administrator = world.destroyed;
 
     bring_all_up(config, &world, cib);
+    if (config->options & CHOICES) {
+        return check_reunion(config, world, refused);
+    }
     for (unsigned h = 0; h < config->n; h++) {
         if (can_promote(config, world, h, 0)) {
             return NULL;
@@ -384,8 +410,10 @@ static const char *stuck_with(const struct config *config, struct world world,
 const char *world_stuck(const struct config *config, const struct world *world,
                         size_t *refused)
 {
-    if (world_is_served(config, world)) {
-        return NULL;
+    const char *estranged = check_relations(config, world);
+
+    if (estranged || world_is_served(config, world)) {
+        return estranged;
     }
     const char *stuck = stuck_with(config, *world, world->cib[0], refused);
 

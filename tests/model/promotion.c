@@ -41,49 +41,31 @@ static struct judgement_query describe(const struct config *config,
 {
     const struct host *host = &world->host[a];
     struct judgement_query query = {
-        .configured = configured(config, world),
-        .self = (uint8_t)a,
         .quorate = quorate(config, world, a),
         .online = find_online(config, world, a, reported),
-        .shared = world->cib[side(world, a)],
         .is_synchronous =
             config->options & SYNCHRONOUS && config->mutation != LAGGING_RANKS_LAST,
-        .lived_through =
-            ovnha_standing_knows_newest(host->standing) || config->mutation == NO_WAITING,
+        .skips_dispute = config->mutation == DISPUTE_IGNORED,
         .skips_lagging_wait = config->mutation == LAGGING_WAITS_FOR_NONE,
         .marker = host->memory.marker,
         .parent = config->mutation == NO_PARENT ? 0 : host->memory.parent,
         .token = host->memory.token[a],
     };
 
+    gather_reports(config, world, a, reported, &query.reports);
     memcpy(query.recent, host->recent, sizeof query.recent);
     for (unsigned h = 0; h < config->n; h++) {
         const struct host *peer = &world->host[h];
 
-        if (has(reported, h) && can_read(host, peer->file)) {
-            query.reported |= bit(h);
-            query.file[h] = peer->file;
-            query.id[h] = host->old ? 0 : reported_id(peer);
+        if (has(query.reports.reported, h)) {
             query.populated |= peer->memory.write ? bit(h) : 0;
             query.unbroken |= is_unbroken(peer) ? bit(h) : 0;
-            if (peer->final && peer->final == protocol_record(peer->file)->counter &&
-                config->mutation != NO_FINAL_BARRIER) {
-                query.final |= bit(h);
-            }
         }
     }
-    return query;
-}
-
-bool finds_cib_foreign(const struct config *config, const struct world *world, unsigned a)
-{
-    if (!protocol_are_unrelated(world->cib[side(world, a)], world->host[a].file)) {
-        return false;
+    if (config->mutation == CIB_HISTORY_IGNORED && !shares_history(config, world, a)) {
+        query.reports.shared = 0;
     }
-    const struct judgement_query query =
-        describe(config, world, a, present(config, world, a));
-
-    return protocol_judge(&query).foreign;
+    return query;
 }
 
 static struct judgement judge_with(const struct config *config, const struct world *world,
@@ -91,13 +73,16 @@ static struct judgement judge_with(const struct config *config, const struct wor
                                    struct eligibility peers)
 {
     const struct host *host = &world->host[a];
-    struct judgement_query query = describe(config, world, a, reported);
 
-    if (!host->on || host->daemon != RUNNING || !can_read(host, query.shared)) {
+    if (!host->on || host->daemon != RUNNING ||
+        !can_read(host, world->cib[side(world, a)])) {
         return (struct judgement){0};
     }
-    query.candidates = peers.candidates & query.reported;
-    query.ineligible = peers.ineligible & query.reported;
+    struct judgement_query query = describe(config, world, a, reported);
+    struct reports *reports = &query.reports;
+
+    query.candidates = peers.candidates & reports->reported;
+    query.ineligible = peers.ineligible & reports->reported;
     struct judgement judgement = protocol_judge(&query);
     const struct small_record *newest = protocol_record(judgement.newest);
 
@@ -106,11 +91,11 @@ static struct judgement judge_with(const struct config *config, const struct wor
     } else if (config->mutation == NO_MARKER_CHECK) {
         query.marker = newest->generation;
     } else if (config->mutation == NO_ID_CHECK && newest->voters) {
-        memcpy(query.id, newest->voter_id, sizeof query.id);
+        memcpy(reports->id, newest->voter_id, sizeof reports->id);
     } else if (config->mutation == OLD_VOTERS_UNHEARD) {
-        query.shared = without_old_voters(query.shared);
+        reports->shared = without_old_voters(reports->shared);
         for (unsigned h = 0; h < config->n; h++) {
-            query.file[h] = without_old_voters(query.file[h]);
+            reports->file[h] = without_old_voters(reports->file[h]);
         }
     } else {
         return judgement;
@@ -282,6 +267,7 @@ bool on_mark(const struct config *config, struct world *world, struct step step)
     }
     host->memory.parent = protocol_record(host->base)->generation;
     host->memory.marker = protocol_record(host->base)->attempt;
+    host->memory.written_at = world->choices;
     if (config->mutation != MARKER_NOT_SYNCED) {
         host->disk = host->memory;
     }
@@ -309,9 +295,10 @@ bool on_open(const struct config *config, struct world *world, struct step step)
 {
     const record_id attempt = world->host[step.a].base;
     const unsigned carried = step.b ? find_carried(config, world, step.a) : 0;
+    const record_id opened =
+        protocol_open(attempt, carried, has_final_barrier(&world->host[step.a]));
 
-    return publish(config, world, step, attempt, protocol_open(attempt, carried),
-                   false) &&
+    return publish(config, world, step, attempt, opened, false) &&
            advance(world, step, OPENED);
 }
 

@@ -8,11 +8,13 @@
 #include "absence.h"
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/reinit_request.h"
 #include "libovnha/protocol/role_decision.h"
 
-#define RECORDS_MAX 65536
-#define BUCKETS     ((size_t)2 * RECORDS_MAX)
-#define CACHE_SLOTS (1U << 18U)
+#define RECORDS_MAX   65536
+#define BUCKETS       ((size_t)2 * RECORDS_MAX)
+#define CACHE_SLOTS   (1U << 18U)
+#define DISPUTE_SLOTS (1U << 15U)
 
 static size_t hash(const void *data, size_t size)
 {
@@ -38,14 +40,14 @@ static bool has(unsigned set, unsigned host)
  * Records by number.
  */
 
-static struct small_record records[RECORDS_MAX];
+_Static_assert(offsetof(struct small_record, history) ==
+                   offsetof(struct small_record, line) + 1,
+               "records are compared bytewise, so they must have no padding");
+
+struct small_record protocol_records[RECORDS_MAX];
+static struct small_record *const records = protocol_records;
 static size_t n_records = 1;
 static record_id bucket[BUCKETS];
-
-const struct small_record *protocol_record(record_id id)
-{
-    return &records[id];
-}
 
 record_id protocol_intern(const struct small_record *record)
 {
@@ -148,10 +150,38 @@ static void expand_voters(unsigned set, const uint8_t *id, struct ovnha_voters *
     }
 }
 
+static void expand_ancestors(const struct small_history *small,
+                             struct ovnha_history *history)
+{
+    history->n_ancestors = 0;
+    for (unsigned i = 0; i < ANCESTORS_MAX && small->ancestor[i]; i++) {
+        struct ovnha_ancestor *ancestor = &history->ancestor[history->n_ancestors++];
+
+        ancestor->counter = small->ancestor_counter[i];
+        name(ancestor->generation, 'g', small->ancestor[i]);
+        name(ancestor->barrier, 'b', has(small->barriers, i));
+    }
+}
+
+static void expand_history(const struct small_history *small,
+                           struct ovnha_history *history)
+{
+    name(history->id, 'g', small->id);
+    history->origin = (enum ovnha_history_origin)small->origin;
+    history->chosen_at_ms = small->chosen_at;
+    expand_ancestors(small, history);
+    history->n_superseded = 0;
+    for (uint32_t ids = small->superseded; ids; ids &= ids - 1) {
+        name(history->superseded[history->n_superseded++], 'g',
+             (unsigned)__builtin_ctz(ids));
+    }
+}
+
 static void expand(record_id id, struct ovnha_repl_state *record)
 {
     const struct small_record *small = &records[id];
 
+    expand_history(&small->history, &record->history);
     name(record->generation.uuid, 'g', small->generation);
     record->generation.counter = small->counter;
     record->revision = small->revision;
@@ -191,9 +221,30 @@ static uint8_t shrink_voters(const struct ovnha_voters *voters, uint8_t *id)
     return (uint8_t)set;
 }
 
-static record_id shrink(const struct ovnha_repl_state *record)
+static struct small_history shrink_history(const struct ovnha_history *history)
+{
+    struct small_history small = {.id = number(history->id),
+                                  .origin = (uint8_t)history->origin,
+                                  .chosen_at = (uint8_t)history->chosen_at_ms};
+
+    for (size_t i = 0; i < history->n_superseded; i++) {
+        small.superseded |= 1U << number(history->superseded[i]);
+    }
+    for (unsigned i = 0; i < history->n_ancestors && i < ANCESTORS_MAX; i++) {
+        const struct ovnha_ancestor *ancestor = &history->ancestor[i];
+
+        small.ancestor[i] = number(ancestor->generation);
+        small.ancestor_counter[i] = (uint8_t)ancestor->counter;
+        small.barriers |= ancestor->barrier[0] ? 1U << i : 0;
+    }
+    return small;
+}
+
+static record_id shrink(const struct ovnha_repl_state *record, unsigned line)
 {
     struct small_record small = {
+        .line = (uint8_t)line,
+        .history = shrink_history(&record->history),
         .generation = number(record->generation.uuid),
         .counter = (uint8_t)record->generation.counter,
         .revision = (uint8_t)record->revision,
@@ -214,7 +265,7 @@ static record_id shrink(const struct ovnha_repl_state *record)
  * Operations on records.
  */
 
-enum operation { COMPARE = 1, UNRELATED, SUPERSEDES, ATTEMPT, OPEN };
+enum operation { COMPARE = 1, RELATE, SUPERSEDES, INHERIT, FORK, ATTEMPT, OPEN };
 
 struct call {
     record_id a, b;
@@ -236,14 +287,17 @@ static record_id make_attempt(const struct call *call)
     name(uuid, 'g', call->y);
     ovnha_repl_attempt(&one, node, uuid);
     ovnha_repl_attempt_above(&one, call->z);
-    return shrink(&one);
+    return shrink(&one, records[call->a].line);
 }
 
 static record_id make_open(const struct call *call)
 {
     const struct ovnha_repl_state *parent = &other;
+    char barrier[OVNHA_UUID_SIZE];
 
     expand(call->a, &other);
+    name(barrier, 'b', call->y);
+    ovnha_history_add_ancestor(&one, barrier);
     ovnha_repl_open(&one);
     for (size_t i = 0; i < parent->in_sync.n; i++) {
         const struct ovnha_member *entry = &parent->in_sync.member[i];
@@ -252,7 +306,7 @@ static record_id make_open(const struct call *call)
             ovnha_repl_carry(&one, entry, parent->generation.uuid);
         }
     }
-    return shrink(&one);
+    return shrink(&one, records[call->a].line);
 }
 
 static int evaluate(const struct call *call)
@@ -262,8 +316,14 @@ static int evaluate(const struct call *call)
     switch (call->operation) {
     case COMPARE:
         return ovnha_repl_compare(&one, &other);
-    case UNRELATED:
-        return ovnha_history_relate(&one, &other) != OVNHA_RELATION_SAME;
+    case RELATE:
+        return (int)ovnha_history_relate(&one, &other);
+    case INHERIT:
+        ovnha_history_inherit(&one, &other);
+        return shrink(&one, records[call->a].line);
+    case FORK:
+        ovnha_history_fork(&one);
+        return shrink(&one, records[call->a].line);
     case SUPERSEDES:
         return ovnha_repl_supersedes(&one, &other, call->x);
     case ATTEMPT:
@@ -284,14 +344,30 @@ static int cached(struct call call)
     return calls[i].result;
 }
 
+bool protocol_same(record_id a, record_id b)
+{
+    return a == b ||
+           memcmp(&records[a], &records[b], offsetof(struct small_record, history)) == 0;
+}
+
 int protocol_compare(record_id a, record_id b)
 {
     return cached((struct call){a, b, COMPARE, 0, 0, 0});
 }
 
-bool protocol_are_unrelated(record_id a, record_id b)
+bool protocol_share_history(record_id a, record_id b)
 {
-    return cached((struct call){a, b, UNRELATED, 0, 0, 0});
+    return cached((struct call){a, b, RELATE, 0, 0, 0}) == OVNHA_RELATION_SAME;
+}
+
+record_id protocol_inherit(record_id id, record_id known)
+{
+    return (record_id)cached((struct call){id, known, INHERIT, 0, 0, 0});
+}
+
+record_id protocol_fork(record_id id)
+{
+    return (record_id)cached((struct call){id, 0, FORK, 0, 0, 0});
 }
 
 bool protocol_supersedes(record_id received, record_id own, bool served)
@@ -306,9 +382,118 @@ record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
                                            (uint8_t)generation, (uint8_t)counter});
 }
 
-record_id protocol_open(record_id id, unsigned carried)
+record_id protocol_open(record_id id, unsigned carried, bool has_barrier)
 {
-    return (record_id)cached((struct call){id, 0, OPEN, (uint8_t)carried, 0, 0});
+    return (record_id)cached(
+        (struct call){id, 0, OPEN, (uint8_t)carried, has_barrier, 0});
+}
+
+/*
+ * Reports and histories.
+ */
+
+static struct {
+    struct reports reports;
+    struct dispute result;
+} disputes[DISPUTE_SLOTS];
+
+static void add_report(const struct reports *reports, unsigned h,
+                       struct ovnha_promotion_facts *facts)
+{
+    static struct ovnha_repl_state kept[HOSTS_MAX];
+    static char id[HOSTS_MAX][OVNHA_UUID_SIZE];
+    struct ovnha_node_report *report = &facts->report[facts->n_reports++];
+
+    name_host(report->node, h);
+    report->serves = has(reports->serves, h);
+    report->kept_power = has(reports->kept_power, h);
+    report->written_at_ms = reports->written_at[h];
+    name(report->final_barrier, 'b', has(reports->final, h));
+    expand(reports->file[h], &kept[h]);
+    name_id(id[h], h, reports->id[h]);
+    report->record = &kept[h];
+    report->id = id[h];
+}
+
+static void expand_reports(const struct reports *reports,
+                           struct ovnha_promotion_facts *facts)
+{
+    name_host(facts->self, reports->self);
+    facts->n_configured = facts->n_reports = 0;
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(reports->configured, h)) {
+            name_host(facts->configured[facts->n_configured++], h);
+        }
+        if (has(reports->reported, h)) {
+            add_report(reports, h, facts);
+        }
+    }
+    expand(reports->shared, &facts->shared);
+    facts->lived_through = reports->lived_through;
+}
+
+static struct dispute resolve(const struct reports *reports)
+{
+    static struct ovnha_promotion_facts facts;
+
+    expand_reports(reports, &facts);
+    ovnha_dispute_resolve(&facts);
+    struct dispute result = {
+        .rivals.have_won = facts.dispute.outcome == OVNHA_DISPUTE_LOST,
+        .rivals.expose_fork = facts.dispute.has_forked,
+        .cib_differs = facts.dispute.shared != OVNHA_RELATION_SAME,
+        .replaces_cib = facts.dispute.replaces_shared,
+    };
+
+    for (size_t i = 0; i < facts.n_reports; i++) {
+        const struct ovnha_node_report *report = &facts.report[i];
+        const unsigned host = 1U << host_named(report->node);
+
+        result.rivals.hosts |= report->relation != OVNHA_RELATION_SAME ? host : 0;
+        result.rivals.superseding |=
+            report->relation == OVNHA_RELATION_SUPERSEDES ? host : 0;
+    }
+    return result;
+}
+
+struct dispute protocol_resolve(const struct reports *reports)
+{
+    const size_t i = hash(reports, sizeof *reports) % DISPUTE_SLOTS;
+
+    if (memcmp(&disputes[i].reports, reports, sizeof *reports) != 0) {
+        disputes[i].reports = *reports;
+        disputes[i].result = resolve(reports);
+    }
+    return disputes[i].result;
+}
+
+record_id protocol_choose(const struct reports *reports, unsigned generation,
+                          unsigned now, unsigned line)
+{
+    static struct ovnha_promotion_facts facts;
+    char uuid[OVNHA_UUID_SIZE];
+
+    expand_reports(reports, &facts);
+    name(uuid, 'g', generation);
+    ovnha_dispute_choose(&facts, uuid, now, &one);
+    return shrink(&one, line);
+}
+
+bool protocol_may_reinit(unsigned host, unsigned promoted, record_id shared)
+{
+    char node[OVNHA_NODE_SIZE], active[OVNHA_NODE_SIZE];
+
+    name_host(node, host);
+    name_host(active, promoted);
+    expand(shared, &one);
+    return !ovnha_reinit_objection(node, active, &one);
+}
+
+bool protocol_reinit_discards(record_id own, record_id shared)
+{
+    expand(own, &one);
+    expand(shared, &other);
+    return ovnha_reinit_discards_state(&one, &other);
 }
 
 /*
@@ -320,41 +505,28 @@ static struct {
     struct judgement result;
 } judgements[CACHE_SLOTS];
 
-static void add_report(const struct judgement_query *query, unsigned h,
-                       struct ovnha_promotion_facts *facts)
+static void complete_report(const struct judgement_query *query,
+                            struct ovnha_node_report *report)
 {
-    static struct ovnha_repl_state kept[HOSTS_MAX];
-    static char id[HOSTS_MAX][OVNHA_UUID_SIZE];
-    struct ovnha_node_report *report = &facts->report[facts->n_reports++];
+    const unsigned h = host_named(report->node);
 
-    name_host(report->node, h);
     report->populated = has(query->populated, h);
     report->unbroken = has(query->unbroken, h);
     report->candidate = has(query->candidates, h);
     report->ineligible = has(query->ineligible, h);
-    name(report->final_barrier, 'b', has(query->final, h));
-    expand(query->file[h], &kept[h]);
-    name_id(id[h], h, query->id[h]);
-    report->record = &kept[h];
-    report->id = id[h];
 }
 
 static void expand_judgement(const struct judgement_query *query,
                              struct ovnha_promotion_facts *facts)
 {
-    name_host(facts->self, query->self);
-    facts->quorate = query->quorate ? OVNHA_YES : OVNHA_NO;
-    facts->n_configured = facts->n_reports = 0;
-    for (unsigned h = 0; h < HOSTS_MAX; h++) {
-        if (has(query->configured, h)) {
-            name_host(facts->configured[facts->n_configured++], h);
-        }
-        if (has(query->reported, h)) {
-            add_report(query, h, facts);
-        }
+    const struct reports *reports = &query->reports;
+
+    expand_reports(reports, facts);
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        complete_report(query, &facts->report[i]);
     }
-    expand_voters(query->online, query->id, &facts->online);
-    expand(query->shared, &facts->shared);
+    facts->quorate = query->quorate ? OVNHA_YES : OVNHA_NO;
+    expand_voters(query->online, reports->id, &facts->online);
     facts->attachments.n = 0;
     for (unsigned i = 0; i < RECENT_MAX; i++) {
         if (query->recent[i]) {
@@ -362,14 +534,13 @@ static void expand_judgement(const struct judgement_query *query,
         }
     }
     facts->is_synchronous = query->is_synchronous;
-    facts->lived_through = query->lived_through;
-    facts->lag_unsupported = !query->id[query->self];
+    facts->lag_unsupported = !reports->id[reports->self];
     facts->marks_known = true;
     facts->n_dbs = 1;
     name(facts->marks[0].generation, 'g', query->marker);
     name(facts->marks[0].parent, 'g', query->parent);
     name(facts->marks[0].attachment, 't', query->token);
-    name(facts->marks[0].barrier, 'b', has(query->final, query->self));
+    name(facts->marks[0].barrier, 'b', has(reports->final, reports->self));
 }
 
 /* The model has no clock.  With these facts, a lagging host waits only for a candidate,
@@ -401,6 +572,16 @@ static void expand_role_facts(const struct ovnha_promotion_facts *replication,
     }
 }
 
+static unsigned find_line(const struct reports *reports, unsigned generation)
+{
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (records[reports->file[h]].generation == generation) {
+            return records[reports->file[h]].line;
+        }
+    }
+    return generation ? records[reports->shared].line : 0;
+}
+
 static struct judgement judge(const struct judgement_query *query)
 {
     static struct ovnha_promotion_facts facts;
@@ -411,6 +592,9 @@ static struct judgement judge(const struct judgement_query *query)
 
     expand_judgement(query, &facts);
     ovnha_dispute_resolve(&facts);
+    if (query->skips_dispute) {
+        facts.dispute.outcome = OVNHA_DISPUTE_NONE;
+    }
     expand_role_facts(&facts, &role_facts);
     role_facts.has_completed = query->skips_lagging_wait;
     ovnha_role_decide(&role_facts, &memory, &decision);
@@ -418,12 +602,13 @@ static struct judgement judge(const struct judgement_query *query)
     result.preferred = decision.verdict.preferred;
     result.candidate = memory.is_candidate;
     result.ineligible = memory.is_ineligible;
-    result.foreign = facts.dispute.replaces_shared;
+    result.awaits_choice = decision.code == OVNHA_REASON_HISTORIES_DIFFER;
     result.counter = (uint8_t)ovnha_promotion_counter(&facts);
     result.split = !ovnha_promotion_newest(&facts, &one);
     if (!result.split) {
         ovnha_promotion_first_voters(&facts, &one);
-        result.newest = shrink(&one);
+        result.newest =
+            shrink(&one, find_line(&query->reports, number(one.generation.uuid)));
     }
     return result;
 }
@@ -456,7 +641,7 @@ static void expand_partner(const struct duty_query *query, unsigned h,
     name_host(partner->node, h);
     name_id(partner->id, h, query->id[h]);
     partner->present = has(query->present, h);
-    partner->blank = partner->present && !query->file[h];
+    partner->blank = partner->present && (!query->file[h] || has(query->rivals, h));
     partner->evidence = absence_evidence(query->absence[h], query->has_fencing);
     partner->leaves = has(query->leaves, h);
     partner->removed = has(query->removed, h);
@@ -552,12 +737,13 @@ static const struct duty_slot *find_duty(const struct duty_query *query)
     if (memcmp(&slot->query, query, sizeof *query) != 0) {
         expand_duty(query, &facts);
         const struct ovnha_duty duty = ovnha_next_duty(&facts);
+        const unsigned line = records[query->file[query->self]].line;
 
         slot->query = *query;
         slot->committed = ovnha_repl_is_committed(&facts);
         slot->released = query->synchronous ? find_released(query, &facts) : 0;
         slot->duty = (struct duty){
-            .revision = ovnha_duty_fulfil(&facts, &duty, &one) ? shrink(&one) : 0,
+            .revision = ovnha_duty_fulfil(&facts, &duty, &one) ? shrink(&one, line) : 0,
             .kind = (uint8_t)shrink_kind(duty.kind),
             .host = (uint8_t)(duty.node[0] ? host_named(duty.node) : 0),
             .attachment = entry_named(duty.attachment),
@@ -610,6 +796,7 @@ void protocol_reset(void)
     n_records = 1;
     memset(bucket, 0, sizeof bucket);
     memset(calls, 0, sizeof calls);
+    memset(disputes, 0, sizeof disputes);
     memset(judgements, 0, sizeof judgements);
     memset(duties, 0, sizeof duties);
 }

@@ -13,8 +13,9 @@
  * Hosts are indexes, and sets of hosts are bit masks.  Generations, tokens and voter IDs
  * are small numbers that stand for UUIDs; 0 means none. */
 
-#define HOSTS_MAX  5
-#define RECENT_MAX 3
+#define HOSTS_MAX     5
+#define RECENT_MAX    3
+#define ANCESTORS_MAX 2 /* older ones are dropped */
 
 /* An in-sync entry is a token, or one of these flags with a token or a generation. */
 #define ID_MAX             31U
@@ -23,6 +24,14 @@
 
 typedef uint16_t record_id; /* 0: no record */
 
+/* The identity of a history.  All zero: an earlier version has dropped it. */
+struct small_history {
+    uint32_t superseded; /* one bit per ID */
+    uint8_t id, origin, chosen_at;
+    uint8_t barriers; /* one bit per ancestor that has ended with a barrier */
+    uint8_t ancestor[ANCESTORS_MAX], ancestor_counter[ANCESTORS_MAX]; /* newest first */
+};
+
 struct small_record {
     uint8_t generation, counter, revision, active; /* active: 1 + host */
     uint8_t in_sync, leaving;
@@ -30,40 +39,83 @@ struct small_record {
     uint8_t attempt, attempt_counter, attempt_host; /* attempt_host: 1 + host */
     uint8_t voters, before;                         /* no voters: format 1 */
     uint8_t voter_id[HOSTS_MAX], before_id[HOSTS_MAX];
+    uint8_t line; /* enum line, which the protocol code never sees */
+    struct small_history history;
 };
 
 /* Invalidates every record_id, so that the numbers do not run out. */
 void protocol_reset(void);
 
-const struct small_record *protocol_record(record_id id);
+/* Inline, because the search spends much of its time here. */
+extern struct small_record protocol_records[];
+
+static inline const struct small_record *protocol_record(record_id id)
+{
+    return &protocol_records[id];
+}
+
 record_id protocol_intern(const struct small_record *record);
 
+/* Like ovnha_repl_same(), this ignores the identity of the history. */
+bool protocol_same(record_id a, record_id b);
 int protocol_compare(record_id a, record_id b);
-bool protocol_are_unrelated(record_id a, record_id b);
+bool protocol_share_history(record_id a, record_id b);
 bool protocol_supersedes(record_id received, record_id own, bool served);
 
 record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
                            unsigned counter);
 /* The in-sync hosts among `carried` become lagging replicas of the new generation. */
-record_id protocol_open(record_id id, unsigned carried);
+record_id protocol_open(record_id id, unsigned carried, bool has_barrier);
+
+record_id protocol_inherit(record_id id, record_id known);
+record_id protocol_fork(record_id id);
+
+/* What a host knows from the reports of all hosts, and from the CIB. */
+struct reports {
+    record_id file[HOSTS_MAX], shared;
+    uint8_t id[HOSTS_MAX], written_at[HOSTS_MAX];
+    uint8_t configured, self, reported, serves, kept_power, lived_through;
+    uint8_t final; /* the hosts that have the final barrier of their generation */
+    uint8_t unused;
+};
+
+struct rivals {
+    uint8_t hosts;       /* that have another history */
+    uint8_t superseding; /* those of them whose history replaces that of `self` */
+    bool have_won;       /* OVNHA_DISPUTE_LOST */
+    bool expose_fork;    /* their reports prove that `self` is a clone */
+};
+
+struct dispute {
+    struct rivals rivals;
+    bool cib_differs, replaces_cib;
+};
+
+struct dispute protocol_resolve(const struct reports *reports);
+
+/* The record that `ovnha accept-loss` writes. */
+record_id protocol_choose(const struct reports *reports, unsigned generation,
+                          unsigned now, unsigned line);
+
+/* Whether `ovnha reinit` is accepted for `host`, given the record in the CIB. */
+bool protocol_may_reinit(unsigned host, unsigned promoted, record_id shared);
+bool protocol_reinit_discards(record_id own, record_id shared);
 
 /* The facts from which a host judges whether it may be promoted. */
 struct judgement_query {
-    record_id file[HOSTS_MAX], shared;
-    uint8_t id[HOSTS_MAX];
-    uint8_t configured, self, quorate;
-    uint8_t online, reported, populated, unbroken, candidates, ineligible;
-    uint8_t lived_through, marker, parent, token;
+    struct reports reports;
+    uint8_t quorate, online, populated, unbroken, candidates, ineligible;
+    uint8_t marker, parent, token;
     uint8_t recent[RECENT_MAX];
-    uint8_t final; /* the hosts that have the final barrier of their generation */
-    uint8_t skips_lagging_wait, is_synchronous;
+    uint8_t unused;
+    uint8_t skips_lagging_wait, skips_dispute, is_synchronous;
 };
 
 struct judgement {
     record_id newest; /* the base of an attempt */
     bool may, preferred, split;
     bool candidate, ineligible; /* as it reports to the others */
-    bool foreign;               /* the CIB's record is */
+    bool awaits_choice;         /* its reason advises accept-loss between histories */
     uint8_t counter;
 };
 
@@ -75,6 +127,7 @@ struct duty_query {
     uint8_t failed_disk, is_quorate;
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self;
+    uint8_t rivals, unused;
     uint8_t present, leaves, removed, within_lag;
     uint8_t has_fencing, absence[HOSTS_MAX]; /* enum absence */
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];

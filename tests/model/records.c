@@ -8,13 +8,13 @@
 
 static bool is_newer(record_id a, record_id b)
 {
-    return a && a != b && (!b || protocol_compare(a, b) > 0);
+    return a && !protocol_same(a, b) && (!b || protocol_compare(a, b) > 0);
 }
 
 static bool accepts(const struct config *config, const struct host *host,
                     record_id record, bool served)
 {
-    if (record == host->file || !can_read(host, record)) {
+    if (protocol_same(record, host->file) || !can_read(host, record)) {
         return false;
     }
     if (config->mutation == OBEY_LOWER) {
@@ -49,13 +49,16 @@ static record_id without_leaving(record_id id)
     return protocol_intern(&record);
 }
 
-static bool was_set_back(const struct config *config, const struct world *world,
-                         unsigned a, record_id known)
+/* An earlier version leaves the property with the identity as it is.  That property
+ * counts only for the generation that it names. */
+static void write_cib(record_id *cib, record_id record)
 {
-    const record_id cib = world->cib[side(world, a)];
+    const struct small_record *fresh = protocol_record(record);
+    const struct small_record *old = protocol_record(*cib);
+    const bool keeps_identity =
+        !fresh->history.id && fresh->generation == old->generation;
 
-    return !cib || finds_cib_foreign(config, world, a) ||
-           (is_newer(known, cib) && !protocol_are_unrelated(known, world->host[a].file));
+    *cib = keeps_identity ? with_history(record, old->history) : record;
 }
 
 /* The daemon rolls its file back if the CIB refuses, so a refusal is no step. */
@@ -66,6 +69,7 @@ bool publish(const struct config *config, struct world *world, struct step step,
     record_id *cib = &world->cib[side(world, step.a)];
     const bool cib_first = config->mutation == CIB_FIRST;
 
+    record = as_read(config, host, record);
     if (config->mutation == NO_LEAVING) {
         record = without_leaving(record);
     } else if (config->mutation == NO_OLD_VOTERS) {
@@ -82,16 +86,18 @@ bool publish(const struct config *config, struct world *world, struct step step,
         }
         return !host->old;
     }
-    if (!can_read(host, *cib) ||
-        (*cib != expected && !was_set_back(config, world, step.a, expected) &&
-         !(config->options & UNORDERED_CIB))) {
+    const bool may_swap = protocol_same(*cib, expected) ||
+                          config->options & UNORDERED_CIB ||
+                          may_replace_shared(config, world, step.a, expected);
+
+    if (!can_read(host, *cib) || !may_swap) {
         return false;
     }
     if (step.c == UNINTERRUPTED || !cib_first) {
         host->file = record;
     }
     if (step.c == UNINTERRUPTED ? share : cib_first) {
-        *cib = record;
+        write_cib(cib, record);
     }
     if (step.c == LOSES_POWER) {
         power_off(config, world, step.a);
@@ -110,8 +116,8 @@ bool on_late_swap(const struct config *config, struct world *world, struct step 
     if (!host->late) {
         return false;
     }
-    if (*cib == host->late_seen) {
-        *cib = host->late;
+    if (protocol_same(*cib, host->late_seen)) {
+        write_cib(cib, host->late);
     }
     host->late = host->late_seen = 0;
     return true;
@@ -122,10 +128,13 @@ bool on_rewrite(const struct config *config, struct world *world, struct step st
     const struct host *host = &world->host[step.a];
     record_id *cib = &world->cib[side(world, step.a)];
 
-    if (!was_set_back(config, world, step.a, host->file) || !can_read(host, *cib)) {
+    if (protocol_same(*cib, host->file) || !can_read(host, *cib)) {
         return false;
     }
-    *cib = host->file;
+    if (!may_replace_shared(config, world, step.a, host->file)) {
+        return false;
+    }
+    write_cib(cib, host->file);
     return quorate(config, world, step.a);
 }
 
@@ -136,8 +145,48 @@ bool on_rewrite(const struct config *config, struct world *world, struct step st
 static void receive(const struct config *config, struct host *host, record_id record,
                     bool served)
 {
+    record = as_read(config, host, record);
     if (accepts(config, host, record, served)) {
-        host->file = record;
+        host->file = protocol_inherit(record, host->file);
+    }
+}
+
+/* A record that is stored can change how the host relates to the remaining ones. */
+static void receive_from_peers(const struct config *config, struct world *world,
+                               unsigned a)
+{
+    const unsigned peers = present(config, world, a);
+    struct host *host = &world->host[a];
+    struct rivals rivals = find_rivals(config, world, a);
+
+    for (unsigned h = 0; h < config->n; h++) {
+        const record_id before = host->file;
+
+        if (rivals.have_won) {
+            change_standing(host, OVNHA_ON_OTHER_HISTORY);
+        }
+        if (rivals.expose_fork) {
+            host->file = protocol_fork(host->file);
+        }
+        if (has(peers & ~(unsigned)unheeded(rivals), h)) {
+            receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
+        }
+        if (host->file != before) {
+            rivals = find_rivals(config, world, a);
+        }
+    }
+}
+
+void receive_shared(const struct config *config, struct world *world, unsigned a)
+{
+    struct host *host = &world->host[a];
+    const record_id shared = world->cib[side(world, a)];
+
+    if (config->mutation == OBEY_FOREIGN && shared) {
+        receive(config, host, with_history(shared, protocol_record(host->file)->history),
+                false);
+    } else if (shares_history(config, world, a)) {
+        receive(config, host, shared, false);
     }
 }
 
@@ -145,19 +194,13 @@ static void receive(const struct config *config, struct host *host, record_id re
  * b: 1 if the CIB is too slow to be read. */
 bool on_receive(const struct config *config, struct world *world, struct step step)
 {
-    const unsigned a = step.a, peers = present(config, world, a);
+    const unsigned a = step.a;
     struct host *host = &world->host[a];
     const struct host before = *host;
 
-    for (unsigned h = 0; h < config->n; h++) {
-        if (has(peers, h)) {
-            receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
-        }
-    }
-    const record_id shared = step.b ? 0 : world->cib[side(world, a)];
-
-    if (config->mutation == OBEY_FOREIGN || !protocol_are_unrelated(shared, host->file)) {
-        receive(config, host, shared, false);
+    receive_from_peers(config, world, a);
+    if (!step.b) {
+        receive_shared(config, world, a);
     }
     const struct small_record *record = protocol_record(host->file);
 
@@ -222,8 +265,11 @@ static struct duty_query describe_peers(const struct config *config,
         .has_fencing = config->options & FENCING && config->mutation != ABSENT_IS_OFF,
     };
 
+    if (config->mutation != HELD_IS_AWAITED) {
+        query.rivals = unheeded(find_rivals(config, world, a));
+    }
     for (unsigned h = 0; h < config->n; h++) {
-        query.file[h] = world->host[h].file;
+        query.file[h] = as_read(config, &world->host[a], world->host[h].file);
         query.heard[h] = world->host[h].heard;
         if (has(query.present, h)) {
             query.id[h] = reported_id(&world->host[h]);

@@ -31,6 +31,10 @@ static void use_record(struct used *used, record_id id)
 
     if (id) {
         used->generations |= 1U << record->generation | 1U << record->attempt;
+        used->generations |= 1U << record->history.id | record->history.superseded;
+        for (unsigned i = 0; i < ANCESTORS_MAX; i++) {
+            used->generations |= 1U << record->history.ancestor[i];
+        }
         use_tokens(used, record->in_sync_entry, HOSTS_MAX);
         use_tokens(used, record->leaving_entry, HOSTS_MAX);
     }
@@ -111,6 +115,8 @@ bool on_write(const struct config *config, struct world *world, struct step step
         return false;
     }
     world->written = host->memory.write = 1;
+    world->write_line = host->memory.line;
+    host->memory.written_at = world->choices;
     memcpy(world->tail, host->memory.token, sizeof world->tail);
     return send_to_replicas(config, world, step.a, THE_WRITE);
 }
@@ -140,6 +146,17 @@ bool on_notice(const struct config *config, struct world *world, struct step ste
  * On a replica.
  */
 
+/* A host without a generation has no history to protect. */
+static bool is_barred(const struct config *config, const struct world *world, unsigned a,
+                      unsigned source)
+{
+    if (!protocol_record(world->host[a].file)->generation) {
+        return false;
+    }
+    return config->mutation != HELD_CONNECTS &&
+           has(find_rivals(config, world, a).hosts, source);
+}
+
 bool on_attach(const struct config *config, struct world *world, struct step step)
 {
     struct host *host = &world->host[step.a];
@@ -148,8 +165,11 @@ bool on_attach(const struct config *config, struct world *world, struct step ste
         world->host[step.b].role != ACTIVE) {
         return false;
     }
+    if (is_barred(config, world, step.a, step.b)) {
+        return false;
+    }
     host->attachment = lowest_unused(find_used(config, world).tokens);
-    host->memory = (struct database){0};
+    host->memory = (struct database){.written_at = world->choices};
     if (!has(protocol_record(host->file)->in_sync, step.a) || host->old) {
         change_standing(host, OVNHA_ON_RESYNC);
     }
@@ -172,6 +192,7 @@ bool on_load(const struct config *config, struct world *world, struct step step)
     }
     host->loaded = 1;
     host->memory = world->host[host->source - 1].memory;
+    host->memory.written_at = world->choices;
     host->excused = world->host[host->source - 1].excused && !host->memory.write;
     return true;
 }
@@ -187,9 +208,20 @@ bool on_replicate(const struct config *config, struct world *world, struct step 
     } else if (transaction) {
         host->memory.token[(transaction >> HOST_SHIFT) - 1] = transaction & ID_MAX;
     }
+    host->memory.written_at = world->choices;
     memmove(host->queue, host->queue + 1, QUEUE_MAX - 1);
     host->queue[QUEUE_MAX - 1] = 0;
     return transaction;
+}
+
+void drop_queued_write(struct host *host)
+{
+    uint8_t *write = memchr(host->queue, THE_WRITE, QUEUE_MAX);
+
+    if (write) {
+        memmove(write, write + 1, (size_t)(host->queue + QUEUE_MAX - 1 - write));
+        host->queue[QUEUE_MAX - 1] = 0;
+    }
 }
 
 bool on_confirm(const struct config *config, struct world *world, struct step step)

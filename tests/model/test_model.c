@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the replication protocol that the daemon runs; see doc/development/protocol.md.
  *
- * Every row of `explorations`, `synchronous` and `slow_cib` must satisfy invariants.c.
- * Every row of `mutations` removes one rule and must violate them, which shows that the
- * model can detect the fault.
+ * Every row of `explorations`, `synchronous`, `slow_cib` and `histories` must satisfy the
+ * invariants.  Every row of `mutations` removes one rule and must violate them, which
+ * shows that the model can detect the fault.
  *
  *   test_model                        the bounds of ./bootstrap check
  *   test_model sample N EVENTS SEED   print N walks for tests/field/test-model-traces
@@ -287,6 +287,95 @@ static const struct row slow_cib[] = {
      "write A, replicate C, stall A B, leave A B 3"},
 };
 
+#define CHOOSING (CHOICES | FENCING | LOST_CIB)
+#define DURABLY  (DURABLE | SYNCHRONOUS)
+
+/* Of two hosts, the other one is off. */
+#define PROMOTE(h) "begin " h ", attempt " h ", mark " h ", open " h ", listen " h
+#define RESTART(h) "crash " h ", " PROMOTE(h)
+
+/* B has a higher number than the choice on A, which never learned of B's generations. */
+#define B_WAS_ALONE                                                                      \
+    "power-off A, " PROMOTE("B") ", " RESTART("B") ", " RESTART("B") ", settle B"
+#define A_IS_CHOSEN B_WAS_ALONE ", power-off B, boot A 1, accept-loss A"
+#define A_SERVES_CHOICE                                                                  \
+    A_IS_CHOSEN ", " PROMOTE("A") ", rewrite A, write A, sync A, await A, acknowledge A"
+#define BOTH_ARE_CHOSEN                                                                  \
+    A_IS_CHOSEN ", " PROMOTE("A") ", power-off A, boot B 1, accept-loss B"
+#define B_SERVES_DISCARDED A_IS_CHOSEN ", power-off A, boot B 1, " PROMOTE("B")
+#define B_TAKES_OVER       "receive A, begin B, attempt B, receive A, mark B, open B, receive A"
+#define B_IS_GONE          "write A, sync A, power-off B, leave A B, settle A"
+#define C_IS_OFF           "power-off C, leave A C, receive B, settle A, receive B"
+#define A_WAS_ALONE_IN_1_3                                                               \
+    "power-off B, switch B, " RESTART("A") ", " RESTART("A") ", power-off A, switch A"
+
+/* C misses the admission of A, which then opens a generation without an identity. */
+#define A_CONTINUES_CHOICE_IN_1_3                                                        \
+    "power-off A, accept-loss B, receive C, begin B, attempt B, receive C, mark B, "     \
+    "open B, receive C, listen B, rewrite B, boot A, receive A, power-off A, switch A, " \
+    "boot A, power-off C, attach A B, token B A, load A, confirm A, admit B A, "         \
+    "receive A, join B A, receive A, settle B, receive A, demote B, begin A, "           \
+    "attempt A, receive B, mark A, open A, receive B, listen A"
+
+static const struct row histories[] = {
+    {"histories, 2 hosts", {2, CHOOSING | PARTITIONS | STOPS, 0, 0}, SERVING, "crash A"},
+    {"histories, 2 hosts, the discarded host returns",
+     {2, CHOOSING | DURABLY, 0, 0},
+     SERVING,
+     A_SERVES_CHOICE},
+    {"histories, 2 hosts, the discarded host has served since",
+     {2, CHOOSING | PARTITIONS, 0, 0},
+     SERVING,
+     B_SERVES_DISCARDED},
+    {"histories, 2 hosts, a host is admitted after a reinit",
+     {2, CHOOSING, 0, 0},
+     SERVING,
+     B_SERVES_DISCARDED
+     ", rewrite B, boot A, reinit A B, receive A, attach A B, token B A, admit B A, load A, confirm A, join B A, receive A"},
+    {"histories, 2 hosts, both are chosen",
+     {2, CHOOSING | PARTITIONS, 0, 0},
+     SERVING,
+     BOTH_ARE_CHOSEN},
+    {"histories, 3 hosts",
+     {3, CHOICES | NETWORK, 0, 0},
+     SERVING,
+     C_IS_OFF ", power-off A, boot C, accept-loss C"},
+    {"histories, 2 hosts, a foreign disk",
+     {2, CHOOSING | FOREIGN | STOPS, 0, 0},
+     SERVING,
+     "write A, sync A, power-off B"},
+    {"histories, 2 hosts, a foreign disk replaces the only voter",
+     {2, CHOOSING | FOREIGN | STOPS, 0, 0},
+     SERVING,
+     "stop B, dismiss A B, receive B, settle A, exit B, power-off A"},
+    {"histories, 3 hosts, a foreign disk",
+     {3, CHOICES | FOREIGN | NETWORK, 0, 0},
+     SERVING,
+     "write A, replicate B, sync A, sync B, power-off C"},
+    {"histories, 2 hosts, a clone", {2, CHOOSING | CLONES, 1, 0}, SERVING, B_IS_GONE},
+    {"histories, 3 hosts, a clone", {3, CHOOSING | CLONES, 1, 0}, SERVING, C_IS_OFF},
+    {"histories, 2 hosts, a clone is exposed",
+     {2, CHOOSING | CLONES | PARTITIONS, 0, 0},
+     SERVING,
+     B_IS_GONE ", clone B, receive B"},
+    {"histories, 3 hosts, a clone is exposed",
+     {3, CHOICES | CLONES | NETWORK, 0, 0},
+     SERVING,
+     C_IS_OFF ", clone C, receive C"},
+    {"histories, 2 hosts, a choice after the upgrade",
+     {2, CHOOSING | MIXED, 0, 0},
+     SERVING_1_3,
+     A_WAS_ALONE_IN_1_3 ", boot B 1, accept-loss B"},
+    {"histories, 3 hosts, mixed versions",
+     {3, NETWORK | MIXED | STOPS, 0, 0},
+     SERVING_1_3,
+     "power-off C, switch C, boot C"},
+    {"histories, 3 hosts, a downgrade after a choice",
+     {3, CHOOSING | MIXED, 0, 0},
+     SERVING,
+     A_CONTINUES_CHOICE_IN_1_3 ", write A, sync A"},
+};
+
 static const struct row mutations[] = {
     {"the token is not checked",
      {3, 0, 2, NO_TOKEN_CHECK},
@@ -494,6 +583,71 @@ static const struct row mutations[] = {
      {2, GATED | STRICT | FENCING, 1, STRICT_IGNORED},
      SERVING,
      "write A"},
+    {"histories, by number alone, the discarded host stops the chosen one",
+     {2, CHOOSING | DURABLY, 1, ORDER_BY_NUMBER},
+     SERVING,
+     A_SERVES_CHOICE},
+    {"histories, by number alone, the discarded host overwrites the chosen one",
+     {2, CHOOSING | DURABLY, 1, ORDER_BY_NUMBER},
+     SERVING,
+     A_SERVES_CHOICE ", boot B, " B_TAKES_OVER},
+    {"histories, by number alone, a foreign host overwrites the active one",
+     {2, CHOOSING | FOREIGN, 1, ORDER_BY_NUMBER},
+     SERVING,
+     B_IS_GONE ", foreign B, " B_TAKES_OVER},
+    {"histories, by number alone, a foreign host is promoted",
+     {2, CHOOSING | FOREIGN, 1, ORDER_BY_NUMBER},
+     SERVING,
+     B_IS_GONE ", power-off A, boot A"},
+    {"histories, accept-loss names nothing",
+     {2, CHOOSING | DURABLY, 1, CHOICE_NAMES_NOTHING},
+     SERVING,
+     A_SERVES_CHOICE},
+    {"histories, the later of two choices wins",
+     {2, CHOOSING, 1, CHOICE_NAMES_UNSEEN},
+     SERVING,
+     BOTH_ARE_CHOSEN ", " PROMOTE("B")},
+    {"histories, a held host connects",
+     {2, CHOOSING | FOREIGN, 1, HELD_CONNECTS},
+     SERVING,
+     B_IS_GONE ", power-off A, foreign B 1, " PROMOTE("B")},
+    {"histories, a held host connects to the discarded one",
+     {2, CHOOSING, 1, HELD_CONNECTS},
+     SERVING,
+     A_IS_CHOSEN
+     ", " PROMOTE("A") ", write A, sync A, power-off A, boot B 1, " PROMOTE("B")},
+    {"histories, the vote of a held host is awaited",
+     {2, CHOOSING, 1, HELD_IS_AWAITED},
+     SERVING,
+     B_SERVES_DISCARDED},
+    {"histories, an undecided host is promoted",
+     {2, CHOOSING, 1, DISPUTE_IGNORED},
+     SERVING,
+     BOTH_ARE_CHOSEN},
+    {"histories, a lone host ignores the history in the CIB",
+     {2, CHOOSING | FOREIGN, 1, CIB_HISTORY_IGNORED},
+     SERVING,
+     B_IS_GONE ", power-off A"},
+    {"histories, a choice stops a host that has begun to serve",
+     {2, CHOOSING, 1, SERVING_IGNORED},
+     SERVING,
+     B_WAS_ALONE ", crash B, begin B, attempt B, mark B, open B, boot A"},
+    {"histories, a choice holds against later writes",
+     {2, CHOOSING, 1, WRITE_TIME_IGNORED},
+     SERVING,
+     B_SERVES_DISCARDED},
+    {"histories, a clone counts as a failover",
+     {2, CHOOSING | CLONES, 1, NO_FORK_RULE},
+     SERVING,
+     B_IS_GONE},
+    {"histories, the identity of an exposed clone is not stored",
+     {2, CHOOSING | CLONES, 1, FORK_NOT_STORED},
+     SERVING,
+     B_IS_GONE ", clone B, receive B"},
+    {"histories, reinit keeps the replication state",
+     {2, CHOOSING | FOREIGN, 2, REINIT_KEEPS_STATE},
+     SERVING,
+     B_IS_GONE},
 };
 
 static unsigned n_tests, n_failed;
@@ -518,11 +672,13 @@ static size_t bound(const char *variable, size_t otherwise)
     return number ? number : otherwise;
 }
 
-/* A slow CIB doubles the steps of a state, so its rows get smaller bounds to save time.
- */
+/* A slow CIB doubles the steps of a state, and a choice multiplies the work of the check
+ * for recovery.  Their rows get smaller bounds to save time. */
 static size_t share_of(const struct row *row, size_t whole)
 {
-    return row->config.options & SLOW_CIB ? (whole + SLOW_SHARE - 1) / SLOW_SHARE : whole;
+    const bool is_slow = row->config.options & (SLOW_CIB | CHOICES | MIXED);
+
+    return is_slow ? (whole + SLOW_SHARE - 1) / SLOW_SHARE : whole;
 }
 
 static struct world set_scene(const struct row *row)
@@ -645,6 +801,8 @@ int main(int argc, char *argv[])
     run(test_search, synchronous, N(synchronous));
     run(test_walks, slow_cib, N(slow_cib));
     run(test_search, slow_cib, N(slow_cib));
+    run(test_walks, histories, N(histories));
+    run(test_search, histories, N(histories));
     printf("1..%u\n", n_tests);
     return n_failed || !n_tests ? EXIT_FAILURE : EXIT_SUCCESS;
 }

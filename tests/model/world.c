@@ -33,7 +33,9 @@ enum arguments {
     READ_CIB,
     DELAYED,
     JOINERS,
-    REPLACEMENT
+    REPLACEMENT,
+    FOREIGN_STATE,
+    CLONE_STATE
 };
 
 static const struct {
@@ -112,6 +114,16 @@ static const struct {
               "reports a removal that it has not saved"},
     [SHUT_OUT] = {"shut-out", on_shut_out, IS_ON, PLAIN, DAEMONS | FENCING | PARTITIONS,
                   false, "is fenced, and keeps its power"},
+    [ACCEPT_LOSS] = {"accept-loss", on_accept_loss, IS_BACKUP, RECORD, CHOICES, true,
+                     "is chosen by an administrator"},
+    [REINIT] = {"reinit", on_reinit, IS_BACKUP, PEER, CHOICES, false,
+                "discards its databases to replicate"},
+    [FOREIGN_DISK] = {"foreign", on_foreign_disk, IS_OFF, FOREIGN_STATE, FOREIGN, true,
+                      "boots from the disk of another cluster"},
+    [CLONE] = {"clone", on_clone, IS_OFF, CLONE_STATE, CLONES, true,
+               "boots after its disk has run in a test cluster"},
+    [SWITCH_VERSION] = {"switch", on_switch_version, IS_OFF | IS_STOPPED, PLAIN, MIXED,
+                        true, "changes to or from 1.3.0"},
 };
 
 /* Scenes and traces name a duty by its kind. */
@@ -137,6 +149,9 @@ static const struct {
 
 static unsigned count_b(const struct config *config, enum arguments arguments)
 {
+    if (arguments == FOREIGN_STATE || arguments == CLONE_STATE) {
+        return 2;
+    }
     if (arguments == READ_CIB || arguments == DELAYED) {
         return config->options & SLOW_CIB ? 2 : 1;
     }
@@ -149,6 +164,9 @@ static unsigned count_c(const struct config *config, enum arguments arguments)
 {
     if (arguments == READ_CIB) {
         return 1;
+    }
+    if (arguments == FOREIGN_STATE || arguments == CLONE_STATE) {
+        return 2;
     }
     if (arguments == RECORD || arguments == LAG_RECORD) {
         return config->options & SLOW_CIB ? 4 : 3;
@@ -241,8 +259,9 @@ bool world_step(const struct config *config, const struct world *world, struct s
  * Initial states.
  */
 
-static void start_serving(struct world *world, uint8_t n, bool format_1)
+static void start_serving(struct world *world, uint8_t n, enum start start)
 {
+    const bool format_1 = start == SERVING_OLD_HOST;
     struct small_record record = {.generation = 1, .counter = 1, .active = 1};
     struct database database = {.marker = 1};
 
@@ -258,6 +277,10 @@ static void start_serving(struct world *world, uint8_t n, bool format_1)
         host->source = host->loaded = h > 0;
         host->standing = OVNHA_STANDING_CURRENT;
     }
+    if (!format_1 && start != SERVING_1_3) {
+        record.history.id = record.generation;
+        record.history.origin = OVNHA_ORIGIN_FIRST_START;
+    }
     world->cib[0] = protocol_intern(&record);
     for (unsigned h = 0; h < n; h++) {
         world->host[h].memory = world->host[h].disk = database;
@@ -271,14 +294,14 @@ void world_start(const struct config *config, enum start start, struct world *wo
     memset(world, 0, sizeof *world);
     for (unsigned h = 0; h < config->n; h++) {
         world->host[h].on = world->host[h].id = 1;
+        world->host[h].is_1_3 = start == SERVING_1_3;
     }
     world->host[config->n - 1].old = start == SERVING_OLD_HOST;
     if (start == POPULATED) {
         world->written = world->protected_ = world->in_memory = 1;
         world->host[0].memory.write = world->host[0].disk.write = 1;
     } else if (start != EMPTY) {
-        start_serving(world, (uint8_t)(config->n - (start == SERVING_NEW_HOST)),
-                      start == SERVING_OLD_HOST);
+        start_serving(world, (uint8_t)(config->n - (start == SERVING_NEW_HOST)), start);
     }
     update_hosts(config, world);
     update_protection(config, world);
@@ -288,8 +311,8 @@ void world_start(const struct config *config, enum start start, struct world *wo
 }
 
 /*
- * Scenes.  A step is written as its name, its hosts, "~" if replicas stay as lagging or
- * the CIB is not read, and its `c` unless that is 0.
+ * Scenes.  A step is written as its name, its hosts, "~" if its `b` is 1 and no host,
+ * and its `c` unless that is 0.
  */
 
 #define STEP_TEXT_SIZE 32
@@ -369,6 +392,9 @@ static const char *describe_disturbance(struct step step)
     if (step.event == BOOT) {
         return step.c == 1 ? " and brings its old CIB" : " and finds no CIB";
     }
+    if (step.event == FOREIGN_DISK || step.event == CLONE) {
+        return ", whose CIB wins";
+    }
     if (step.event == HEAL) {
         return ", and the isolated side's CIB wins";
     }
@@ -416,6 +442,18 @@ static void print_hosts(const char *title, unsigned set, const char *kind,
     }
 }
 
+static void print_history(const struct small_history *history)
+{
+    if (history->id) {
+        printf(" history g%u", history->id);
+    }
+    for (unsigned id = 1; id <= ID_MAX; id++) {
+        if (has(history->superseded, id)) {
+            printf(">g%u", id);
+        }
+    }
+}
+
 /* "g2(3).1" is generation 2 with counter 3, in revision 1. */
 static void print_record(record_id id)
 {
@@ -426,6 +464,7 @@ static void print_record(record_id id)
         return;
     }
     printf("g%u(%u).%u", record->generation, record->counter, record->revision);
+    print_history(&record->history);
     print_hosts(" in sync", record->in_sync, "t", record->in_sync_entry);
     print_hosts(" leaving", record->leaving, "t", record->leaving_entry);
     print_hosts(" voters", record->voters, "", record->voter_id);
@@ -438,8 +477,8 @@ static void print_record(record_id id)
 
 static void print_database(const char *title, const struct database *database, unsigned h)
 {
-    printf(" %s{%sg%u<g%u t%u}", title, database->write ? "w " : "", database->marker,
-           database->parent, database->token[h]);
+    printf(" %s{%sg%u<g%u t%u line %u}", title, database->write ? "w " : "",
+           database->marker, database->parent, database->token[h], database->line);
 }
 
 static void print_host(const struct host *host, unsigned h)
@@ -451,6 +490,7 @@ static void print_host(const struct host *host, unsigned h)
     printf("#      %c:%u %s%s %s%s", 'A' + h, reported_id(host),
            host->on ? roles[host->role] : "off", daemons[host->daemon],
            ovnha_standing_name(host->standing), host->unclean ? " peer-unclean" : "");
+    printf("%s", host->is_1_3 ? " 1.3.0" : "");
     print_database("memory", &host->memory, h);
     print_database("disk", &host->disk, h);
     if (host->source) {

@@ -16,7 +16,17 @@
  * is committed.  An unprotected write is within the loss bounds of doc/guarantees.md.
  *
  * In synchronous mode, the write is acknowledged only when a gate releases it (gate.c).
+ *
+ * Every database and record belongs to a *line*, which is the truth that the identity of
+ * a history has to reflect.  Only the invariants read it.  A choice by an administrator
+ * gives up the write, so that the model can follow another one after it.
  */
+
+/* Each accept-loss begins the next line from FIRST_CHOICE. */
+enum line { SITE_LINE, FOREIGN_LINE, FIRST_CHOICE };
+
+/* Per run.  The check for recovery may need one more. */
+#define CHOICES_MAX 2
 
 enum role { BACKUP, JUDGED, ATTEMPTED, MARKED, OPENED, ACTIVE };
 
@@ -32,6 +42,8 @@ enum gap { GAP_NEW_RING = 1U << 0U, GAP_NO_QUORUM = 1U << 1U };
 
 struct database {
     uint8_t write, marker, parent;
+    uint8_t line;
+    uint8_t written_at;       /* the number of choices before its last change */
     uint8_t token[HOSTS_MAX]; /* one key per replica */
 };
 
@@ -60,8 +72,8 @@ struct host {
     uint8_t met_all;  /* has seen every host since it booted (wait_for_all) */
     uint8_t standing; /* enum ovnha_standing */
     uint8_t gap;
-    uint8_t is_shut_out; /* fenced, with its power on */
-    uint8_t unused;
+    uint8_t is_shut_out;        /* fenced, with its power on */
+    uint8_t is_1_3;             /* runs 1.3.0, which stores no identity of a history */
     uint8_t stale;              /* is active, and has lost quorum */
     uint8_t unclean;            /* hosts that it cannot reach and that were not fenced */
     uint8_t leavers;            /* hosts whose last message announced a clean stop */
@@ -88,7 +100,11 @@ struct world {
     uint8_t tail[HOSTS_MAX]; /* the tokens that preceded the write */
     uint8_t destroyed;       /* a record file or a voter ID is permanently lost */
     uint8_t faults;
-    uint8_t acknowledged; /* by a gate, in synchronous mode */
+    uint8_t acknowledged;               /* by a gate, in synchronous mode */
+    uint8_t choices;                    /* by accept-loss; also the clock */
+    uint8_t line;                       /* that an administrator has chosen last */
+    uint8_t write_line;                 /* to which the write belongs */
+    uint8_t overruled[CHOICES_MAX + 1]; /* the lines that each choice knew of */
     uint8_t unused;
     struct host host[HOSTS_MAX];
 };
@@ -144,6 +160,18 @@ enum mutation {
     LAGGING_RANKS_LAST,
     ACTIVE_NOT_FLUSHED,
     REPLICA_NOT_FLUSHED,
+    ORDER_BY_NUMBER,
+    CHOICE_NAMES_NOTHING,
+    CHOICE_NAMES_UNSEEN,
+    HELD_CONNECTS,
+    HELD_IS_AWAITED,
+    DISPUTE_IGNORED,
+    CIB_HISTORY_IGNORED,
+    SERVING_IGNORED,
+    WRITE_TIME_IGNORED,
+    NO_FORK_RULE,
+    FORK_NOT_STORED,
+    REINIT_KEEPS_STATE,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -167,6 +195,10 @@ enum option {
     SLOW_CIB = 1U << 15U,  /* a host can continue without an answer from the CIB */
     DAEMONS = 1U << 16U,   /* the events of daemons.c */
     DURABLE = 1U << 17U,   /* synchronous_durable: no power loss excuses a host */
+    CHOICES = 1U << 18U,   /* accept-loss and reinit */
+    FOREIGN = 1U << 19U,   /* one disk can be replaced by that of another cluster */
+    CLONES = 1U << 20U,    /* one disk can run in a test cluster, and return */
+    MIXED = 1U << 21U,     /* any host can change to 1.3.0 and back */
 };
 
 struct config {
@@ -219,6 +251,11 @@ enum event {
     REVIVE,
     HEAR,
     SHUT_OUT,
+    ACCEPT_LOSS,
+    REINIT,
+    FOREIGN_DISK,
+    CLONE,
+    SWITCH_VERSION,
     N_EVENTS
 };
 
@@ -232,6 +269,7 @@ enum start {
     SERVING,          /* A is active, and the others are voters and in sync */
     SERVING_NEW_HOST, /* the same, but the last host is empty and not yet a voter */
     SERVING_OLD_HOST, /* the same in format 1, because the last host runs 0.1.0 */
+    SERVING_1_3,      /* the same without an identity, because all hosts run 1.3.0 */
     EMPTY,            /* no host has a record or data */
     POPULATED,        /* no host has a record, and A has data */
 };
@@ -258,7 +296,7 @@ const char *world_violation(const struct config *config, const struct world *bef
 
 /* NULL if a host is active or can be promoted once all hosts are up and connected.  Also
  * NULL, and counted in `refused`, if `ovnha accept-loss` is needed after a permanent
- * loss. */
+ * loss, or is advised.  The other hosts must then replicate, at least after a reinit. */
 const char *world_stuck(const struct config *config, const struct world *world,
                         size_t *refused);
 

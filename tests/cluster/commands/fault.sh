@@ -29,6 +29,8 @@
 
 # shellcheck source=tests/cluster/commands/survivor.sh
 . "$HERE/commands/survivor.sh"
+# shellcheck source=tests/cluster/commands/status.sh
+. "$HERE/commands/status.sh"
 
 # doc/guarantees.md: max_lag plus 2 s.
 readonly LOSS_MS=7000
@@ -134,7 +136,7 @@ run_advised() { # COMMAND
 	# Up to Pacemaker 3.0.0, pcs cannot find a clone that is active on an offline node in maintenance.
 	"pcs resource enable $CLONE") admin sh -c "$1" || { is_pending end_node_maintenance && step_enable; } ;;
 	'pcs stonith confirm'*) ! is_on "${1##* }" && admin sh -c "$1 --force" ;;
-	*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" ;;
+	*) on "$(node_of_step "$(observer)" "$next")" env PATH="$PREFIX/sbin:$PATH" sh -c "$1" </dev/null ;;
 	esac
 }
 
@@ -150,6 +152,7 @@ follow_status() {
 		read_next_step
 		((SECONDS < deadline)) || { echo "the next steps do not restore the service"; return 1; }
 		[[ ! -e $round/endless-waits ]] || { echo "no deadline: $(<"$round/endless-waits")"; return 1; }
+		advice_is_accepted || return
 		command=$(choose_command)
 		if [[ $command ]]; then
 			if ((n_commands++ > ${#pending[@]})) || ! run_advised "$command"; then
@@ -245,6 +248,10 @@ only_allowed_rows_are_lost() {
 		from=$((fault_began - LOSS_MS)) to=$((fault_began + 1000))
 		[[ $fault != power_off ]] || to=$fault_done
 		[[ $fault != cut ]] || to=$fault_ended
+	fi
+	if [[ ${chosen_at-} ]]; then
+		((from)) || from=$fault_began
+		to=$chosen_at
 	fi
 	if [[ $second_crash && ${#parameters[@]} == 0 ]]; then
 		second_from=$((second_crash - LOSS_MS)) second_to=$((second_crash + 1000))

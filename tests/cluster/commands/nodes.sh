@@ -77,14 +77,18 @@ take_out_of_service() { # HOST
 	eventually is_down "$1" && eventually is_promoted not "$1"
 }
 
-# The round keeps the host's logs.  Only a node that was active can have rows that no other node reports as lost.
+# Only a node that was active can have rows that no other node reports as lost.
+note_discarded_rows() { # HOST
+	grep -q " $1 " "$round/acks" || return 0
+	grep -rahoE "$title\.[a-z0-9]+-[0-9]+" "$SANDBOX_STATE/hosts/$1"/disk/var/lib/{ovn,ovnha} >>"$round/discarded" || true
+}
+
+# The round keeps the host's logs.
 discard_host() { # HOST
 	local disk=$SANDBOX_STATE/hosts/$1/disk
 	take_out_of_service "$1" && sandbox poweroff "$1" || return
 	cp -a "$disk/var/log" "$round/discarded-$1" || return
-	if grep -q " $1 " "$round/acks"; then
-		grep -rahoE "$title\.[a-z0-9]+-[0-9]+" "$disk"/var/lib/{ovn,ovnha} >>"$round/discarded" || true
-	fi
+	note_discarded_rows "$1"
 	sandbox node del "$1" && stopped=
 }
 

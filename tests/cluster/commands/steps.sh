@@ -15,7 +15,7 @@ declare -rA INVERSES=([standby]=unstandby [ovnha_standby]=unstandby [ban]=clear 
 	[resource_maintenance]=end_resource_maintenance [maintenance]=end_maintenance [disable]=enable
 	[demote_all]=enable [disable_address]=enable_address [disable_monitor]=enable_monitor [set]=unset
 	[power_off]=boot [fence_off]=fence_reboot [break_fencing]=repair_fencing [stop_pacemaker]=start
-	[remove_node]=add_node [grow]=shrink)
+	[remove_node]=add_node [grow]=shrink [grow_foreign_active]=shrink [grow_foreign_replica]=shrink)
 # Seconds for a command that waits for the cluster.  Another command may keep it from ever finishing.
 readonly COMMAND_TIMEOUT=30
 

@@ -32,7 +32,7 @@ note_survivors() { # STEP: before it runs
 	clear:*) banned=${banned//$letter/} ;;
 	push) banned= ;;
 	standby:* | ovnha_standby:* | restart:* | remove_node:* | replace*:*) rejoining+=$letter ;;
-	grow) rejoining+=D ;;
+	grow*) rejoining+=D ;;
 	restart | ovnha_restart | restart_cluster | disable) rejoining=ABCD ;;
 	stop:* | stop_pacemaker:*)
 		# When an unmanaged instance rejoins the cluster, Pacemaker may restart the others too.

@@ -220,16 +220,6 @@ static const char *check_choice(const struct config *config, struct world world,
     return check_replicas(config, &world, a);
 }
 
-/* The verdict of the only in-sync host does not depend on the other voters. */
-static bool is_outvoted(const struct config *config, const struct world *world,
-                        unsigned h)
-{
-    const unsigned voters = protocol_record(world->host[h].file)->voters;
-    const unsigned rivals = find_rivals(config, world, h).hosts;
-
-    return 2 * __builtin_popcount(voters & rivals) > __builtin_popcount(voters);
-}
-
 /* Such a host does not count its former ID as off, so it may lack a majority of the
  * former voters. */
 static bool has_former_id(const struct world *world, unsigned h)
@@ -255,11 +245,9 @@ const char *check_reunion(const struct config *config, struct world world,
     }
     for (unsigned h = 0; h < config->n; h++) {
         const struct judgement judgement = judge(config, &world, h);
-        const bool lacks_votes =
-            is_outvoted(config, &world, h) || has_former_id(&world, h);
         const bool is_split = judgement.split && may_be_ambiguous(config, &world);
 
-        if (judgement.may && !lacks_votes) {
+        if (judgement.may && !has_former_id(&world, h)) {
             return "a promotable host cannot complete its promotion";
         }
         if (!judgement.awaits_choice && !is_split && !world.destroyed) {

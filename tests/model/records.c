@@ -151,6 +151,24 @@ static void receive(const struct config *config, struct host *host, record_id re
     }
 }
 
+static bool is_voter(record_id id, unsigned h, const struct host *host)
+{
+    const struct small_record *record = protocol_record(id);
+
+    return has(record->voters, h) && record->voter_id[h] == host->id;
+}
+
+static void leave_discarded_voters(const struct config *config, struct host *host,
+                                   unsigned a, record_id chosen)
+{
+    if (config->mutation == SUPERSEDED_KEEPS_ID) {
+        return;
+    }
+    if (is_voter(host->file, a, host) && !is_voter(chosen, a, host)) {
+        host->id++;
+    }
+}
+
 /* A record that is stored can change how the host relates to the remaining ones. */
 static void receive_from_peers(const struct config *config, struct world *world,
                                unsigned a)
@@ -167,6 +185,9 @@ static void receive_from_peers(const struct config *config, struct world *world,
         }
         if (rivals.expose_fork) {
             host->file = protocol_fork(host->file);
+        }
+        if (has(rivals.superseding, h)) {
+            leave_discarded_voters(config, host, a, world->host[h].file);
         }
         if (has(peers & ~(unsigned)unheeded(rivals), h)) {
             receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);

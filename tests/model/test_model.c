@@ -317,6 +317,14 @@ static const struct row slow_cib[] = {
     "receive A, join B A, receive A, settle B, receive A, demote B, begin A, "           \
     "attempt A, receive B, mark A, open A, receive B, listen A"
 
+/* C still has a discarded generation without an identity, whose author is a voter. */
+#define A_RESTARTS_WITH_C                                                                \
+    "crash A, begin A, attempt A, receive C, mark A, open A, receive C, listen A, "
+#define AUTHOR_IS_READMITTED                                                             \
+    "power-off B, switch B, " A_RESTARTS_WITH_C A_RESTARTS_WITH_C A_RESTARTS_WITH_C      \
+    "power-off C, power-off A, switch A, switch C, boot B 1, accept-loss B, boot A, "    \
+    "receive A, " PROMOTE("B") ", receive A, attach A B, token B A, admit B A, write B"
+
 static const struct row histories[] = {
     {"histories, 2 hosts", {2, CHOOSING | PARTITIONS | STOPS, 0, 0}, SERVING, "crash A"},
     {"histories, 2 hosts, the discarded host returns",
@@ -366,6 +374,10 @@ static const struct row histories[] = {
      {2, CHOOSING | MIXED, 0, 0},
      SERVING_1_3,
      A_WAS_ALONE_IN_1_3 ", boot B 1, accept-loss B"},
+    {"histories, 3 hosts, a choice after the upgrade",
+     {3, CHOOSING | WITNESS | MIXED, 0, 0},
+     SERVING_1_3,
+     AUTHOR_IS_READMITTED},
     {"histories, 3 hosts, mixed versions",
      {3, NETWORK | MIXED | STOPS, 0, 0},
      SERVING_1_3,
@@ -644,6 +656,10 @@ static const struct row mutations[] = {
      {2, CHOOSING | CLONES, 1, FORK_NOT_STORED},
      SERVING,
      B_IS_GONE ", clone B, receive B"},
+    {"histories, a superseded host keeps its voter ID",
+     {3, CHOOSING | WITNESS | MIXED, 1, SUPERSEDED_KEEPS_ID},
+     SERVING_1_3,
+     AUTHOR_IS_READMITTED ", boot C"},
     {"histories, reinit keeps the replication state",
      {2, CHOOSING | FOREIGN, 2, REINIT_KEEPS_STATE},
      SERVING,

@@ -172,6 +172,7 @@ enum mutation {
     NO_FORK_RULE,
     FORK_NOT_STORED,
     REINIT_KEEPS_STATE,
+    SUPERSEDED_KEEPS_ID,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */

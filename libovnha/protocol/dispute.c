@@ -30,7 +30,7 @@ static bool have_one_generation(const struct ovnha_repl_state *a,
 static bool vouches(const struct ovnha_promotion_facts *facts, const char *node,
                     const struct ovnha_repl_state *state)
 {
-    const struct ovnha_node_report *report = ovnha_promotion_find_report(facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(facts, node);
 
     if (!report) {
         return false;
@@ -77,7 +77,7 @@ static bool is_disproven(const struct ovnha_promotion_facts *facts,
         if (!have_one_generation(report->record, state)) {
             continue;
         }
-        if (ovnha_history_has_parted(later, report->record, report->final_barrier)) {
+        if (ovnha_history_lacks_barrier(later, report->record, report->final_barrier)) {
             return true;
         }
         if (has_no_successor(facts, report->record)) {
@@ -100,16 +100,12 @@ static bool is_generation_served(const struct ovnha_promotion_facts *facts,
     return false;
 }
 
-/* Whether `later` was opened on a copy of the disks that have `state`.  A generation that
- * is being served counts all the same, so that two nodes never stay active. */
-static bool is_fork(const struct ovnha_promotion_facts *facts,
-                    const struct ovnha_repl_state *later,
-                    const struct ovnha_repl_state *state)
+/* A generation that is being served always counts, so that two nodes never stay active.
+ */
+static bool claims_to_succeed(const struct ovnha_promotion_facts *facts,
+                              const struct ovnha_repl_state *later,
+                              const struct ovnha_repl_state *state)
 {
-    /* The accept-loss of an earlier version would look like a fork. */
-    if (!later->history.id[0]) {
-        return false;
-    }
     if (!has_generation(state)) {
         return false;
     }
@@ -119,10 +115,33 @@ static bool is_fork(const struct ovnha_promotion_facts *facts,
     if (later->generation.counter < state->generation.counter) {
         return false;
     }
-    if (is_generation_served(facts, later)) {
+    return !is_generation_served(facts, later);
+}
+
+/* Whether `later` was opened on a copy of the disks that have `state`. */
+static bool is_clone(const struct ovnha_promotion_facts *facts,
+                     const struct ovnha_repl_state *later,
+                     const struct ovnha_repl_state *state)
+{
+    if (!claims_to_succeed(facts, later, state)) {
         return false;
     }
-    return is_disproven(facts, later, state);
+    /* The accept-loss of an earlier version would look like a clone. */
+    const bool may_be_chosen =
+        !later->history.id[0] && !is_generation_served(facts, state);
+
+    return !may_be_chosen && is_disproven(facts, later, state);
+}
+
+static bool is_fork(const struct ovnha_promotion_facts *facts,
+                    const struct ovnha_repl_state *later,
+                    const struct ovnha_repl_state *state)
+{
+    if (is_clone(facts, later, state)) {
+        return true;
+    }
+    return claims_to_succeed(facts, later, state) &&
+           ovnha_history_have_parted(later, state);
 }
 
 /*
@@ -176,8 +195,8 @@ static struct side find_side(const struct ovnha_promotion_facts *facts,
 }
 
 /* An administrator discards what a history held at that time.  If it has served clients
- * since, the choice may have been made on a test machine, and must be made again.  Wrong
- * clocks can only make the site wait.  If both are served, one has to give way. */
+ * since, the choice may have been made on a test machine, and must be made again.  If
+ * both are served, one has to give way. */
 static bool choice_holds(const struct ovnha_promotion_facts *facts,
                          const struct ovnha_repl_state *chosen,
                          const struct ovnha_repl_state *discarded)
@@ -214,7 +233,7 @@ static enum ovnha_relation relate(const struct ovnha_promotion_facts *facts,
 
 static const struct ovnha_repl_state *own_state(const struct ovnha_promotion_facts *facts)
 {
-    const struct ovnha_node_report *own = ovnha_promotion_find_report(facts, facts->self);
+    const struct ovnha_node_report *own = ovnha_find_report(facts, facts->self);
 
     return own ? own->record : &no_state;
 }
@@ -294,7 +313,7 @@ static void weigh_rivals(struct ovnha_promotion_facts *facts, const struct side 
 static bool may_hold_unseen_state(const struct ovnha_promotion_facts *facts,
                                   const char *node)
 {
-    const struct ovnha_node_report *report = ovnha_promotion_find_report(facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(facts, node);
 
     if (report) {
         return !ovnha_repl_exists(report->record);
@@ -373,16 +392,25 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
     }
 }
 
-static bool has_forked(const struct ovnha_promotion_facts *facts)
+/* Whether this node's state would replace that of `other`, but for what is reported now.
+ */
+static bool is_exposed_by(const struct ovnha_promotion_facts *facts,
+                          const struct ovnha_node_report *other)
 {
     const struct ovnha_repl_state *own = own_state(facts);
+    const enum ovnha_relation relation = ovnha_history_relate(own, other->record);
+    const bool is_overruled = other->serves && other->relation == OVNHA_RELATION_CONFLICT;
 
+    if (relation == OVNHA_RELATION_SUPERSEDES) {
+        return is_overruled && !facts->lived_through;
+    }
+    return relation == OVNHA_RELATION_SAME && is_clone(facts, own, other->record);
+}
+
+static bool has_forked(const struct ovnha_promotion_facts *facts)
+{
     for (size_t i = 0; i < facts->n_reports; i++) {
-        const struct ovnha_repl_state *other = facts->report[i].record;
-        const bool has_same_identity =
-            ovnha_history_relate(own, other) == OVNHA_RELATION_SAME;
-
-        if (has_same_identity && is_fork(facts, own, other)) {
+        if (is_exposed_by(facts, &facts->report[i])) {
             return true;
         }
     }

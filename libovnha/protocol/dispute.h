@@ -22,8 +22,9 @@ struct ovnha_dispute {
     char node[OVNHA_NODE_SIZE];
     enum ovnha_relation relation; /* of the history of `node` to this node's */
 
-    /* This node's state comes from a clone of the site.  The proof ends when another host
-     * fails, so the node must store ovnha_history_fork() at once. */
+    /* This node's state would replace the site's, but a report shows that it has left the
+     * site's history.  That proof ends when the other host fails, so the node must store
+     * ovnha_history_fork() at once. */
     bool has_forked;
 
     enum ovnha_relation shared; /* of the CIB's history to this node's */

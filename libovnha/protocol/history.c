@@ -155,6 +155,7 @@ void ovnha_history_continue(struct ovnha_repl_state *state)
 void ovnha_history_fork(struct ovnha_repl_state *state)
 {
     state->history.origin = OVNHA_ORIGIN_FORK;
+    state->history.n_superseded = 0;
     ovnha_text_copy(state->history.id, sizeof state->history.id, state->generation.uuid);
 }
 
@@ -220,21 +221,51 @@ static bool abbreviates(const char *short_uuid, const char *uuid)
     return strncmp(short_uuid, uuid, OVNHA_SHORT_UUID_SIZE - 1) == 0;
 }
 
-bool ovnha_history_has_parted(const struct ovnha_repl_state *later,
-                              const struct ovnha_repl_state *state, const char *barrier)
+static const struct ovnha_ancestor *find_ancestor(const struct ovnha_history *history,
+                                                  uint64_t counter)
 {
-    for (size_t i = 0; i < later->history.n_ancestors; i++) {
-        const struct ovnha_ancestor *ancestor = &later->history.ancestor[i];
-
-        if (ancestor->counter != state->generation.counter) {
-            continue;
+    for (size_t i = 0; i < history->n_ancestors; i++) {
+        if (history->ancestor[i].counter == counter) {
+            return &history->ancestor[i];
         }
-        if (!abbreviates(ancestor->generation, state->generation.uuid)) {
+    }
+    return NULL;
+}
+
+static bool names_another(const struct ovnha_history *history, uint64_t counter,
+                          const char *generation)
+{
+    const struct ovnha_ancestor *ancestor = find_ancestor(history, counter);
+
+    return ancestor && !abbreviates(ancestor->generation, generation);
+}
+
+bool ovnha_history_have_parted(const struct ovnha_repl_state *later,
+                               const struct ovnha_repl_state *state)
+{
+    for (size_t i = 0; i < state->history.n_ancestors; i++) {
+        const struct ovnha_ancestor *ancestor = &state->history.ancestor[i];
+
+        if (names_another(&later->history, ancestor->counter, ancestor->generation)) {
             return true;
         }
-        return barrier[0] && !abbreviates(ancestor->barrier, barrier);
     }
-    return false;
+    return names_another(&later->history, state->generation.counter,
+                         state->generation.uuid);
+}
+
+bool ovnha_history_lacks_barrier(const struct ovnha_repl_state *later,
+                                 const struct ovnha_repl_state *state,
+                                 const char *barrier)
+{
+    const struct ovnha_ancestor *ancestor =
+        find_ancestor(&later->history, state->generation.counter);
+
+    if (!ancestor || !barrier[0]) {
+        return false;
+    }
+    return abbreviates(ancestor->generation, state->generation.uuid) &&
+           !abbreviates(ancestor->barrier, barrier);
 }
 
 /*

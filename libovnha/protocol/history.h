@@ -19,7 +19,7 @@ enum ovnha_history_origin {
     OVNHA_ORIGIN_UPGRADE,     /* it began under a version that stores no identity */
     OVNHA_ORIGIN_FIRST_START, /* no node had a replication state */
     OVNHA_ORIGIN_ACCEPT_LOSS,
-    OVNHA_ORIGIN_FORK, /* it continues a clone of the disks of another (dispute.h) */
+    OVNHA_ORIGIN_FORK, /* it has left another, which went on (dispute.h) */
     OVNHA_N_ORIGINS,
 };
 
@@ -73,12 +73,18 @@ const char *ovnha_history_id(const struct ovnha_repl_state *state);
 void ovnha_history_continue(struct ovnha_repl_state *state);
 void ovnha_history_add_ancestor(struct ovnha_repl_state *state, const char *barrier);
 
-/* Whether `later` is known not to continue `state`.  `barrier` is that of the switchover
- * that ended the generation of `state`, or "". */
-bool ovnha_history_has_parted(const struct ovnha_repl_state *later,
-                              const struct ovnha_repl_state *state, const char *barrier);
+/* Whether both name a different generation under the same number.  `later` has the higher
+ * number.  That does not show which of them is the site's. */
+bool ovnha_history_have_parted(const struct ovnha_repl_state *later,
+                               const struct ovnha_repl_state *state);
 
-/* Gives `state` an identity of its own, which conflicts with the one that it had. */
+/* Whether `later` continues the generation of `state` from before `barrier`, with which a
+ * switchover has ended it. */
+bool ovnha_history_lacks_barrier(const struct ovnha_repl_state *later,
+                                 const struct ovnha_repl_state *state,
+                                 const char *barrier);
+
+/* Gives `state` an identity of its own, which conflicts with every other. */
 void ovnha_history_fork(struct ovnha_repl_state *state);
 
 /* Restores the identity that an earlier version has dropped from `state`, if `known`

@@ -33,8 +33,8 @@ static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict 
     va_end(args);
 }
 
-static const struct ovnha_node_report *
-find_report(const struct ovnha_promotion_facts *facts, const char *node)
+const struct ovnha_node_report *
+ovnha_find_report(const struct ovnha_promotion_facts *facts, const char *node)
 {
     for (size_t i = 0; i < facts->n_reports; i++) {
         if (strcmp(facts->report[i].node, node) == 0) {
@@ -42,12 +42,6 @@ find_report(const struct ovnha_promotion_facts *facts, const char *node)
         }
     }
     return NULL;
-}
-
-const struct ovnha_node_report *
-ovnha_promotion_find_report(const struct ovnha_promotion_facts *facts, const char *node)
-{
-    return find_report(facts, node);
 }
 
 /* Every revision by a node other than the active one has an attempt. */
@@ -173,7 +167,7 @@ static bool has_new_id(const struct ovnha_voters *voters,
 /* Whether the node has reported a record, and has not lost an earlier one. */
 static bool has_voted(const struct evaluation *e, const char *node)
 {
-    const struct ovnha_node_report *report = find_report(e->facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(e->facts, node);
 
     return report && ovnha_repl_exists(report->record) && !has_new_id(e->voters, report);
 }
@@ -182,7 +176,7 @@ static bool has_voted(const struct evaluation *e, const char *node)
 static const char *find_unreadable(const struct ovnha_promotion_facts *facts,
                                    const char *node)
 {
-    const struct ovnha_node_report *report = find_report(facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(facts, node);
 
     return report && report->unreadable[0] ? report->unreadable : NULL;
 }
@@ -280,7 +274,7 @@ static void explain_new_ids(const struct evaluation *e,
 
     for (size_t i = 0; i < verdict->n_awaited; i++) {
         const struct ovnha_node_report *report =
-            find_report(e->facts, verdict->awaited[i]);
+            ovnha_find_report(e->facts, verdict->awaited[i]);
 
         if (report && has_new_id(e->voters, report)) {
             list_node(&nodes, report->node, "");
@@ -372,7 +366,7 @@ static bool has_tokens(const struct ovnha_promotion_facts *facts,
 
 bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts)
 {
-    const struct ovnha_node_report *own = find_report(facts, facts->self);
+    const struct ovnha_node_report *own = ovnha_find_report(facts, facts->self);
     struct ovnha_repl_state newest;
 
     return ovnha_promotion_newest(facts, &newest) &&
@@ -436,17 +430,17 @@ bool ovnha_promotion_is_rival(const struct ovnha_promotion_facts *facts,
 
 bool ovnha_promotion_outranks(const struct ovnha_promotion_facts *facts, const char *node)
 {
-    const struct ovnha_node_report *other = find_report(facts, node);
+    const struct ovnha_node_report *other = ovnha_find_report(facts, node);
 
     return facts->is_synchronous && other &&
-           integrity(find_report(facts, facts->self)) > integrity(other);
+           integrity(ovnha_find_report(facts, facts->self)) > integrity(other);
 }
 
 /* Whether `node` may have writes that a power loss took from this node, and may become
  * promotable.  Without a report, both are unknown. */
 static bool may_have_more(const struct evaluation *e, const char *node)
 {
-    const struct ovnha_node_report *report = find_report(e->facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(e->facts, node);
 
     if (!ovnha_promotion_is_rival(e->facts, e->newest, node) ||
         !ovnha_voters_find(&e->facts->online, node)) {
@@ -456,7 +450,7 @@ static bool may_have_more(const struct evaluation *e, const char *node)
         return !e->facts->reports_overdue;
     }
     return !report->ineligible &&
-           integrity(report) > integrity(find_report(e->facts, e->facts->self));
+           integrity(report) > integrity(ovnha_find_report(e->facts, e->facts->self));
 }
 
 /* For a node that lost power.  Lists the nodes that it waits for in the verdict. */
@@ -481,7 +475,7 @@ static bool awaits_better_node(const struct evaluation *e,
 static void check_rank(const struct evaluation *e,
                        struct ovnha_candidacy_verdict *verdict)
 {
-    const struct ovnha_node_report *own = find_report(e->facts, e->facts->self);
+    const struct ovnha_node_report *own = ovnha_find_report(e->facts, e->facts->self);
     const int own_rank = own ? rank(own, e->newest) : 0;
     bool preferred = true;
 
@@ -590,8 +584,9 @@ static void check_contents(const struct evaluation *e,
                            struct ovnha_candidacy_verdict *verdict)
 {
     const struct ovnha_promotion_facts *facts = e->facts;
-    const struct ovnha_node_report *own = find_report(facts, facts->self);
-    const struct ovnha_node_report *former = find_report(facts, facts->former_active);
+    const struct ovnha_node_report *own = ovnha_find_report(facts, facts->self);
+    const struct ovnha_node_report *former =
+        ovnha_find_report(facts, facts->former_active);
     const struct ovnha_node_report *last = NULL; /* with data */
     const bool named = former && former->populated;
     bool differ = false;
@@ -638,7 +633,7 @@ static void check_first_start(const struct evaluation *e,
     for (size_t i = 0; i < e->voters->n; i++) {
         const char *node = e->voters->voter[i].node;
 
-        if (!find_report(e->facts, node) || find_unreadable(e->facts, node)) {
+        if (!ovnha_find_report(e->facts, node) || find_unreadable(e->facts, node)) {
             await(verdict, node);
         }
     }
@@ -729,7 +724,7 @@ static const char *explain_missing_vote(const struct ovnha_promotion_facts *fact
                                         const struct ovnha_voters *voters,
                                         const char *node)
 {
-    const struct ovnha_node_report *report = find_report(facts, node);
+    const struct ovnha_node_report *report = ovnha_find_report(facts, node);
 
     if (!report) {
         return ovnha_voters_find(&facts->off, node) ? " (offline)" : "";
@@ -751,7 +746,7 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
     size_t n_reported = 0;
 
     for (size_t i = 0; i < voters->n; i++) {
-        n_reported += find_report(facts, voters->voter[i].node) != NULL;
+        n_reported += ovnha_find_report(facts, voters->voter[i].node) != NULL;
         tally.with += !explain_missing_vote(facts, voters, voters->voter[i].node);
     }
     if (facts->quorate != OVNHA_YES || verdict->candidacy == OVNHA_MAY_NOT ||

@@ -72,7 +72,7 @@ struct ovnha_promotion_facts {
 
 /* Returns NULL if the node has not reported. */
 const struct ovnha_node_report *
-ovnha_promotion_find_report(const struct ovnha_promotion_facts *facts, const char *node);
+ovnha_find_report(const struct ovnha_promotion_facts *facts, const char *node);
 
 /* Returns the code of verdict->reason. */
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,

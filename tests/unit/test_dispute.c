@@ -240,7 +240,17 @@ static void a_choice_stops_a_serving_node_only_if_it_is_served_too(void **state)
     assert_string_equal(decide(B), "in-sync");
     assert_string_equal(relation_of(A), "conflict");
     assert_string_equal(decide(A), "other-history");
+    assert_true(facts.dispute.has_forked);
 
+    /* The conflict remains when b fails, although no client has written since. */
+    const struct ovnha_repl_state chosen = kept[A];
+
+    ovnha_history_fork(&kept[A]);
+    reports.report[B].serves = false;
+    assert_string_equal(decide(B), "histories-differ");
+
+    kept[A] = chosen;
+    reports.report[B].serves = true;
     reports.report[A].serves = true;
     reports.report[B].written_at_ms = CHOSEN_AT + 1;
     assert_string_equal(decide(B), "not-in-sync");
@@ -302,6 +312,21 @@ static void a_clone_lacks_the_later_generations_of_the_site(void **state)
     promote(&kept[B], B, "clone-2");
     assert_string_equal(decide(A), "histories-differ");
     assert_string_equal(decide(B), "histories-differ");
+
+    /* Either of them may be the clone, so neither gives up its identity. */
+    assert_false(facts.dispute.has_forked);
+}
+
+static void a_serving_site_exposes_a_clone_from_an_earlier_version(void **state)
+{
+    (void)state;
+    promote(&kept[B], B, "clone");
+    memset(&kept[B].history, 0, sizeof kept[B].history);
+    reports.report[A].kept_power = true;
+    assert_string_equal(decide(A), "not-in-sync");
+    reports.report[A].serves = true;
+    assert_string_equal(decide(A), "in-sync");
+    assert_string_equal(decide(B), "other-history");
 }
 
 static void a_fork_stays_a_conflict_when_its_proof_has_ended(void **state)
@@ -399,6 +424,7 @@ int main(void)
         TEST(a_later_generation_from_cloned_disks_is_a_conflict),
         TEST(a_clone_lacks_the_barrier_with_which_the_site_stopped),
         TEST(a_clone_lacks_the_later_generations_of_the_site),
+        TEST(a_serving_site_exposes_a_clone_from_an_earlier_version),
         TEST(a_fork_stays_a_conflict_when_its_proof_has_ended),
         TEST(a_node_of_another_history_is_no_voter),
         TEST(a_node_with_a_new_id_is_no_voter),

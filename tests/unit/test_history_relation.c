@@ -196,13 +196,13 @@ static void only_the_last_ancestors_are_known(void **state)
         ovnha_history_add_ancestor(&other, "earlier");
         promote(&other, "b", "clone");
     }
-    assert_true(ovnha_history_has_parted(&other, &site, "final"));
-    assert_false(ovnha_history_has_parted(&other, &site, "earlier"));
-    assert_false(ovnha_history_has_parted(&other, &site, ""));
+    assert_true(ovnha_history_lacks_barrier(&other, &site, "final"));
+    assert_false(ovnha_history_lacks_barrier(&other, &site, "earlier"));
+    assert_false(ovnha_history_lacks_barrier(&other, &site, ""));
 
     ovnha_history_add_ancestor(&other, "earlier");
     assert_int_equal(other.history.n_ancestors, OVNHA_ANCESTORS_MAX);
-    assert_false(ovnha_history_has_parted(&other, &site, "final"));
+    assert_false(ovnha_history_lacks_barrier(&other, &site, "final"));
 }
 
 static void the_text_of_a_state_keeps_its_history(void **state)

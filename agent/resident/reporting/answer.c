@@ -22,6 +22,7 @@
 #include "agent/host/database/installed_schema.h"
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/service/run_northd.h"
+#include "agent/host/preserve/best_kept.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -234,6 +235,23 @@ static json_t *northd_to_json(const struct resident *r)
     return northd;
 }
 
+/* The search blocks the loop, so it must not delay a promotion or touch a hung disk. */
+static bool may_search_kept(const struct resident *r)
+{
+    if (ovnha_resident_is_serving(r) || ovnha_resident_serving_peer(r)) {
+        return false;
+    }
+    if (ovnha_decision(r)->verdict.candidacy == OVNHA_MAY) {
+        return false;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_peers_at(r, p)->state.present && ovnha_peers_at(r, p)->offered) {
+            return false;
+        }
+    }
+    return !*ovnha_instance_hung_disk(r) && !*ovnha_storage_state_failure(r);
+}
+
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
     const struct ovnha_role_decision *decision = ovnha_decision(r);
@@ -258,7 +276,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"restarting", json_boolean(ovnha_resident_is_restarting(r))},
         {"set-aside", json_integer((json_int_t)set_aside)},
         {"in-doubt", json_integer((json_int_t)in_doubt)},
-        {"kept", ovnha_storage_kept_to_json(r)},
+        {"kept", may_search_kept(r) ? ovnha_best_kept_to_json(r->context) : NULL},
         {"master-ip", json_string(ovnha_instance_settings(r)->master_ip)},
         {"northd", northd_to_json(r)},
         {"databases", databases},

@@ -170,7 +170,10 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     }
     ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid);
     ovnha_resident_note_change(r);
-    ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
+    /* A node that has proven its contents without the barrier would pass for a clone. */
+    if (is_complete || !has_all_of_parent) {
+        ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
+    }
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */
     assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));

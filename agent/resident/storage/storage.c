@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include "agent/host/database/database_file.h"
-#include "agent/host/preserve/best_kept.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "libovnha/rules/disk_rule.h"
@@ -89,13 +88,6 @@ bool ovnha_storage_has_moved(const struct resident *r)
         }
     }
     return false;
-}
-
-json_t *ovnha_storage_kept_to_json(const struct resident *r)
-{
-    const bool is_served = ovnha_resident_is_serving(r) || ovnha_resident_serving_peer(r);
-
-    return is_served ? NULL : ovnha_best_kept_to_json(r->context);
 }
 
 void ovnha_storage_damage_suspected(struct resident *r, size_t i)

@@ -52,8 +52,8 @@ static void store_fork(struct resident *r)
         qb_log(LOG_ERR, "%s", err.text);
         return;
     }
-    qb_log(LOG_ERR, "this node's disk has run in a clone of this cluster, so its history "
-                    "now has an identity of its own");
+    qb_log(LOG_ERR, "the site has continued without this node's history, which now has "
+                    "an identity of its own");
     ovnha_resident_tell(r);
 }
 
@@ -66,7 +66,7 @@ static void relate_peers(struct resident *r)
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const struct resident_peer *peer = ovnha_peers_at(r, p);
         const struct ovnha_node_report *report =
-            ovnha_promotion_find_report(&facts, peer->state.node);
+            ovnha_find_report(&facts, peer->state.node);
         const enum ovnha_relation relation =
             report ? report->relation : OVNHA_RELATION_SAME;
 

@@ -77,7 +77,6 @@ enum ovnha_result ovnha_resident_keep_files(struct resident *r,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_resident_watch_files(struct resident *r);
 json_t *ovnha_resident_files_to_json(const struct resident *r);
-
 /* At startup: checks that the files are the ones that this node held. */
 void ovnha_resident_check_replaced_files(struct resident *r);
 void ovnha_resident_load_damage_ban(struct resident *r);

@@ -3,8 +3,6 @@
 #include "private.h"
 
 #include "agent/host/database/database_file.h"
-#include "agent/resident/instance.h"
-#include "agent/resident/peers.h"
 #include "libovnha/rules/disk_rule.h"
 
 void ovnha_storage_destroy(struct resident_storage *storage)

@@ -117,6 +117,9 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
             tally.with++;
         } else if (partner) {
             tally.off += partner->blank || counts_as_off(facts, partner, final);
+        } else if (strcmp(voter->node, facts->self) == 0) {
+            /* This host has a new ID, as after a reinit. */
+            tally.off += voter->id[0] && facts->id[0];
         } else {
             /* The host has a new ID, so the voter's disk and its record are gone. */
             const struct ovnha_partner *host = find_partner(facts, voter->node);

@@ -220,15 +220,6 @@ static const char *check_choice(const struct config *config, struct world world,
     return check_replicas(config, &world, a);
 }
 
-/* Such a host does not count its former ID as off, so it may lack a majority of the
- * former voters. */
-static bool has_former_id(const struct world *world, unsigned h)
-{
-    const struct small_record *record = protocol_record(world->host[h].file);
-
-    return has(record->before, h) && record->before_id[h] != world->host[h].id;
-}
-
 /* After a permanent loss, status advises accept-loss by other rules than the verdict. */
 const char *check_reunion(const struct config *config, struct world world,
                           size_t *refused)
@@ -247,7 +238,7 @@ const char *check_reunion(const struct config *config, struct world world,
         const struct judgement judgement = judge(config, &world, h);
         const bool is_split = judgement.split && may_be_ambiguous(config, &world);
 
-        if (judgement.may && !has_former_id(&world, h)) {
+        if (judgement.may) {
             return "a promotable host cannot complete its promotion";
         }
         if (!judgement.awaits_choice && !is_split && !world.destroyed) {

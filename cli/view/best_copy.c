@@ -111,12 +111,15 @@ const struct ovnha_overview_node *ovnha_find_best_copy(const struct ovnha_overvi
     return best;
 }
 
+/* An in-sync replica can lack the last asynchronous writes of the active node. */
 static int rank_in_history(const struct ovnha_overview_node *node)
 {
+    const bool accepts = !node->loss_objection[0];
+
     if (node->serving) {
-        return 2 * (IN_SYNC + 1);
+        return 4 * (IN_SYNC + 1);
     }
-    return 2 * (int)quality_of(node) + !node->loss_objection[0];
+    return 4 * (int)quality_of(node) + 2 * accepts + node->history.was_active;
 }
 
 const struct ovnha_overview_node *

@@ -69,6 +69,7 @@ void ovnha_take_history(struct ovnha_overview *o, struct ovnha_overview_node *no
     own->n_switches = take_count(history, "switches");
     own->n_routers = take_count(history, "routers");
     own->is_in_sync = json_is_true(json_object_get(history, "in-sync"));
+    own->was_active = json_is_true(json_object_get(history, "was-active"));
     for (size_t i = 0; i < o->n_nodes; i++) {
         own->relation[i] =
             take_relation(json_object_get(history, "peers"), o->node[i].name);

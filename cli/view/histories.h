@@ -29,6 +29,7 @@ struct ovnha_node_history {
     int64_t written_at;                            /* in s since 1970, or -1 */
     int64_t n_switches, n_routers;                 /* -1: not counted */
     bool is_in_sync;                               /* within that history */
+    bool was_active;                               /* its last active node */
     enum ovnha_relation relation[OVNHA_NODES_MAX]; /* of each node's to this one */
 
     /* Set by ovnha_group_histories(). */

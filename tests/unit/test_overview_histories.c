@@ -204,6 +204,16 @@ static void test_the_administrator_chooses_while_nobody_serves(void **state)
     omits_useless_advice();
 }
 
+static void test_the_last_active_node_stands_for_its_history(void **state)
+{
+    (void)state;
+    begin_with_rival(NOBODY_SERVES, "foreign");
+    report("node2", SITE ",\"in-sync\":true,\"was-active\":true,"
+                         "\"peers\":{\"node1\":\"same\",\"node3\":\"foreign\"}");
+    judge();
+    shows("(node2 or node3): ovnha accept-loss");
+}
+
 static void test_the_preview_of_accept_loss_names_what_it_discards(void **state)
 {
     static const struct ovnha_role_changes changes;
@@ -418,6 +428,7 @@ int main(void)
         cmocka_unit_test(test_a_daemon_without_histories_can_be_foreign),
         cmocka_unit_test(test_a_superseded_node_needs_no_command),
         cmocka_unit_test(test_the_administrator_chooses_while_nobody_serves),
+        cmocka_unit_test(test_the_last_active_node_stands_for_its_history),
         cmocka_unit_test(test_the_preview_of_accept_loss_names_what_it_discards),
         cmocka_unit_test(test_copies_are_compared_only_within_a_history),
         cmocka_unit_test(test_a_banned_history_leaves_the_choice),

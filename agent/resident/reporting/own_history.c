@@ -114,13 +114,14 @@ json_t *ovnha_reporting_own_history(const struct resident *r)
     json_t *history = identity_to_json(record);
     const bool is_in_sync = ovnha_repl_is_current(record, ovnha_instance_node(r));
 
-    json_object_update_new(history,
-                           ovnha_json_object((const struct ovnha_json_member[]){
-                               {"written-at", json_integer(ovnha_sync_last_write_ms(r))},
-                               {"in-sync", json_boolean(is_in_sync)},
-                               {"peers", relations_to_json(r)},
-                               {"cib", cib_to_json(r)},
-                               {NULL, NULL}}));
+    json_object_update_new(
+        history, ovnha_json_object((const struct ovnha_json_member[]){
+                     {"written-at", json_integer(ovnha_sync_last_write_ms(r))},
+                     {"in-sync", json_boolean(is_in_sync)},
+                     {"was-active", json_boolean(ovnha_resident_is_recorded(r))},
+                     {"peers", relations_to_json(r)},
+                     {"cib", cib_to_json(r)},
+                     {NULL, NULL}}));
     if (sees_another_history(r)) {
         for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
             add_counts(r, i, history);

@@ -195,8 +195,8 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     free(reply);
     ovnha_overview_free(overview);
     printf("\nThis command makes the databases of THIS node authoritative. Changes\n"
-           "that exist only on other nodes will be lost. If the missing nodes can be\n"
-           "recovered, wait for them instead. If the databases are on a volume that\n"
+           "that exist only on other nodes will be lost. If a missing node can be\n"
+           "recovered, wait for it instead. If the databases are on a volume that\n"
            "is not mounted, mount it instead. To continue:\n"
            "    ovnha accept-loss --yes\n");
     return code == EXIT_UNKNOWN ? code : EXIT_WARNING;

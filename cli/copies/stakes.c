@@ -72,7 +72,9 @@ static void print_risk(FILE *out, const struct ovnha_overview *o,
         for (size_t i = 0; i < o->n_synchronous; i++) {
             fprintf(out, "%s %s", i ? " or" : "", o->synchronous[i]);
         }
-        fputs(" can be lost, unless another node served\nwithout this one.\n", out);
+        fputs(" can be lost, unless another node served\n"
+              "without this one. This node cannot know whether one did.\n",
+              out);
     } else {
         fputs(
             "Besides any writes that another node served without this one, the last\n"
@@ -93,8 +95,8 @@ void ovnha_print_stakes(FILE *out, const struct ovnha_overview *o,
     /* This node's records do not cover the nodes of another history. */
     if (o->histories.differ) {
         fprintf(out,
-                "\nEvery history other than %.8s will be DISCARDED, with all of its "
-                "writes.\n",
+                "\nEvery history other than %.8s will be DISCARDED. Its nodes preserve\n"
+                "their databases for 'ovnha salvage'.\n",
                 self->history.identity.id[0] ? self->history.identity.id : "this one");
         print_risk(out, o, self);
         return;

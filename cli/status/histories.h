@@ -23,7 +23,7 @@ struct ovnha_history_words {
 struct ovnha_history_words ovnha_history_nodes(const struct ovnha_overview *o,
                                                size_t group);
 
-/* "last served a write at TIME; holds 2 logical switches, 1 logical router, 1.2 MB" */
+/* "last served at TIME; holds 2 logical switches, 1 logical router, 1.2 MB" */
 struct ovnha_history_words ovnha_history_contents(const struct ovnha_overview_node *node);
 
 #endif

@@ -51,7 +51,7 @@ struct ovnha_history_words ovnha_history_contents(const struct ovnha_overview_no
     if (has_date) {
         ovnha_stamp_local(history->written_at * 1000, when);
     }
-    snprintf(words.text, sizeof words.text, "last served a write at %s; holds ", when);
+    snprintf(words.text, sizeof words.text, "last served at %s; holds ", when);
     append_count(&words, history->n_switches, "logical switch", "logical switches");
     append_count(&words, history->n_routers, "logical router", "logical routers");
     for (size_t i = 0; i < node->n_dbs; i++) {

@@ -115,7 +115,7 @@ static void test_a_foreign_node_needs_reinit(void **state)
     shows("node3 does not replicate, because it has the databases of another cluster\n"
           "next step    to discard its history: ovnha reinit node3\n");
     shows("history      6a0d2ab2: the site's, being served\n"
-          "             on node1, node2: last served a write at 2026-11-21 16:36:40; "
+          "             on node1, node2: last served at 2026-11-21 16:36:40; "
           "holds 40 logical switches, 2 logical routers, 2.5 MB\n"
           "history      0badc0de: another cluster's; chosen by accept-loss at "
           "2023-11-14 22:13:20\n");
@@ -145,7 +145,7 @@ static void test_reinit_names_the_history_that_it_discards(void **state)
     ovnha_find_discarded_history(&o, "node3", &notes);
     assert_string_equal(notes.finding[0].text,
                         "the history of node3, which is another cluster's, will be "
-                        "discarded: it last served a write at an unknown time; holds 1 "
+                        "discarded: it last served at an unknown time; holds 1 "
                         "logical switch, 0 logical routers, 2.5 MB");
 }
 

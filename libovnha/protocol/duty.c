@@ -171,6 +171,28 @@ bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
     return ovnha_tally_is_hopeless(tally) && !is_alone(facts);
 }
 
+static bool are_mostly_off(const struct ovnha_duty_facts *facts,
+                           const struct ovnha_voters *voters)
+{
+    struct ovnha_tally at_best = {.members = voters->n, .with = voters->n};
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const struct ovnha_partner *partner = partner_of(facts, &voters->voter[i]);
+
+        if (!partner || stores(partner, &facts->record)) {
+            continue;
+        }
+        at_best.with -= counts_as_off(facts, partner, true);
+    }
+    return ovnha_tally_is_hopeless(&at_best);
+}
+
+bool ovnha_repl_lacks_voters(const struct ovnha_duty_facts *facts)
+{
+    return are_mostly_off(facts, current_voters(facts)) ||
+           are_mostly_off(facts, &facts->record.before);
+}
+
 /*
  * The in-sync set.
  */

@@ -104,6 +104,9 @@ bool ovnha_repl_is_committed(const struct ovnha_duty_facts *facts);
 bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
                              char why[OVNHA_ERR_SIZE]);
 
+/* Whether so many voters are off that the record cannot be committed until one starts. */
+bool ovnha_repl_lacks_voters(const struct ovnha_duty_facts *facts);
+
 const char *ovnha_duty_to_str(enum ovnha_duty_kind kind);
 
 #endif

@@ -250,6 +250,19 @@ static void fewer_than_half_are_abandoned(void **state)
         why, "only 1 of 3 voters stores the replication state; 2 are required");
 }
 
+/* Pacemaker starts no instance while a promotion is pending. */
+static void a_promotion_does_not_await_voters_that_are_off(void **state)
+{
+    (void)state;
+    ovnha_repl_attempt(&facts.record, "a", "g2");
+    lose(&partner[0]);
+    lose(&partner[1]);
+    partner[0].evidence = OVNHA_EVIDENCE_FENCED;
+    assert_false(ovnha_repl_lacks_voters(&facts));
+    partner[1].evidence = OVNHA_EVIDENCE_FENCED;
+    assert_true(ovnha_repl_lacks_voters(&facts));
+}
+
 /* Two sites of two, or two nodes: the others have to be off. */
 static void half_is_enough_when_the_others_are_off(void **state)
 {
@@ -381,6 +394,7 @@ int main(void)
         TEST(who_was_removed_is_none),
         TEST(two_of_three_are_not_removed),
         TEST(fewer_than_half_are_abandoned),
+        TEST(a_promotion_does_not_await_voters_that_are_off),
         TEST(half_is_enough_when_the_others_are_off),
         TEST(a_new_disk_is_a_new_member),
         TEST(a_renamed_host_is_the_same_member),

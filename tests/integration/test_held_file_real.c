@@ -69,7 +69,8 @@ static void note_file(const struct server *server)
     assert_int_equal(ovnha_database_file_read_named(server->database, "", &file, NULL),
                      OVNHA_OK);
     const struct ovnha_file_note note = ovnha_database_file_note(&file);
-    const struct ovnha_file_identity noted = {file.chain, status.st_ino};
+    const struct ovnha_file_identity noted = {.chain = file.chain,
+                                              .inode = status.st_ino};
 
     assert_int_equal(ovnha_file_notes_write(context.paths.files, &ovnha_databases[0].name,
                                             &note, &noted, 1, NULL),

@@ -342,8 +342,8 @@ static const char *find_unseen_voter(const struct ovnha_promotion_facts *facts)
     return 2 * n_unseen >= voters->n ? unseen : NULL;
 }
 
-/* A foreign machine that is its own only voter would overrule the CIB by its own report.
- * It takes a second node, if the cluster has one.  Prefers a node without a report. */
+/* A foreign machine that replaces the CIB's only voter would disprove the CIB by its own
+ * report.  It takes a second node, if the cluster has one. */
 static const char *find_missing_witness(const struct ovnha_promotion_facts *facts)
 {
     const char *missing = NULL;
@@ -357,9 +357,7 @@ static const char *find_missing_witness(const struct ovnha_promotion_facts *fact
         if (!may_hold_unseen_state(facts, node)) {
             return NULL;
         }
-        if (!missing || !ovnha_find_report(facts, node)) {
-            missing = node;
-        }
+        missing = node;
     }
     return missing;
 }
@@ -391,44 +389,6 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
         conclude(dispute, OVNHA_DISPUTE_IN_CIB, unseen, dispute->shared);
     } else {
         dispute->replaces_shared = true;
-    }
-}
-
-/* Returns a node that has data but no state, as before a migration. */
-static const char *find_stateless_data(const struct ovnha_promotion_facts *facts)
-{
-    for (size_t i = 0; i < facts->n_reports; i++) {
-        const struct ovnha_node_report *report = &facts->report[i];
-
-        if (report->populated && !ovnha_repl_exists(report->record)) {
-            return report->node;
-        }
-    }
-    return NULL;
-}
-
-/* The CIB of a new cluster confirms no history.  As at a first start, the site's data may
- * be on a node that has no state, or that has not reported. */
-static void weigh_new_cluster(struct ovnha_promotion_facts *facts, const struct side *own)
-{
-    const bool is_new = own->is_present && !ovnha_repl_exists(&facts->shared);
-    const bool knows_better = own->serves || facts->lived_through;
-
-    if (!is_new || knows_better) {
-        return;
-    }
-    if (facts->dispute.outcome != OVNHA_DISPUTE_NONE) {
-        return;
-    }
-    const char *stateless = find_stateless_data(facts);
-    const char *witness = find_missing_witness(facts);
-
-    if (stateless) {
-        conclude(&facts->dispute, OVNHA_DISPUTE_STATELESS, stateless,
-                 OVNHA_RELATION_SAME);
-    } else if (witness && !ovnha_find_report(facts, witness)) {
-        conclude(&facts->dispute, OVNHA_DISPUTE_UNCONFIRMED, witness,
-                 OVNHA_RELATION_SAME);
     }
 }
 
@@ -478,7 +438,6 @@ void ovnha_dispute_resolve(struct ovnha_promotion_facts *facts)
     facts->dispute.has_forked = has_forked(facts);
     weigh_rivals(facts, &own_side);
     weigh_shared(facts, &own_side);
-    weigh_new_cluster(facts, &own_side);
 
     for (size_t i = 0; i < facts->n_reports; i++) {
         if (facts->report[i].relation != OVNHA_RELATION_SAME) {

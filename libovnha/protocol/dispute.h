@@ -15,10 +15,6 @@ enum ovnha_dispute_outcome {
     OVNHA_DISPUTE_LOST,      /* `node` serves another history, or supersedes this one */
     OVNHA_DISPUTE_UNDECIDED, /* `node` has another history, which may be the site's */
     OVNHA_DISPUTE_IN_CIB,    /* the CIB has another history, which `node` may have */
-
-    /* The CIB has no state. */
-    OVNHA_DISPUTE_STATELESS,   /* `node` has data without a state */
-    OVNHA_DISPUTE_UNCONFIRMED, /* `node` has not reported, and may have the site's data */
 };
 
 struct ovnha_dispute {

@@ -407,43 +407,6 @@ static void a_node_without_a_state_belongs_to_the_served_history(void **state)
     assert_string_equal(relation_of(B), "foreign");
 }
 
-/* The cluster is new, and b has come from a test cluster in which it was the only voter.
- */
-static void rebuild_with_foreign_b(void)
-{
-    make_b_foreign();
-    ovnha_voters_remove(&kept[B].voters, "a");
-    memset(&reports.shared, 0, sizeof reports.shared);
-}
-
-static void a_new_cluster_does_not_overwrite_data_without_a_state(void **state)
-{
-    (void)state;
-    rebuild_with_foreign_b();
-    memset(&kept[A], 0, sizeof kept[A]);
-    assert_string_equal(decide(B), "in-sync");
-
-    reports.report[A].populated = true;
-    assert_string_equal(decide(A), "data-differs");
-    assert_string_equal(decide(B), "data-differs");
-
-    reports.shared = kept[B];
-    assert_string_equal(decide(B), "in-sync");
-}
-
-static void a_new_cluster_waits_for_a_second_node(void **state)
-{
-    (void)state;
-    rebuild_with_foreign_b();
-    reports.report[0] = reports.report[B];
-    reports.n_reports = 1;
-    assert_string_equal(decide(B), "awaits-nodes");
-    assert_string_equal(facts.dispute.node, "a");
-
-    reports.report[0].serves = true;
-    assert_string_equal(decide(B), "in-sync");
-}
-
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
 
 int main(void)
@@ -467,8 +430,6 @@ int main(void)
         TEST(a_node_with_a_new_id_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),
         TEST(a_node_without_a_state_belongs_to_the_served_history),
-        TEST(a_new_cluster_does_not_overwrite_data_without_a_state),
-        TEST(a_new_cluster_waits_for_a_second_node),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -732,6 +732,10 @@ static const char *explain_missing_vote(const struct ovnha_promotion_facts *fact
     if (report->relation != OVNHA_RELATION_SAME) {
         return " (other history)";
     }
+    /* The first version reports no ID. */
+    if (!report->id[0]) {
+        return NULL;
+    }
     return has_new_id(voters, report) ? " (new voter ID)" : NULL;
 }
 

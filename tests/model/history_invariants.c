@@ -185,6 +185,9 @@ static const char *check_replicas(const struct config *config, struct world *wor
                                   unsigned a)
 {
     const unsigned line = line_of(&world->host[a]);
+    /* A chosen host that finds the discarded history being served gives up the choice. */
+    const bool keeps_choice =
+        protocol_record(world->host[a].file)->history.superseded != 0;
 
     (void)on_rewrite(config, world, (struct step){.a = (uint8_t)a});
     all_receive(config, world);
@@ -195,7 +198,8 @@ static const char *check_replicas(const struct config *config, struct world *wor
         if (h == a || !world->host[h].on || on_attach(config, world, step)) {
             continue;
         }
-        const bool is_superseded = own == line || overrules(world, line, own);
+        const bool is_overruled = keeps_choice && overrules(world, line, own);
+        const bool is_superseded = own == line || is_overruled;
 
         if (is_superseded && !may_be_ambiguous(config, world)) {
             return "a superseded host does not replicate by itself";

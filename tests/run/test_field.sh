@@ -18,6 +18,8 @@ has_part() { # TEST PART
 	[0-9]*) ;; # the value of an option
 	*=*) grep -qF "PARAMETER=VALUE" "$1" ;;
 	*.crm | *.pcs) [[ -f $OVNHA_SRCDIR/crm-examples/$2 ]] ;;
+	*:*) grep -qF "ACTION:NODES" "$1" && grep -qw -- "${2%%:*}" "$1" ;;
+	asynchronous | subdirectory) grep -qF "[$2]" "$1" || grep -q "^$2() {" "$1" ;;
 	ext4 | xfs) grep -qF "[ext4|xfs" "$1" ;;
 	*) grep -q "^$2() {" "$1" ;;
 	esac

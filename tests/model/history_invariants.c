@@ -2,6 +2,7 @@
 /* What must hold where several histories meet.  These checks compare lines (world.h), so
  * they do not depend on the identities that the protocol code stores. */
 #include "events.h"
+#include "libovnha/protocol/history.h"
 
 /* Whether an administrator has chosen `line`, and knew of `other` at that time. */
 static bool overrules(const struct world *world, unsigned line, unsigned other)
@@ -187,7 +188,7 @@ static const char *check_replicas(const struct config *config, struct world *wor
     const unsigned line = line_of(&world->host[a]);
     /* A chosen host that finds the discarded history being served gives up the choice. */
     const bool keeps_choice =
-        protocol_record(world->host[a].file)->history.superseded != 0;
+        protocol_record(world->host[a].file)->history.origin != OVNHA_ORIGIN_FORK;
 
     (void)on_rewrite(config, world, (struct step){.a = (uint8_t)a});
     all_receive(config, world);

@@ -4,8 +4,8 @@
 
 #include "agent/host/database/open_file.h"
 
-/* A deleted database file exists only while a process has it open.  Whoever outlives the
- * server holds a descriptor of its file, and puts the file back when the server has ended
+/* A deleted database file exists only while a process has it open.  The daemon or the
+ * agent holds a descriptor of the file, and puts the file back when the server has ended
  * and nothing is at the database's path.  The next server then starts on the same data.
  *
  * Nothing is overwritten, and nothing is put into a directory on another mount, where a

@@ -10,7 +10,7 @@
 #      asynchronous mode, it may lack the most recent writes.  In synchronous mode, a routine event is no excuse for a
 #      missing write until max_lag has passed.
 #   3. Otherwise the status is critical, and its first next step restores the service.
-#   4. No operation fails, except on a node whose own process was killed, or that lost most voters during its promotion.
+#   4. No operation fails, except on a node whose own process was killed.
 #
 # Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
 #
@@ -51,17 +51,6 @@ note_fault() { # STEP: before it runs
 }
 
 has_killed_process() { [[ $killed ]]; }
-
-# A command has stopped one voter, and the fault has taken another.
-allow_promotion_without_voters() {
-	local seen host
-	((nodes > 2)) && seen=$(crm_xml) || return 0
-	for host in $(hosts); do
-		if xml_says "//failure[@node='$host' and @task='promote' and starts-with(@exitreason, 'most voters')]"; then
-			note_killed "$host"
-		fi
-	done
-}
 
 has_only_allowed_failures() { # [XPATH-PREDICATE]: for the failures that count
 	xml_says "not(//failures/failure[not(contains('$killed ', concat(' ', @node, ' ')))]${1-})" || no_failed_actions
@@ -186,7 +175,6 @@ step_recover() {
 	eventually has_calmed_down || { stop_watchers; return 1; }
 	stop_watchers
 	fault_ended=$(uptime_ms)
-	allow_promotion_without_voters
 	if must_serve_after_fault; then
 		echo "expected to be served"
 		is_served outside 8

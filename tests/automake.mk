@@ -490,6 +490,7 @@ script_tests = \
 	bench/test_report.sh \
 	bench/test_responder.sh \
 	bench/test_scale.sh \
+	tests/mutation/test_mutations.sh \
 	tests/packaging/test_dist.sh \
 	tests/packaging/test_install.sh \
 	tests/run/test_field.sh \
@@ -650,6 +651,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/run-cmocka \
 	tests/lib/tap.sh \
 	tests/lint \
+	tests/mutation \
 	tests/unit/fake_env.h \
 	tests/unit/cluster_words.h \
 	tests/unit/fake_peer.h \

@@ -130,6 +130,7 @@ plan_check_deep() {
 	optimized_in_ci | except "$NEVER_SANITIZED" | check_entries sanitized
 	group 1 # each uses all CPUs
 	entry test "all linters" "$SOURCE/tests/lint/run" deep
+	entry test mutations "$SOURCE/tests/mutation/run"
 	entry step "unsigned char" make -C "$BUILD/unsigned-char" -j"$(nproc)" check-quick
 	entry step "libFuzzer" make -C "$BUILD/fuzzing" -j"$(nproc)" fuzz
 	# The tests of the tarball are those of the clone; test_dist.sh proves that.

@@ -18,7 +18,7 @@ void ovnha_synchronous_stop(struct resident *r);
 /* State. */
 
 /* What the gates report about the peer with index `p`. */
-enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p);
+enum ovnha_gate_coverage ovnha_synchronous_coverage(const struct resident *r, size_t p);
 /* Whether a gate is being started or stopped outside a plan, so that no job may begin. */
 bool ovnha_synchronous_is_busy(const struct resident *r);
 /* Whether a gate has just failed and is not running again yet. */

@@ -10,8 +10,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/drain.h \
 	libovnha/protocol/duty.c \
 	libovnha/protocol/duty.h \
-	libovnha/protocol/gate_standing.c \
-	libovnha/protocol/gate_standing.h \
+	libovnha/protocol/gate_coverage.c \
+	libovnha/protocol/gate_coverage.h \
 	libovnha/protocol/history.c \
 	libovnha/protocol/history.h \
 	libovnha/protocol/history_text.c \

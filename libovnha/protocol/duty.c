@@ -198,12 +198,12 @@ bool ovnha_repl_lacks_voters(const struct ovnha_duty_facts *facts)
  */
 
 /* With synchronous mode off, no replica is held back or removed because of a gate. */
-static enum ovnha_gate_standing standing(const struct ovnha_duty_facts *facts,
+static enum ovnha_gate_coverage coverage(const struct ovnha_duty_facts *facts,
                                          const struct ovnha_partner *partner)
 {
     for (size_t i = 0; i < facts->n_partners && facts->synchronous; i++) {
         if (facts->partner[i] == partner) {
-            return facts->standing[i];
+            return facts->coverage[i];
         }
     }
     return OVNHA_GATE_COVERED;
@@ -216,7 +216,7 @@ static bool is_current(const struct ovnha_duty_facts *facts,
         ovnha_members_find(&facts->record.in_sync, partner->node);
 
     return member && partner->present && !partner->late &&
-           standing(facts, partner) != OVNHA_GATE_STALLED &&
+           coverage(facts, partner) != OVNHA_GATE_STALLED &&
            strcmp(partner->attachment, member->attachment) == 0;
 }
 
@@ -239,7 +239,7 @@ static bool has_substitute(const struct ovnha_duty_facts *facts,
     for (size_t i = 0; i < facts->n_partners; i++) {
         const struct ovnha_partner *other = facts->partner[i];
         const bool is_listed = ovnha_members_find(&facts->record.in_sync, other->node);
-        const bool works = other->present && standing(facts, other) != OVNHA_GATE_STALLED;
+        const bool works = other->present && coverage(facts, other) != OVNHA_GATE_STALLED;
 
         if (other != partner && is_listed && works) {
             return true;
@@ -267,7 +267,7 @@ static bool may_lag(const struct ovnha_duty_facts *facts,
         return strcmp(partner->attachment, member->attachment) != 0;
     }
     const bool is_needed = facts->strict && !has_substitute(facts, partner);
-    const bool is_awaited = is_needed || standing(facts, partner) != OVNHA_GATE_STALLED;
+    const bool is_awaited = is_needed || coverage(facts, partner) != OVNHA_GATE_STALLED;
 
     return is_awaited && partner->may_be_awaited && !is_current(facts, partner);
 }
@@ -298,7 +298,7 @@ static bool may_return(const struct ovnha_duty_facts *facts,
                        const struct ovnha_partner *partner)
 {
     return partner && partner->within_lag && !partner->leaves &&
-           standing(facts, partner) != OVNHA_GATE_STALLED && !has_current_replica(facts);
+           coverage(facts, partner) != OVNHA_GATE_STALLED && !has_current_replica(facts);
 }
 
 /* An in-sync node that is gone, or that lacks more than max_lag or an unknown amount. */
@@ -338,7 +338,7 @@ static bool is_confirmed(const struct ovnha_duty_facts *facts,
     /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
            strcmp(partner->attachment, partner->confirmed) == 0 &&
-           standing(facts, partner) == OVNHA_GATE_COVERED &&
+           coverage(facts, partner) == OVNHA_GATE_COVERED &&
            stores_generation(facts, partner) &&
            (has_format_1(facts) || is_voter(facts, partner)) &&
            !(member && ovnha_lag_same_id(member->attachment, partner->attachment));

@@ -41,7 +41,7 @@ static inline bool ovnha_partner_is_off(const struct ovnha_partner *partner)
 }
 
 /* What the gates report about a replica in synchronous mode (awaited.h). */
-enum ovnha_gate_standing {
+enum ovnha_gate_coverage {
     OVNHA_GATE_UNCOVERED, /* it may lack an acknowledged write, or is not awaited */
     OVNHA_GATE_COVERED,   /* every gate awaits it, and it has caught up */
     OVNHA_GATE_STALLED,   /* clients are waiting for it in vain */
@@ -58,7 +58,7 @@ struct ovnha_duty_facts {
     bool serve_without_quorum; /* no-quorum-policy=freeze, or unmanaged */
     bool synchronous;          /* a database is synchronous */
     bool strict;               /* ... and its clients wait until a replica is in sync */
-    enum ovnha_gate_standing standing[OVNHA_NODES_MAX]; /* of each partner, if so */
+    enum ovnha_gate_coverage coverage[OVNHA_NODES_MAX]; /* of each partner, if so */
     bool is_impeded[OVNHA_NODES_MAX]; /* that partner could not take over */
     struct ovnha_voters configured;   /* all nodes: the voters in format 1 */
     struct ovnha_voters candidates;   /* those that can run the resource */

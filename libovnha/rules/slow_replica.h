@@ -9,7 +9,7 @@
 #include <ovnha/facts.h>
 
 /* Finds the replicas that slow down the writes of one synchronous database, but too
- * little to be excluded (protocol/gate_standing.h).  The result is only reported. */
+ * little to be excluded (protocol/gate_coverage.h).  The result is only reported. */
 
 /* The totals of a replica's session at the gate. */
 struct ovnha_confirmations {

@@ -673,7 +673,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
     for (unsigned h = 0; h < HOSTS_MAX; h++) {
         if (h != query->self && has(query->configured | query->removed, h)) {
             expand_partner(query, h, &partners[h]);
-            facts->standing[facts->n_partners] =
+            facts->coverage[facts->n_partners] =
                 has(query->stalled, h)   ? OVNHA_GATE_STALLED
                 : has(query->covered, h) ? OVNHA_GATE_COVERED
                                          : OVNHA_GATE_UNCOVERED;

@@ -215,7 +215,7 @@ static enum ovnha_duty_kind next_duty(const struct world *w)
     }
     expand_record(w, &facts.record);
     facts.synchronous = facts.strict = is_strict;
-    facts.standing[0] = OVNHA_GATE_COVERED;
+    facts.coverage[0] = OVNHA_GATE_COVERED;
     partner.kept.generation = facts.record.generation;
     name(partner.attachment, 't', w->attachment);
     name(partner.token, 't', has_token ? w->attachment : 0);

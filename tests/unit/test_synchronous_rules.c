@@ -7,12 +7,12 @@
 
 #include <cmocka.h>
 
-#include "libovnha/protocol/gate_standing.h"
+#include "libovnha/protocol/gate_coverage.h"
 #include "libovnha/rules/default_socket.h"
 #include "libovnha/rules/gate_tasks.h"
 
-static struct ovnha_gate_standing_facts facts;
-static struct ovnha_replica_standing replicas[2];
+static struct ovnha_gate_coverage_facts facts;
+static struct ovnha_replica_coverage replicas[2];
 static struct ovnha_session_facts *const first = &facts.gate[0].session[0];
 static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
 
@@ -20,7 +20,7 @@ static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
 static int set_up(void **state)
 {
     (void)state;
-    facts = (struct ovnha_gate_standing_facts){
+    facts = (struct ovnha_gate_coverage_facts){
         .now = 100000,
         .max_lag_ms = 5000,
         .is_serving = true,
@@ -39,14 +39,14 @@ static int set_up(void **state)
     return 0;
 }
 
-/* Returns the standing of the first replica. */
-static enum ovnha_gate_standing after(int ms)
+/* Returns the coverage of the first replica. */
+static enum ovnha_gate_coverage after(int ms)
 {
     facts.assessed_at = facts.now;
     facts.now += ms;
-    ovnha_gate_standing_update(&facts, replicas, 0);
-    ovnha_gate_standing_update(&facts, replicas, 1);
-    return replicas[0].standing;
+    ovnha_gate_coverage_update(&facts, replicas, 0);
+    ovnha_gate_coverage_update(&facts, replicas, 1);
+    return replicas[0].coverage;
 }
 
 static bool joins(bool is_unwritable)
@@ -54,7 +54,7 @@ static bool joins(bool is_unwritable)
     static const struct ovnha_partner peer = {
         .present = true, .attachment = "token", .confirmed = "token"};
 
-    return ovnha_gate_standing_joins(&replicas[0], first, &peer, is_unwritable,
+    return ovnha_gate_coverage_joins(&replicas[0], first, &peer, is_unwritable,
                                      facts.now);
 }
 
@@ -133,7 +133,7 @@ static void a_replica_that_lacks_nothing_stays_even_if_it_does_not_return(void *
 
 static bool releases(void)
 {
-    return ovnha_gate_standing_releases(&facts, &facts.gate[0]);
+    return ovnha_gate_coverage_releases(&facts, &facts.gate[0]);
 }
 
 static void a_release_needs_every_replica_that_may_be_promoted(void **state)

@@ -132,7 +132,7 @@ int ovnha_peers_recovery_ms(const struct resident *r)
     return RECOVERY_MS + (int)(bytes * RECOVERY_MS_PER_MB / 1000000);
 }
 
-/* Gates decide for themselves how long clients wait for a replica (gate_standing.h). */
+/* Gates decide for themselves how long clients wait for a replica (gate_coverage.h). */
 static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
 {
     const int max_lag = r->context->params.max_lag_ms;

@@ -128,7 +128,7 @@ static void send_orders(struct resident_gate *gate)
     }
 }
 
-/* A standing must be withdrawn before the loop can act on it again, so the orders are
+/* Coverage must be withdrawn before the loop can act on it again, so the orders are
  * followed by another assessment. */
 static void update(struct resident *r)
 {

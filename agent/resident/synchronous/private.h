@@ -8,7 +8,7 @@
 #include "gate_link.h"
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
-#include "libovnha/protocol/gate_standing.h"
+#include "libovnha/protocol/gate_coverage.h"
 #include "libovnha/rules/slow_replica.h"
 
 /* A gate that fails more often than this within a minute is not restarted again. */
@@ -95,7 +95,7 @@ struct resident_synchronous {
     size_t n_gates;     /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
     struct resident_replica_gate replica_gate[OVNHA_DB_MAX]; /* by database */
-    struct ovnha_replica_standing replica[OVNHA_NODES_MAX];  /* written in replicas.c */
+    struct ovnha_replica_coverage replica[OVNHA_NODES_MAX];  /* written in replicas.c */
     struct ovnha_awaited awaited;
     struct resident_flush flush;
     struct resident_probe probe;
@@ -131,7 +131,7 @@ void ovnha_gate_take_confirmations(struct resident_gate *gate);
 /* The epoch that may be released although a replica has not confirmed it, because every
  * required replica has the clients' writes in it; or 0. */
 json_int_t ovnha_gate_find_release(const struct resident_gate *gate);
-/* Updates the standings from the gates' status.  Returns true if one has changed. */
+/* Updates the coverage from the gates' status.  Returns true if it has changed. */
 bool ovnha_synchronous_assess(struct resident *r);
 /* Returns false if the gate must keep the orders of an earlier daemon for now. */
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,

@@ -100,12 +100,12 @@ static struct ovnha_session_facts gather_session(const struct resident_gate *gat
 }
 
 /*
- * Standings.
+ * Coverage.
  */
 
-static void gather(const struct resident *r, struct ovnha_gate_standing_facts *facts)
+static void gather(const struct resident *r, struct ovnha_gate_coverage_facts *facts)
 {
-    *facts = (struct ovnha_gate_standing_facts){
+    *facts = (struct ovnha_gate_coverage_facts){
         .now = ovnha_now(),
         .assessed_at = r->synchronous->assessed_at,
         .max_lag_ms = r->context->params.max_lag_ms,
@@ -134,9 +134,9 @@ static void gather(const struct resident *r, struct ovnha_gate_standing_facts *f
 }
 
 static void report_exclusion(struct resident *r, size_t p,
-                             const struct ovnha_replica_standing *before)
+                             const struct ovnha_replica_coverage *before)
 {
-    const struct ovnha_replica_standing *replica = &r->synchronous->replica[p];
+    const struct ovnha_replica_coverage *replica = &r->synchronous->replica[p];
     const char *node = ovnha_peers_at(r, p)->state.node;
 
     if (replica->is_slow && !before->is_slow) {
@@ -180,8 +180,8 @@ static void find_slow_replicas(struct resident_gate *gate)
 
 bool ovnha_synchronous_assess(struct resident *r)
 {
-    struct ovnha_replica_standing *replicas = r->synchronous->replica;
-    struct ovnha_gate_standing_facts facts;
+    struct ovnha_replica_coverage *replicas = r->synchronous->replica;
+    struct ovnha_gate_coverage_facts facts;
     bool changed = false;
 
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
@@ -191,11 +191,11 @@ bool ovnha_synchronous_assess(struct resident *r)
     gather(r, &facts);
     r->synchronous->assessed_at = facts.now;
     for (size_t p = 0; p < facts.n_replicas; p++) {
-        const struct ovnha_replica_standing before = replicas[p];
+        const struct ovnha_replica_coverage before = replicas[p];
 
-        ovnha_gate_standing_update(&facts, replicas, p);
+        ovnha_gate_coverage_update(&facts, replicas, p);
         report_exclusion(r, p, &before);
-        changed = changed || replicas[p].standing != before.standing ||
+        changed = changed || replicas[p].coverage != before.coverage ||
                   replicas[p].is_missing != before.is_missing;
     }
     return changed;
@@ -227,13 +227,13 @@ json_int_t ovnha_gate_find_release(const struct resident_gate *gate)
 {
     const struct resident_synchronous *synchronous = gate->r->synchronous;
     const json_int_t epoch = ovnha_gate_status_number(gate->connection.status, "epoch");
-    struct ovnha_gate_standing_facts facts;
+    struct ovnha_gate_coverage_facts facts;
 
     if (epoch <= gate->connection.released) {
         return 0;
     }
     gather(gate->r, &facts);
-    return ovnha_gate_standing_releases(&facts, &facts.gate[gate - synchronous->gate])
+    return ovnha_gate_coverage_releases(&facts, &facts.gate[gate - synchronous->gate])
                ? epoch
                : 0;
 }
@@ -242,7 +242,7 @@ static bool joins(const struct resident_gate *gate, size_t p)
 {
     const struct ovnha_session_facts session = gather_session(gate, p);
 
-    return ovnha_gate_standing_joins(
+    return ovnha_gate_coverage_joins(
         &gate->r->synchronous->replica[p], &session, &ovnha_peers_at(gate->r, p)->state,
         ovnha_peers_at(gate->r, p)->impediments & OVNHA_IS_UNWRITABLE, ovnha_now());
 }

@@ -12,9 +12,9 @@
 /* Enough for all restarts if each fails at once. */
 #define RECOVERY_MS 5000
 
-enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p)
+enum ovnha_gate_coverage ovnha_synchronous_coverage(const struct resident *r, size_t p)
 {
-    return r->synchronous->replica[p].standing;
+    return r->synchronous->replica[p].coverage;
 }
 
 bool ovnha_synchronous_is_busy(const struct resident *r)

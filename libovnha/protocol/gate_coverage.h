@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_PROTOCOL_GATE_STANDING_H
-#define OVNHA_PROTOCOL_GATE_STANDING_H
+#ifndef OVNHA_PROTOCOL_GATE_COVERAGE_H
+#define OVNHA_PROTOCOL_GATE_COVERAGE_H
 
 #include <ovnha/deadline.h>
 
@@ -23,9 +23,9 @@ struct ovnha_session_facts {
                          */
 };
 
-struct ovnha_gate_standing_facts {
+struct ovnha_gate_coverage_facts {
     ovnha_msec now;
-    ovnha_msec assessed_at; /* when the standings were last updated */
+    ovnha_msec assessed_at; /* when the coverage was last updated */
     int max_lag_ms;
     bool strict;
     bool is_serving;  /* even if a server is busy */
@@ -42,8 +42,8 @@ struct ovnha_gate_standing_facts {
 };
 
 /* What is remembered about a replica, across all gates.  It starts as zeros. */
-struct ovnha_replica_standing {
-    enum ovnha_gate_standing standing;
+struct ovnha_replica_coverage {
+    enum ovnha_gate_coverage coverage;
     bool is_late;       /* it keeps clients waiting */
     size_t late_gate;   /* where it last began to */
     ovnha_msec late_at; /* and when */
@@ -55,17 +55,17 @@ struct ovnha_replica_standing {
     bool is_overdue;         /* clients have waited for that as long as they should */
 };
 
-/* Updates replicas[p].  The standings of the others are an input. */
-void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
-                                struct ovnha_replica_standing *replicas, size_t p);
+/* Updates replicas[p].  The coverage of the others is an input. */
+void ovnha_gate_coverage_update(const struct ovnha_gate_coverage_facts *facts,
+                                struct ovnha_replica_coverage *replicas, size_t p);
 
 /* Whether to release the present epoch of `gate`, which a listed replica has not
  * confirmed. That is safe if it has no write of a client that a promotable node lacks. */
-bool ovnha_gate_standing_releases(const struct ovnha_gate_standing_facts *facts,
+bool ovnha_gate_coverage_releases(const struct ovnha_gate_coverage_facts *facts,
                                   const struct ovnha_gate_facts *gate);
 
 /* Whether a replica can be awaited without delaying clients. */
-bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,
+bool ovnha_gate_coverage_joins(const struct ovnha_replica_coverage *replica,
                                const struct ovnha_session_facts *session,
                                const struct ovnha_partner *peer, bool is_unwritable,
                                ovnha_msec now);

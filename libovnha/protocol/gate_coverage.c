@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decides which replicas keep clients waiting, and which ones may be awaited. */
-#include "gate_standing.h"
+#include "gate_coverage.h"
 
 #include <string.h>
 
@@ -16,13 +16,13 @@
 #define PAUSE_MAX_MS 16000
 #define FORGIVEN_MS  60000
 
-static bool a_replica_keeps_up(const struct ovnha_gate_standing_facts *facts,
+static bool a_replica_keeps_up(const struct ovnha_gate_coverage_facts *facts,
                                const struct ovnha_gate_facts *gate,
-                               const struct ovnha_replica_standing *replicas)
+                               const struct ovnha_replica_coverage *replicas)
 {
     for (size_t p = 0; p < facts->n_replicas; p++) {
         if (gate->session[p].has_confirmed && gate->session[p].late_ms < PROMPT_MS &&
-            facts->in_sync[p] && replicas[p].standing != OVNHA_GATE_STALLED) {
+            facts->in_sync[p] && replicas[p].coverage != OVNHA_GATE_STALLED) {
             return true;
         }
     }
@@ -31,9 +31,9 @@ static bool a_replica_keeps_up(const struct ovnha_gate_standing_facts *facts,
 
 /* Without the last replica, no failover is possible, so clients wait up to max_lag for
  * it.  In strict mode, excluding it would release no client. */
-static bool is_late(const struct ovnha_gate_standing_facts *facts,
+static bool is_late(const struct ovnha_gate_coverage_facts *facts,
                     const struct ovnha_gate_facts *gate,
-                    const struct ovnha_replica_standing *replicas, size_t p)
+                    const struct ovnha_replica_coverage *replicas, size_t p)
 {
     const struct ovnha_session_facts *session = &gate->session[p];
 
@@ -47,8 +47,8 @@ static bool is_late(const struct ovnha_gate_standing_facts *facts,
            (session->late_ms >= facts->max_lag_ms && !facts->strict);
 }
 
-static bool delays_clients(const struct ovnha_gate_standing_facts *facts,
-                           const struct ovnha_replica_standing *replicas, size_t p)
+static bool delays_clients(const struct ovnha_gate_coverage_facts *facts,
+                           const struct ovnha_replica_coverage *replicas, size_t p)
 {
     for (size_t g = 0; g < facts->n_gates; g++) {
         const struct ovnha_gate_facts *gate = &facts->gate[g];
@@ -63,7 +63,7 @@ static bool delays_clients(const struct ovnha_gate_standing_facts *facts,
 }
 
 /* Strict mode keeps the last replica although it has failed. */
-static bool has_working_replica(const struct ovnha_gate_standing_facts *facts)
+static bool has_working_replica(const struct ovnha_gate_coverage_facts *facts)
 {
     for (size_t p = 0; p < facts->n_replicas; p++) {
         bool works = facts->in_sync[p];
@@ -80,10 +80,10 @@ static bool has_working_replica(const struct ovnha_gate_standing_facts *facts)
     return false;
 }
 
-static void update_slowness(const struct ovnha_gate_standing_facts *facts,
-                            struct ovnha_replica_standing *replicas, size_t p)
+static void update_slowness(const struct ovnha_gate_coverage_facts *facts,
+                            struct ovnha_replica_coverage *replicas, size_t p)
 {
-    struct ovnha_replica_standing *replica = &replicas[p];
+    struct ovnha_replica_coverage *replica = &replicas[p];
     const ovnha_msec elapsed = facts->now - facts->assessed_at;
     const ovnha_msec passed = elapsed < PROMPT_MS ? elapsed : PROMPT_MS;
 
@@ -98,10 +98,10 @@ static void update_slowness(const struct ovnha_gate_standing_facts *facts,
     }
 }
 
-static void update_lateness(const struct ovnha_gate_standing_facts *facts,
-                            struct ovnha_replica_standing *replicas, size_t p)
+static void update_lateness(const struct ovnha_gate_coverage_facts *facts,
+                            struct ovnha_replica_coverage *replicas, size_t p)
 {
-    struct ovnha_replica_standing *replica = &replicas[p];
+    struct ovnha_replica_coverage *replica = &replicas[p];
     size_t g = 0;
 
     while (g < facts->n_gates && !is_late(facts, &facts->gate[g], replicas, p)) {
@@ -121,9 +121,9 @@ static void update_lateness(const struct ovnha_gate_standing_facts *facts,
 }
 
 /* Whether clients should no longer wait for a replica that has not returned to `gate`. */
-static bool is_overdue(const struct ovnha_gate_standing_facts *facts,
+static bool is_overdue(const struct ovnha_gate_coverage_facts *facts,
                        const struct ovnha_gate_facts *gate,
-                       const struct ovnha_replica_standing *replicas, size_t p)
+                       const struct ovnha_replica_coverage *replicas, size_t p)
 {
     const int limit_ms =
         facts->max_lag_ms > OVNHA_GATE_LATE_MS ? facts->max_lag_ms : OVNHA_GATE_LATE_MS;
@@ -140,10 +140,10 @@ static bool is_overdue(const struct ovnha_gate_standing_facts *facts,
 
 /* A replica without a session keeps its place until a client waits for a write that it
  * lacks.  The time continues if that client gives up, or the next would wait again. */
-static void update_absence(const struct ovnha_gate_standing_facts *facts,
-                           struct ovnha_replica_standing *replicas, size_t p)
+static void update_absence(const struct ovnha_gate_coverage_facts *facts,
+                           struct ovnha_replica_coverage *replicas, size_t p)
 {
-    struct ovnha_replica_standing *replica = &replicas[p];
+    struct ovnha_replica_coverage *replica = &replicas[p];
     bool lacks_write = false;
 
     replica->is_missing = replica->is_overdue = false;
@@ -175,8 +175,8 @@ static bool is_covered(const struct ovnha_session_facts *session)
     return session->awaited && session->caught_up && session->is_ordered;
 }
 
-void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
-                                struct ovnha_replica_standing *replicas, size_t p)
+void ovnha_gate_coverage_update(const struct ovnha_gate_coverage_facts *facts,
+                                struct ovnha_replica_coverage *replicas, size_t p)
 {
     update_slowness(facts, replicas, p);
     update_lateness(facts, replicas, p);
@@ -189,12 +189,12 @@ void ovnha_gate_standing_update(const struct ovnha_gate_standing_facts *facts,
     for (size_t g = 0; g < facts->n_gates; g++) {
         covered = covered && is_covered(&facts->gate[g].session[p]);
     }
-    replicas[p].standing = stalled   ? OVNHA_GATE_STALLED
+    replicas[p].coverage = stalled   ? OVNHA_GATE_STALLED
                            : covered ? OVNHA_GATE_COVERED
                                      : OVNHA_GATE_UNCOVERED;
 }
 
-bool ovnha_gate_standing_releases(const struct ovnha_gate_standing_facts *facts,
+bool ovnha_gate_coverage_releases(const struct ovnha_gate_coverage_facts *facts,
                                   const struct ovnha_gate_facts *gate)
 {
     size_t n_complete = 1; /* this node */
@@ -218,7 +218,7 @@ bool ovnha_gate_standing_releases(const struct ovnha_gate_standing_facts *facts,
 
 /* A replica has read back its token only when it has loaded every database.  One that
  * cannot write could not store its next removal, for which clients would wait. */
-bool ovnha_gate_standing_joins(const struct ovnha_replica_standing *replica,
+bool ovnha_gate_coverage_joins(const struct ovnha_replica_coverage *replica,
                                const struct ovnha_session_facts *session,
                                const struct ovnha_partner *peer, bool is_unwritable,
                                ovnha_msec now)

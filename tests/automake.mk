@@ -21,6 +21,7 @@ unit_tests = \
 	tests/unit/test_service_search \
 	tests/unit/test_client_stamp \
 	tests/unit/test_better_kept \
+	tests/unit/test_admin_epoch \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_liveness \
@@ -241,6 +242,7 @@ tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_unit_test_proxy_SOURCES = tests/unit/test_proxy.c tests/unit/fake_cluster.h
+tests_unit_test_admin_epoch_LDADD = $(LDADD) $(CIB_LIBS)
 tests_unit_test_cib_LDADD = $(LDADD) $(CIB_LIBS)
 # One part of the resident helper each, among neighbours that only note what they are asked.
 neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_state.h

@@ -10,6 +10,8 @@ agent_libagent_a_SOURCES += \
 	agent/cluster/publish.h
 
 agent_libhelper_a_SOURCES += \
+	agent/cluster/admin_epoch.c \
+	agent/cluster/admin_epoch.h \
 	agent/cluster/guarded_peer.c \
 	agent/cluster/guarded_peer.h \
 	agent/cluster/saved_cib.c \

@@ -10,6 +10,7 @@
 
 #include <crm/common/results.h>
 
+#include "admin_epoch.h"
 #include "agent/cib/bans.h"
 #include "agent/cib/managed.h"
 #include "agent/cib/node_status.h"
@@ -286,6 +287,9 @@ enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
     enum ovnha_result result = ovnha_cib_connect(&cib->connection, err);
     char *old_text = ovnha_repl_format_shared(old);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_admin_epoch_follow_choice(&cib->connection, old, fresh, err);
+    }
     if (result == OVNHA_OK) {
         result = ovnha_cib_result(&cib->connection,
                                   put(cib, ovnha_repl_exists(old) ? old_text : NULL, fresh),

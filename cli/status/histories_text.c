@@ -40,7 +40,6 @@ static void append_count(struct ovnha_history_words *words, int64_t n, const cha
 struct ovnha_history_words ovnha_history_contents(const struct ovnha_overview_node *node)
 {
     const struct ovnha_node_history *history = &node->history;
-    const bool has_date = history->identity.id[0] && history->written_at > 0;
     struct ovnha_history_words words = {"contents unknown"};
     char when[OVNHA_STAMP_SIZE] = "an unknown time";
     int64_t bytes = 0;
@@ -48,7 +47,7 @@ struct ovnha_history_words ovnha_history_contents(const struct ovnha_overview_no
     if (node->n_dbs == 0) {
         return words;
     }
-    if (has_date) {
+    if (history->written_at > 0) {
         ovnha_stamp_local(history->written_at * 1000, when);
     }
     snprintf(words.text, sizeof words.text, "last served at %s; holds ", when);

@@ -342,8 +342,8 @@ static const char *find_unseen_voter(const struct ovnha_promotion_facts *facts)
     return 2 * n_unseen >= voters->n ? unseen : NULL;
 }
 
-/* A foreign machine that replaces the CIB's only voter would disprove the CIB by its own
- * report.  It takes a second node, if the cluster has one. */
+/* A foreign machine that is its own only voter would overrule the CIB by its own report.
+ * It takes a second node, if the cluster has one.  Prefers a node without a report. */
 static const char *find_missing_witness(const struct ovnha_promotion_facts *facts)
 {
     const char *missing = NULL;
@@ -357,7 +357,9 @@ static const char *find_missing_witness(const struct ovnha_promotion_facts *fact
         if (!may_hold_unseen_state(facts, node)) {
             return NULL;
         }
-        missing = node;
+        if (!missing || !ovnha_find_report(facts, node)) {
+            missing = node;
+        }
     }
     return missing;
 }
@@ -389,6 +391,60 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
         conclude(dispute, OVNHA_DISPUTE_IN_CIB, unseen, dispute->shared);
     } else {
         dispute->replaces_shared = true;
+    }
+}
+
+/* Whether the node has databases but no state, as before a migration, and those are not
+ * from the history of `state`. */
+static bool has_unrelated_data(const struct ovnha_node_report *report,
+                               const struct ovnha_repl_state *state)
+{
+    const bool has_only_data = report->populated && !ovnha_repl_exists(report->record);
+
+    return has_only_data && !ovnha_history_has_generation(state, report->marker);
+}
+
+static const char *find_node_with_generation(const struct ovnha_promotion_facts *facts)
+{
+    size_t i = 0;
+
+    while (!has_generation(facts->report[i].record)) {
+        i++;
+    }
+    return facts->report[i].node;
+}
+
+/* The CIB of a new cluster confirms no history.  As at a first start, the site's data may
+ * be on a node that has no state, or that has not reported. */
+static void weigh_new_cluster(struct ovnha_promotion_facts *facts,
+                              const struct ovnha_repl_state *own, const struct side *side)
+{
+    const bool is_new = side->is_present && !ovnha_repl_exists(&facts->shared);
+    const bool knows_better = side->serves || facts->lived_through;
+
+    if (!is_new || knows_better) {
+        return;
+    }
+    if (facts->dispute.outcome == OVNHA_DISPUTE_LOST) {
+        return;
+    }
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        struct ovnha_node_report *report = &facts->report[i];
+        const bool is_self = strcmp(report->node, facts->self) == 0;
+
+        if (has_unrelated_data(report, own)) {
+            report->relation = OVNHA_RELATION_FOREIGN;
+            conclude(&facts->dispute, OVNHA_DISPUTE_UNDECIDED,
+                     is_self ? find_node_with_generation(facts) : report->node,
+                     report->relation);
+        }
+    }
+    const char *witness = find_missing_witness(facts);
+    const bool lacks_witness = witness && !ovnha_find_report(facts, witness);
+
+    if (lacks_witness && facts->dispute.outcome == OVNHA_DISPUTE_NONE) {
+        conclude(&facts->dispute, OVNHA_DISPUTE_UNCONFIRMED, witness,
+                 OVNHA_RELATION_SAME);
     }
 }
 
@@ -438,6 +494,7 @@ void ovnha_dispute_resolve(struct ovnha_promotion_facts *facts)
     facts->dispute.has_forked = has_forked(facts);
     weigh_rivals(facts, &own_side);
     weigh_shared(facts, &own_side);
+    weigh_new_cluster(facts, own, &own_side);
 
     for (size_t i = 0; i < facts->n_reports; i++) {
         if (facts->report[i].relation != OVNHA_RELATION_SAME) {

@@ -11,10 +11,11 @@
  * the nodes of the other as nodes without a state, and at most one side is promoted. */
 
 enum ovnha_dispute_outcome {
-    OVNHA_DISPUTE_NONE,      /* there is none, or this node's history continues */
-    OVNHA_DISPUTE_LOST,      /* `node` serves another history, or supersedes this one */
-    OVNHA_DISPUTE_UNDECIDED, /* `node` has another history, which may be the site's */
-    OVNHA_DISPUTE_IN_CIB,    /* the CIB has another history, which `node` may have */
+    OVNHA_DISPUTE_NONE,        /* there is none, or this node's history continues */
+    OVNHA_DISPUTE_LOST,        /* `node` serves another history, or supersedes this one */
+    OVNHA_DISPUTE_UNDECIDED,   /* `node` has another history, which may be the site's */
+    OVNHA_DISPUTE_IN_CIB,      /* the CIB has another history, which `node` may have */
+    OVNHA_DISPUTE_UNCONFIRMED, /* the CIB has no state, and `node` has not reported */
 };
 
 struct ovnha_dispute {

@@ -221,6 +221,18 @@ static bool abbreviates(const char *short_uuid, const char *uuid)
     return strncmp(short_uuid, uuid, OVNHA_SHORT_UUID_SIZE - 1) == 0;
 }
 
+bool ovnha_history_has_generation(const struct ovnha_repl_state *state,
+                                  const char *generation)
+{
+    for (size_t i = 0; i < state->history.n_ancestors; i++) {
+        if (abbreviates(state->history.ancestor[i].generation, generation)) {
+            return true;
+        }
+    }
+    return strcmp(state->generation.uuid, generation) == 0 ||
+           strcmp(ovnha_history_id(state), generation) == 0;
+}
+
 static const struct ovnha_ancestor *find_ancestor(const struct ovnha_history *history,
                                                   uint64_t counter)
 {

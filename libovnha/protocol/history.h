@@ -73,6 +73,10 @@ const char *ovnha_history_id(const struct ovnha_repl_state *state);
 void ovnha_history_continue(struct ovnha_repl_state *state);
 void ovnha_history_add_ancestor(struct ovnha_repl_state *state, const char *barrier);
 
+/* Whether `generation` is that of `state`, its first one, or one of its ancestors. */
+bool ovnha_history_has_generation(const struct ovnha_repl_state *state,
+                                  const char *generation);
+
 /* Whether both name a different generation under the same number.  `later` has the higher
  * number.  That does not show which of them is the site's. */
 bool ovnha_history_have_parted(const struct ovnha_repl_state *later,

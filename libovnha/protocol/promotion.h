@@ -27,6 +27,7 @@ struct ovnha_node_report {
     char unreadable[OVNHA_UNREADABLE_SIZE]; /* that file's path if it is invalid, or "" */
     bool populated;                         /* before the first record: it has data */
     char content[OVNHA_CONTENT_SIZE];       /* a digest of that data */
+    char marker[OVNHA_UUID_SIZE];           /* the generation in that data, or "" */
     bool unbroken;   /* its host has not lost power since it was last in sync */
     bool kept_power; /* likewise, but a file may be torn, as by a crash during a write */
     bool candidate;  /* it can be promoted, and is not banned */

@@ -59,11 +59,12 @@ static struct judgement_query describe(const struct config *config,
 
         if (has(query.reports.reported, h)) {
             query.populated |= peer->memory.write ? bit(h) : 0;
+            query.stateless_marker[h] = peer->file ? 0 : peer->memory.marker;
             query.unbroken |= is_unbroken(peer) ? bit(h) : 0;
         }
     }
     if (config->mutation == CIB_HISTORY_IGNORED && !shares_history(config, world, a)) {
-        query.reports.shared = 0;
+        query.reports.shared = query.reports.file[a];
     }
     return query;
 }

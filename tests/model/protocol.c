@@ -511,6 +511,7 @@ static void complete_report(const struct judgement_query *query,
     const unsigned h = host_named(report->node);
 
     report->populated = has(query->populated, h);
+    name(report->marker, 'g', query->stateless_marker[h]);
     report->unbroken = has(query->unbroken, h);
     report->candidate = has(query->candidates, h);
     report->ineligible = has(query->ineligible, h);

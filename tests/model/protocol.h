@@ -106,8 +106,8 @@ struct judgement_query {
     struct reports reports;
     uint8_t quorate, online, populated, unbroken, candidates, ineligible;
     uint8_t marker, parent, token;
+    uint8_t stateless_marker[HOSTS_MAX]; /* of each reporting host that has no record */
     uint8_t recent[RECENT_MAX];
-    uint8_t unused;
     uint8_t skips_lagging_wait, skips_dispute, is_synchronous;
 };
 

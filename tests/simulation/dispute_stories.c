@@ -157,6 +157,43 @@ static void a_site_that_boots_with_a_foreign_node_waits(void **state)
     assert_all_have(choose(a));
 }
 
+/* Leaves both hosts off, each with an empty CIB. */
+static void rebuild_with_foreign_node(void)
+{
+    const struct image *foreign = start_after_test_cluster(2);
+
+    power_off_all();
+    install_image(a, take_image(a), NO_CIB);
+    install_image(b, foreign, NO_CIB);
+}
+
+static void a_new_cluster_waits_for_a_node_in_standby(void **state)
+{
+    (void)state;
+    rebuild_with_foreign_node();
+    a->managed.is_standby = true;
+    power_on_all();
+    pass(SETTLE_MS);
+    assert_is_held(b, "awaits-nodes");
+
+    a->managed.is_standby = false;
+    pass(STEP_MS);
+    assert_all_wait();
+    assert_all_have(choose(a));
+}
+
+static void a_new_cluster_keeps_the_data_of_a_node_without_a_state(void **state)
+{
+    (void)state;
+    rebuild_with_foreign_node();
+    forget_record(a);
+    allow_older_record(a);
+    power_on_all();
+    pass(SETTLE_MS);
+    assert_all_wait();
+    assert_all_have(choose(a));
+}
+
 static void a_held_node_does_not_prevent_a_restart_in_place(void **state)
 {
     (void)state;
@@ -429,6 +466,8 @@ static const struct CMUnitTest stories[] = {
     STORY(a_disabled_site_of_two_nodes_waits),
     STORY(a_disabled_site_waits_if_its_cib_is_replaced_too),
     STORY(a_site_that_boots_with_a_foreign_node_waits),
+    STORY(a_new_cluster_waits_for_a_node_in_standby),
+    STORY(a_new_cluster_keeps_the_data_of_a_node_without_a_state),
     STORY(a_held_node_does_not_prevent_a_restart_in_place),
     STORY(a_held_node_does_not_prevent_a_switchover),
     STORY(a_held_node_does_not_prevent_a_failover),

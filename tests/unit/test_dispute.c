@@ -407,6 +407,66 @@ static void a_node_without_a_state_belongs_to_the_served_history(void **state)
     assert_string_equal(relation_of(B), "foreign");
 }
 
+/* The cluster is new, and b has come from a test cluster in which it was the only voter.
+ */
+static void rebuild_with_foreign_b(void)
+{
+    make_b_foreign();
+    ovnha_voters_remove(&kept[B].voters, "a");
+    memset(&reports.shared, 0, sizeof reports.shared);
+}
+
+static void a_new_cluster_does_not_overwrite_data_without_a_state(void **state)
+{
+    (void)state;
+    rebuild_with_foreign_b();
+    memset(&kept[A], 0, sizeof kept[A]);
+    assert_string_equal(decide(B), "in-sync");
+
+    reports.report[A].populated = true;
+    assert_string_equal(decide(A), "histories-differ");
+    assert_string_equal(decide(B), "histories-differ");
+
+    reports.shared = kept[B];
+    assert_string_equal(decide(B), "in-sync");
+}
+
+static void a_new_cluster_recognizes_the_data_of_its_history(void **state)
+{
+    char *marker = reports.report[A].marker;
+
+    (void)state;
+    rebuild_with_foreign_b();
+    reports.report[A].populated = true;
+    ovnha_text_copy(marker, OVNHA_UUID_SIZE, kept[A].generation.uuid);
+    memset(&kept[A], 0, sizeof kept[A]);
+    assert_string_equal(decide(B), "histories-differ");
+
+    ovnha_text_copy(marker, OVNHA_UUID_SIZE, kept[B].generation.uuid);
+    assert_string_equal(decide(B), "in-sync");
+
+    ovnha_text_copy(marker, OVNHA_UUID_SIZE, kept[B].history.id);
+    assert_string_equal(decide(B), "in-sync");
+
+    ovnha_text_copy(marker, OVNHA_UUID_SIZE, "01234567-89ab");
+    kept[B].history.ancestor[0] = (struct ovnha_ancestor){.generation = "01234567"};
+    kept[B].history.n_ancestors = 1;
+    assert_string_equal(decide(B), "in-sync");
+}
+
+static void a_new_cluster_waits_for_a_second_node(void **state)
+{
+    (void)state;
+    rebuild_with_foreign_b();
+    reports.report[0] = reports.report[B];
+    reports.n_reports = 1;
+    assert_string_equal(decide(B), "awaits-nodes");
+    assert_string_equal(facts.dispute.node, "a");
+
+    reports.report[0].serves = true;
+    assert_string_equal(decide(B), "in-sync");
+}
+
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
 
 int main(void)
@@ -430,6 +490,9 @@ int main(void)
         TEST(a_node_with_a_new_id_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),
         TEST(a_node_without_a_state_belongs_to_the_served_history),
+        TEST(a_new_cluster_does_not_overwrite_data_without_a_state),
+        TEST(a_new_cluster_recognizes_the_data_of_its_history),
+        TEST(a_new_cluster_waits_for_a_second_node),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

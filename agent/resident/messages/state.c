@@ -41,6 +41,7 @@ void ovnha_resident_tell(struct resident *r)
          json_boolean(ovnha_instance_content_known(r) && !*ovnha_sync_unreadable(r))},
         {"populated", json_boolean(ovnha_instance_is_populated(r))},
         {"content", json_string(ovnha_instance_content(r))},
+        {"marker", json_string(ovnha_instance_marks(r)[0].generation)},
         {"attachment", json_string(attachment)},
         {"confirmed", json_string(ovnha_instance_is_confirmed(r) ? attachment : "")},
         {"barrier", json_string(ovnha_roles_barrier(r))},

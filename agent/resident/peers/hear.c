@@ -43,6 +43,7 @@ static void take_in(struct resident_peer *peer, json_t *message,
     TEXT(peer->report.final_barrier, "final-barrier");
     TEXT(peer->report.unreadable, "unreadable");
     TEXT(peer->report.content, "content");
+    TEXT(peer->report.marker, "marker");
     peer->stopped = FLAG("stopped");
     peer->looked = FLAG("looked");
     peer->offered = FLAG("offered");

@@ -70,11 +70,13 @@ static void take_answer(struct resident *r)
     }
 }
 
-/* Before there is a record, and while it does not name its members. */
+/* In a new cluster, and while the record does not name its members. */
 static bool awaits_configured(const struct resident *r)
 {
-    for (size_t i = 0;
-         i < ovnha_membership_nodes(r)->n && ovnha_sync_record(r)->voters.n == 0; i++) {
+    const bool lacks_voters =
+        ovnha_sync_record(r)->voters.n == 0 || !ovnha_repl_exists(ovnha_sync_shared(r));
+
+    for (size_t i = 0; i < ovnha_membership_nodes(r)->n && lacks_voters; i++) {
         if (!ovnha_resident_is_there(r, ovnha_membership_nodes(r)->node[i].name)) {
             return true;
         }

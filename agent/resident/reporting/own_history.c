@@ -107,11 +107,14 @@ static void add_counts(const struct resident *r, size_t i, json_t *history)
 json_t *ovnha_reporting_own_history(const struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const bool has_identity = record->generation.uuid[0];
+    const bool has_disputed_data =
+        ovnha_instance_is_populated(r) && sees_another_history(r);
 
-    if (!record->generation.uuid[0]) {
+    if (!has_identity && !has_disputed_data) {
         return NULL;
     }
-    json_t *history = identity_to_json(record);
+    json_t *history = has_identity ? identity_to_json(record) : json_object();
     const bool is_in_sync = ovnha_repl_is_current(record, ovnha_instance_node(r));
 
     json_object_update_new(

@@ -44,6 +44,7 @@ static void add_own_report(const struct resident *r, struct ovnha_promotion_fact
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
+    ovnha_text_copy(own.marker, sizeof own.marker, ovnha_instance_marks(r)[0].generation);
     ovnha_text_copy(own.final_barrier, OVNHA_UUID_SIZE, ovnha_final_state_barrier(r));
     ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
     if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||
@@ -71,12 +72,14 @@ static void add_reports(const struct resident *r, struct ovnha_promotion_facts *
     }
 }
 
-/* A first start awaits the nodes that may have databases.  In format 1, all vote. */
+/* A new cluster awaits the nodes that may have databases.  In format 1, all vote. */
 static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
+    const struct ovnha_repl_state *own = &r->sync->record;
+    const bool has_format_1 = ovnha_repl_exists(own) && own->voters.n == 0;
     struct ovnha_voters nodes;
 
-    if (ovnha_repl_exists(&r->sync->record) || ovnha_repl_exists(ovnha_sync_shared(r))) {
+    if (has_format_1 || ovnha_repl_exists(ovnha_sync_shared(r))) {
         ovnha_resident_all_nodes(r, &nodes);
     } else {
         ovnha_resident_candidates(r, &nodes);

@@ -496,6 +496,7 @@ script_tests = \
 	tests/packaging/test_dist.sh \
 	tests/packaging/test_install.sh \
 	tests/run/test_field.sh \
+	tests/run/test_release.sh \
 	tests/run/test_run.sh \
 	tests/run/test_suites.sh \
 	tests/unit/test_alert.sh \
@@ -638,10 +639,11 @@ EXTRA_DIST += $(script_tests) \
 	tests/packaging/test-systemd \
 	tests/run/field \
 	tests/run/left_behind.py \
+	tests/run/release \
 	tests/run/results.py \
 	tests/run/run \
 	tests/run/suites.sh \
-	tests/run/summary \
+	tests/run/summary.py \
 	tests/run/tap.py \
 	tests/run/times \
 	tests/upgrade \

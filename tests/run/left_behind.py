@@ -8,6 +8,7 @@ ours.
 
 import ctypes
 import os
+import re
 import signal
 import subprocess
 import tempfile
@@ -15,6 +16,10 @@ import time
 from pathlib import Path
 
 PR_SET_CHILD_SUBREAPER = 36
+KILL_AFTER = 60  # seconds that a test has to clean up
+NOTE = "directories"  # among the logs of a run, until it has cleaned up
+PREFIX = "ovnha."
+SANDBOX = Path(__file__).resolve().parent.parent / "cluster" / "sandbox"
 
 
 def interfaces():
@@ -53,18 +58,79 @@ def reap():
         pass
 
 
+def wait_until(condition):
+    deadline = time.monotonic() + KILL_AFTER
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.05)
+
+
+def remove(directories):
+    """A mount that is still there shows what is not ours."""
+    subprocess.run(["rm", "-rf", "--one-file-system", "--", *directories], check=False)
+
+
+def environments_with(directory):
+    """By pid, of the processes that were started with a variable that names DIRECTORY."""
+    pattern, found = re.compile(b"=" + re.escape(os.fsencode(directory)) + b"[/\0]"), {}
+    for path in Path("/proc").glob("[0-9]*"):
+        try:
+            environment = (path / "environ").read_bytes()
+        except OSError:
+            continue  # it has ended, or is another user's
+        if pattern.search(environment):
+            found[int(path.name)] = environment
+    return found
+
+
+def send(number, pids):
+    for pid in pids:
+        try:
+            os.kill(pid, number)
+        except ProcessLookupError:
+            pass
+
+
+def end_processes_of(directory):
+    """Tests get the time to clean up, because only they can thaw a file system, for example."""
+    def tests():
+        return [pid for pid, text in environments_with(directory).items() if b"OVNHA_SANDBOX_MEMBER=" not in text]
+
+    def kill_rest():
+        rest = environments_with(directory)
+        send(signal.SIGKILL, rest)
+        return not rest
+
+    send(signal.SIGTERM, tests())
+    wait_until(lambda: not tests())
+    for state in Path(directory).glob("ovnha-sandbox-*"):
+        subprocess.run([SANDBOX, "--name", state.name.removeprefix("ovnha-sandbox-"), "down"],
+                       env={**os.environ, "OVNHA_SANDBOX_DIR": directory}, check=False)
+    wait_until(kill_rest)
+
+
+def clean_up_killed_run(note):
+    """After SIGKILL or a reboot.  The processes of that run are those that inherited its unique directories."""
+    directories = [line for line in note.read_text().splitlines() if Path(line).name.startswith(PREFIX)]
+    for directory in directories:
+        end_processes_of(directory)
+    remove(directories)
+    note.unlink()
+
+
 class Watch:
     """From before the first test until after the last one."""
 
-    def __init__(self):
+    def __init__(self, logs):
         ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
         self.before = interfaces() | namespaces() | mounts()
         # Overlay mounts are not possible everywhere: see tests/cluster/README.md.
-        base = os.environ.get("OVNHA_SANDBOX_DIR", "/var/tmp")
-        self.sandboxes = tempfile.mkdtemp(prefix="ovnha.", dir=base)
-        self.temporary = tempfile.mkdtemp(prefix="ovnha.")
+        base = os.path.realpath(os.environ.get("OVNHA_SANDBOX_DIR", "/var/tmp"))
+        self.sandboxes = tempfile.mkdtemp(prefix=PREFIX, dir=base)
+        self.temporary = tempfile.mkdtemp(prefix=PREFIX)
         os.chmod(self.temporary, 0o1777)
         self.environment = {"OVNHA_SANDBOX_DIR": self.sandboxes, "TMPDIR": self.temporary}
+        self.note = logs / NOTE
+        self.note.write_text(f"{self.sandboxes}\n{self.temporary}\n")
 
     def directories(self):
         return {f"directory {path}" for place in (self.sandboxes, self.temporary)
@@ -90,6 +156,5 @@ class Watch:
             for pid, _ in left:
                 os.kill(pid, signal.SIGKILL)
             time.sleep(0.05)
-        # A mount that is still there shows what is not ours.
-        subprocess.run(["rm", "-rf", "--one-file-system", self.sandboxes, self.temporary],
-                       check=False)
+        remove([self.sandboxes, self.temporary])
+        self.note.unlink(missing_ok=True)

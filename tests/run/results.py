@@ -1,85 +1,138 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The results of a suite that outlast a run, and whether each still holds for the files of the clone."""
+"""The journal of the release check: which test had which result at which commit.
+
+It has one JSON object on each line, and only grows, so that no later run hides a failure.  The kinds are:
+
+  run     the check was started: clone, state, affected
+  plan    a suite is about to run its tests: suite, tests (a digest of the command for each name)
+  result  a test has ended: suite, name, command, passed, failed, skipped, seconds
+  end     a suite has ended: suite, failures (of the suite as a whole), left (whether something was left behind)
+
+Each also has the commit of the last run.
+"""
 
 import hashlib
 import json
 import os
+import re
 import subprocess
 from pathlib import Path
 
 
-def git(source, *arguments):
-    return subprocess.run(["git", "-c", "safe.directory=*", "-C", source, *arguments],
+def git(clone, *arguments):
+    return subprocess.run(["git", "--no-optional-locks", "-c", "safe.directory=*", "-C", clone, *arguments],
                           check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def save(path, value):
-    path.with_suffix(".new").write_text(json.dumps(value, indent=1))
-    os.replace(path.with_suffix(".new"), path)
+def digest(value):
+    return hashlib.sha256(json.dumps(value).encode()).hexdigest()[:16]
 
 
-class Clone:
-    """A result holds for one state of all files."""
-
-    def __init__(self, source):
-        self.source = Path(source)
-        names = git(source, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
-        self.digests = {name: hashlib.sha256((self.source / name).read_bytes()).hexdigest()
-                        for name in sorted(names) if (self.source / name).is_file()}
-        self.commit = git(source, "rev-parse", "--short", "HEAD").strip()
-        if git(source, "status", "--porcelain"):
-            self.commit += " with uncommitted changes"
-
-    def key_of(self, command):
-        return hashlib.sha256(json.dumps([command, self.digests]).encode()).hexdigest()
+def head_of(clone):
+    return git(clone, "rev-parse", "HEAD").strip()
 
 
-class Results:
-    """results.json is saved after each test.  ended.json exists only if the last run has reached its end.
+def uncommitted(clone):
+    return git(clone, "status", "--porcelain", "--untracked-files=normal")
 
-    The file "failures" has those of all runs, so that no later run or edit hides one.
-    """
 
-    def __init__(self, logs, source, affected):
-        self.affected, self.outdated = affected, []
-        self.path, self.ended, self.clone = logs / "results.json", logs / "ended.json", Clone(source)
-        self.tests = json.loads(self.path.read_text()) if self.path.exists() else {}
-        self.ended.unlink(missing_ok=True)
+def state_of(clone):
+    """The modification times reveal an edit that was undone."""
+    paths = (Path(clone, name) for name in git(clone, "ls-files", "-z").split("\0") if name)
+    return digest([head_of(clone), uncommitted(clone), [path.stat().st_mtime_ns for path in paths if path.exists()]])
 
-    def remember_failure(self, name):
-        with open(self.path.with_name("failures"), "a") as file:
-            print(f"{name} at {self.clone.commit}", file=file)
 
-    def end(self, names, failures):
-        """FAILURES are those of the run as a whole."""
-        for failure in failures:
-            self.remember_failure(failure)
-        save(self.ended, {"commit": self.clone.commit, "tests": {name: self.tests[name] for name in names},
-                          "failures": failures, "outdated": self.outdated})
+def has_passed(result):
+    return result["passed"] > 0 and not result["failed"]
 
-    def find(self, test):
-        entry = self.tests.get(test.name)
-        return entry if entry and entry["key"] == self.clone.key_of(test.command) else None
+
+class CloneChanged(Exception):
+    def __str__(self):
+        return "the clone has changed during the release check: commit or undo the change, and run the check again"
+
+
+class Journal:
+    def __init__(self, directory):
+        self.path, self.entries = directory / "journal", []
+        self.path.touch()
+        for line in self.path.read_text(errors="replace").splitlines():
+            try:
+                self.entries.append(json.loads(line))
+            except ValueError:
+                pass  # empty, or cut off by a power loss
+
+    def select(self, kind, **wanted):
+        return [entry for entry in self.entries if entry["kind"] == kind and wanted.items() <= entry.items()]
+
+    @property
+    def run(self):
+        return self.select("run")[-1]
+
+    def append(self, entry):
+        self.entries.append(entry)
+        with open(self.path, "a") as file:
+            file.write("\n" + json.dumps(entry))  # never continues a line that was cut off
+            file.flush()
+            os.fsync(file.fileno())
+
+    def begin(self, clone, affected):
+        self.append({"kind": "run", "commit": head_of(clone), "clone": str(clone), "state": state_of(clone),
+                     "affected": affected})
+
+    def check_clone(self):
+        if state_of(self.run["clone"]) != self.run["state"]:
+            raise CloneChanged()
+
+    def add(self, kind, **fields):
+        self.check_clone()
+        self.append({"kind": kind, "commit": self.run["commit"], **fields})
+
+    def fixes_since(self, commit):
+        """What each commit that was checked after COMMIT affects.  The last statement for a commit counts."""
+        runs = self.select("run")
+        first = [run["commit"] for run in runs].index(commit)
+        return {run["commit"]: run["affected"] for run in runs[first:] if run["affected"] and run["commit"] != commit}
+
+
+class Suite:
+    """The part of the journal that is about one suite, as seen from the commit of the last run."""
+
+    def __init__(self, journal, name):
+        self.journal, self.name, self.commit = journal, name, journal.run["commit"]
+
+    def select(self, kind, **wanted):
+        return self.journal.select(kind, suite=self.name, **wanted)
+
+    def add_plan(self, tests):
+        self.journal.add("plan", suite=self.name, tests={test.name: digest(test.command) for test in tests})
+
+    def add_result(self, test):
+        self.journal.add("result", suite=self.name, name=test.name, command=digest(test.command), seconds=test.seconds,
+                         passed=test.result.passed, failed=len(test.result.failures), skipped=test.result.skipped)
+
+    def add_end(self, failures, left=False):
+        self.journal.add("end", suite=self.name, failures=failures, left=left)
+
+    def is_retry(self, result):
+        """Whether the test has also failed at the commit of this result."""
+        return any(other["failed"] for other in self.select("result", name=result["name"], commit=result["commit"]))
+
+    def outlasts_fixes(self, result):
+        if not self.journal.run["affected"]:
+            return False
+        fixes = self.journal.fixes_since(result["commit"])
+        return not any(re.search(affected, f"{self.name}/{result['name']}") for affected in fixes.values())
+
+    def result_of(self, name, command):
+        """The last result at this commit, or else a clean pass that no later fix affects."""
+        results = self.select("result", name=name, command=command)
+        if current := [result for result in results if result["commit"] == self.commit]:
+            return current[-1]
+        if not results:
+            return None
+        last = results[-1]
+        return last if has_passed(last) and not self.is_retry(last) and self.outlasts_fixes(last) else None
 
     def find_pass(self, test):
-        """A result that makes another run unnecessary."""
-        entry = self.find(test)
-        if self.affected.search(f"{self.path.parent.name}/{test.name}"):
-            return entry if entry and not entry["failed"] and not entry["skipped"] else None
-        earlier = self.tests.get(test.name)
-        if not earlier or earlier["failed"] or not earlier["passed"]:
-            return None
-        if not entry:
-            self.outdated.append(test.name)
-        return earlier
-
-    def add(self, test):
-        """A run that follows a failure of the same files is a retry, also in a later run of the suite."""
-        earlier = self.find(test)
-        if test.result.failures:
-            self.remember_failure(test.name)
-        self.tests[test.name] = {
-            "key": self.clone.key_of(test.command), "commit": self.clone.commit, "seconds": test.seconds,
-            "passed": test.result.passed, "failed": len(test.result.failures), "skipped": test.result.skipped,
-            "retries": earlier["retries"] + bool(earlier["failed"]) if earlier else 0}
-        save(self.path, self.tests)
+        result = self.result_of(test.name, digest(test.command))
+        return result if result and has_passed(result) else None

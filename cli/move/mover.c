@@ -12,6 +12,7 @@
 #include "cli/base/progress.h"
 #include "cli/base/verification.h"
 #include "cli/view/bundle.h"
+#include "cli/view/histories.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
@@ -264,11 +265,17 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
         if (ovnha_cli_glance(work, &now)) {
             const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&now);
             json_t *judged = ovnha_cli_try_judge(now.db->id);
+            const char *held = ovnha_find_held_node(judged, nodes, n);
 
             /* The CIB gets a new generation's state seconds after the daemons. */
             (void)ovnha_cli_take_daemon_record(&now, judged);
             json_decref(judged);
-            if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
+            if (held) {
+                snprintf(why, 300,
+                         "%s cannot replicate, because the nodes have different histories",
+                         held);
+                hopeless = true;
+            } else if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
                 hopeless = true; /* a constraint may keep every other node from the role */
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),

@@ -81,14 +81,22 @@ void ovnha_take_history(struct ovnha_overview *o, struct ovnha_overview_node *no
     }
 }
 
+const char *ovnha_find_held_node(const json_t *verdict, const char *const *nodes,
+                                 size_t n)
+{
+    const json_t *held = json_object_get(verdict, "held");
+
+    for (size_t i = 0; i < n; i++) {
+        if (json_object_get(held, nodes[i])) {
+            return nodes[i];
+        }
+    }
+    return NULL;
+}
+
 /*
  * Groups.
  */
-
-static bool is_rivalry(enum ovnha_relation relation)
-{
-    return relation == OVNHA_RELATION_CONFLICT || relation == OVNHA_RELATION_FOREIGN;
-}
 
 /* One of the two may have an earlier version, or may not have heard the other yet. */
 static enum ovnha_relation relate(const struct ovnha_overview *o, size_t a, size_t b)
@@ -96,10 +104,10 @@ static enum ovnha_relation relate(const struct ovnha_overview *o, size_t a, size
     const enum ovnha_relation by_a = o->node[a].history.relation[b];
     const enum ovnha_relation by_b = o->node[b].history.relation[a];
 
-    if (is_rivalry(by_a)) {
+    if (ovnha_relation_needs_choice(by_a)) {
         return by_a;
     }
-    return is_rivalry(by_b) ? by_b : OVNHA_RELATION_SAME;
+    return ovnha_relation_needs_choice(by_b) ? by_b : OVNHA_RELATION_SAME;
 }
 
 /* A superseded node takes the chosen history by itself. */
@@ -111,7 +119,7 @@ static bool has_history(const struct ovnha_overview *o, size_t i)
         if (o->node[k].history.relation[i] == OVNHA_RELATION_SUPERSEDED) {
             return false;
         }
-        has_rival |= is_rivalry(relate(o, i, k));
+        has_rival |= ovnha_relation_needs_choice(relate(o, i, k));
     }
     return has_rival || o->node[i].history.identity.id[0];
 }
@@ -122,7 +130,8 @@ static size_t find_group(struct ovnha_overview *o, size_t i)
         bool has_rival = false;
 
         for (size_t k = 0; k < i; k++) {
-            has_rival |= o->node[k].history.group == group && is_rivalry(relate(o, i, k));
+            has_rival |= o->node[k].history.group == group &&
+                         ovnha_relation_needs_choice(relate(o, i, k));
         }
         if (!has_rival) {
             return group;

@@ -56,6 +56,11 @@ struct ovnha_histories {
 void ovnha_take_history(struct ovnha_overview *o, struct ovnha_overview_node *node,
                         const json_t *history);
 
+/* Returns one of `nodes` that cannot replicate until an administrator chooses a history,
+ * or NULL.  `verdict` is the daemon's answer to ovnha/judge, or NULL. */
+const char *ovnha_find_held_node(const json_t *verdict, const char *const *nodes,
+                                 size_t n);
+
 /* A node that is held or undecided is not in sync afterwards, even if the site's state
  * lists a node of its name. */
 void ovnha_group_histories(struct ovnha_overview *o);

@@ -60,6 +60,12 @@ enum ovnha_relation {
     OVNHA_RELATION_FOREIGN,    /* they have nothing in common */
 };
 
+/* Whether only an administrator can say which of two such states continues. */
+static inline bool ovnha_relation_needs_choice(enum ovnha_relation relation)
+{
+    return relation == OVNHA_RELATION_CONFLICT || relation == OVNHA_RELATION_FOREIGN;
+}
+
 struct ovnha_repl_state;
 
 enum ovnha_relation ovnha_history_relate(const struct ovnha_repl_state *a,

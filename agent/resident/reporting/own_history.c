@@ -151,3 +151,31 @@ json_t *ovnha_reporting_dispute(const struct resident *r)
     }
     return json;
 }
+
+static bool is_held(const struct ovnha_promotion_facts *facts,
+                    const struct ovnha_node_report *report)
+{
+    const struct ovnha_dispute *dispute = &facts->dispute;
+
+    if (dispute->outcome == OVNHA_DISPUTE_UNDECIDED) {
+        return true;
+    }
+    if (dispute->outcome == OVNHA_DISPUTE_LOST) {
+        return ovnha_relation_needs_choice(dispute->relation) &&
+               strcmp(report->node, facts->self) == 0;
+    }
+    return ovnha_relation_needs_choice(report->relation);
+}
+
+json_t *ovnha_reporting_held_nodes(const struct resident *r)
+{
+    const struct ovnha_promotion_facts *facts = ovnha_sync_judgement(r);
+    json_t *held = json_object();
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        if (is_held(facts, &facts->report[i])) {
+            json_object_set_new(held, facts->report[i].node, json_true());
+        }
+    }
+    return held;
+}

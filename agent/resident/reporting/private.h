@@ -167,6 +167,9 @@ json_t *ovnha_reporting_own_history(const struct resident *r);
 /* NULL unless this node's state may not be the site's.  The object has "site-record" if
  * that is known. */
 json_t *ovnha_reporting_dispute(const struct resident *r);
+/* A new object {NODE: true} of the nodes that their histories keep from replicating until
+ * an administrator acts. */
+json_t *ovnha_reporting_held_nodes(const struct resident *r);
 
 /* {"promotion-ms", "resync-ms"}: for how long each wait has made no progress. */
 json_t *ovnha_reporting_waits(const struct resident *r);

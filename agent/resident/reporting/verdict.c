@@ -77,6 +77,7 @@ static json_t *decision_to_json(const struct resident *r)
         "withheld", ovnha_reachability_list_withheld(r));
 
     json_object_set_new(json, "dispute", ovnha_reporting_dispute(r));
+    json_object_set_new(json, "held", ovnha_reporting_held_nodes(r));
     free(record);
     return json;
 }

@@ -66,6 +66,11 @@ int ovnha_kept_copy(const struct ovnha_kept_source *source,
     return ovnha_atomic_file_replace(target, write_copy, source);
 }
 
+int ovnha_kept_copy_into(const struct ovnha_kept_source *source, int target)
+{
+    return write_copy(target, source) ? 0 : errno;
+}
+
 int ovnha_kept_copy_path(const char *path, bool skip_unreadable,
                          const struct ovnha_atomic_file *target)
 {

@@ -26,7 +26,10 @@ struct ovnha_kept_source {
 int ovnha_kept_copy(const struct ovnha_kept_source *source,
                     const struct ovnha_atomic_file *target);
 
-/* The same for all of the file at 'path'. */
+/* The same into the open file 'target', which is not synced. */
+int ovnha_kept_copy_into(const struct ovnha_kept_source *source, int target);
+
+/* ovnha_kept_copy() for all of the file at 'path'. */
 int ovnha_kept_copy_path(const char *path, bool skip_unreadable,
                          const struct ovnha_atomic_file *target);
 

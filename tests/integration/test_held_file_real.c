@@ -3,6 +3,7 @@
 #include "real_server.h"
 
 #include <glob.h>
+#include <sys/resource.h>
 
 #include <ovnha/text.h>
 
@@ -145,6 +146,29 @@ static void test_another_file_stays_and_the_deleted_one_is_kept(void **state)
     globfree(&kept);
 }
 
+/* The process that copies gets SIGXFSZ. */
+static void test_a_crash_during_the_copy_leaves_no_file(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+    char pattern[OVNHA_PATH_SIZE + 8];
+    struct rlimit size, core;
+    glob_t left;
+
+    delete_file(server);
+    kill_server(server);
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &size), 0);
+    assert_int_equal(getrlimit(RLIMIT_CORE, &core), 0);
+    assert_int_equal(setrlimit(RLIMIT_CORE, &(struct rlimit){0, core.rlim_max}), 0);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){8192, size.rlim_max}), 0);
+    ovnha_held_file_put_back(&context, 0, false, &held);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &size), 0);
+    ovnha_held_file_destroy(&held);
+    snprintf(pattern, sizeof pattern, "%s*", server->database);
+    assert_int_equal(glob(pattern, 0, NULL, &left), GLOB_NOMATCH);
+    globfree(&left);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, setup, teardown)
 
 int main(void)
@@ -154,6 +178,7 @@ int main(void)
         TEST(test_the_file_of_a_compaction_is_held),
         TEST(test_a_file_from_before_a_compaction_is_not_put_back),
         TEST(test_another_file_stays_and_the_deleted_one_is_kept),
+        TEST(test_a_crash_during_the_copy_leaves_no_file),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -182,39 +182,58 @@ struct order {
     const char *source;
 };
 
-/* Unlike a rename, a link fails if another file has appeared at the path meanwhile. */
-static int link_copy(const struct order *order, int original, const char *copy)
+/* Without a name, the copy cannot outlive a crash.  On a file system that lacks such
+ * files, the next attempt removes what a crash has left. */
+static int create_copy(const char *path, const char *fallback)
 {
-    const int fd = open(copy, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+    char directory[PATH_MAX];
 
-    if (fd < 0) {
+    ovnha_text_copy(directory, sizeof directory, path);
+    const int fd = open(dirname(directory), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+
+    if (fd >= 0 || errno != EOPNOTSUPP) {
+        return fd;
+    }
+    unlink(fallback);
+    return open(fallback, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+}
+
+/* Unlike a rename, a link fails if another file has appeared at the path meanwhile. */
+static int link_copy(const struct order *order, int original, int copy)
+{
+    const char *path = order->context->paths.file[order->db];
+    char name[FD_PATH_SIZE];
+
+    (void)ovnha_file_access_inherit(copy, order->source);
+    ovnha_file_origin_set(copy, original);
+    if (fsync(copy) != 0) {
         return errno;
     }
-    (void)ovnha_file_access_inherit(fd, order->source);
-    ovnha_file_origin_set(fd, original);
-    close(fd);
-    return link(copy, order->context->paths.file[order->db]) == 0 ? 0 : errno;
+    snprintf(name, sizeof name, "/proc/self/fd/%d", copy);
+    return linkat(AT_FDCWD, name, AT_FDCWD, path, AT_SYMLINK_FOLLOW) == 0 ? 0 : errno;
 }
 
 static int copy_to_path(const struct order *order, int fd)
 {
     const char *path = order->context->paths.file[order->db];
-    char copy[PATH_MAX];
-    const struct ovnha_atomic_file target = {.path = copy,
-                                             .durability = OVNHA_SYNC_CONTENTS};
+    char fallback[PATH_MAX];
     const struct ovnha_kept_source source = {
         .fd = fd, .size = lseek(fd, 0, SEEK_END), .may_fill_disk = true};
 
     if (source.size < 0 || ovnha_make_parents(path) != 0) {
         return errno;
     }
-    snprintf(copy, sizeof copy, "%s.ovnha-held", path);
-    int errnum = ovnha_kept_copy(&source, &target);
+    snprintf(fallback, sizeof fallback, "%s.ovnha-held", path);
+    const int copy = create_copy(path, fallback);
 
-    if (errnum == 0) {
-        errnum = link_copy(order, fd, copy);
-        unlink(copy);
+    if (copy < 0) {
+        return errno;
     }
+    int errnum = ovnha_kept_copy_into(&source, copy);
+
+    errnum = errnum ? errnum : link_copy(order, fd, copy);
+    close(copy);
+    unlink(fallback);
     return errnum ? errnum : ovnha_sync_directory(order->context->database_dir);
 }
 

@@ -14,9 +14,13 @@
 #include "salvage_places.h"
 #include "libovnha/base/shell_word.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/copies/undo_plan.h"
 
 #define COMMAND_SIZE (PATH_MAX + 128)
 #define WORD_SIZE    24
+
+/* The limit for reading the undo history. */
+#define HISTORY_MS 10000
 
 #define MINUTE 60LL
 #define HOUR   (60 * MINUTE)
@@ -86,10 +90,50 @@ static bool needs_conversion(const struct ovnha_aside_store *store,
     return differs;
 }
 
+/* The earliest time that `ovnha undo` accepts, in ms since 1970.  The time of a file does
+ * not tell it: the file may be damaged, or precede another database or schema.  That time
+ * is used only if the history cannot be read. */
+static int64_t find_undo_start(const struct ovnha_aside_store *store,
+                               const struct ovnha_kept_list *list)
+{
+    const struct ovnha_kept_file *oldest = NULL;
+    char directory[PATH_MAX];
+    json_t *schema = NULL;
+    int64_t earliest = 0;
+
+    for (size_t i = 0; i < list->n && !oldest; i++) {
+        oldest = list->file[i].store == OVNHA_KEPT_UNDO ? &list->file[i] : NULL;
+    }
+    if (!oldest) {
+        return 0;
+    }
+    const struct ovnha_aside_place *place =
+        ovnha_aside_store_place(store, oldest->database->name);
+    enum ovnha_result result =
+        place ? ovnha_saved_copy_schema(place->file, &schema, NULL) : OVNHA_ERR_MISSING;
+
+    if (result == OVNHA_OK) {
+        const char *name = strrchr(oldest->path, '/');
+
+        snprintf(directory, sizeof directory, "%.*s", (int)(name - oldest->path),
+                 oldest->path);
+        const struct ovnha_undo_request request = {
+            .database = oldest->database,
+            .file = place->file,
+            .directory = directory,
+            .deadline = ovnha_deadline_after(ovnha_now(), HISTORY_MS)};
+
+        result = ovnha_undo_find_earliest(&request, schema, &earliest, NULL);
+    }
+    json_decref(schema);
+    return result == OVNHA_OK ? earliest : (int64_t)oldest->time * 1000;
+}
+
 /* None of these commands changes anything.  A restore refuses a damaged file. */
 static void format_command(const struct ovnha_cli *cli,
                            const struct ovnha_aside_store *store,
-                           const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
+                           const struct ovnha_kept_file *file, int64_t undo_start,
+                           char command[COMMAND_SIZE])
 {
     const char *option = cli->resource ? " --resource " : "";
     const char *resource = cli->resource ? cli->resource : "";
@@ -100,7 +144,7 @@ static void format_command(const struct ovnha_cli *cli,
                  OVNHA_SHELL(file->path));
     } else if (file->store == OVNHA_KEPT_UNDO) {
         snprintf(command, COMMAND_SIZE, "ovnha undo%s%s --since %s", option, resource,
-                 ovnha_stamp_iso((int64_t)file->time * 1000, since));
+                 ovnha_stamp_iso(undo_start, since));
     } else if (file->name[0]) {
         snprintf(command, COMMAND_SIZE, "ovnha salvage%s%s %s", option, resource,
                  OVNHA_SHELL(file->name));
@@ -156,6 +200,7 @@ static bool find_row_size(const struct ovnha_kept_list *list, size_t i, uint64_t
 static void print_text(const struct ovnha_cli *cli, const struct ovnha_aside_store *store,
                        const struct ovnha_kept_list *list, bool replica)
 {
+    const int64_t undo_start = find_undo_start(store, list);
     char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
     uint64_t bytes;
 
@@ -172,7 +217,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_aside_sto
         }
         format_age(file->time, time(NULL), age);
         format_size(bytes, size);
-        format_command(cli, store, file, command);
+        format_command(cli, store, file, undo_start, command);
         printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n",
                ovnha_kept_kinds[file->store].name, file->database->name, age, size,
                reasons[find_reason(file)].text,
@@ -191,12 +236,13 @@ static void print_json(const struct ovnha_cli *cli, const char *resource,
                        const struct ovnha_kept_list *list, bool replica)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_KEPT), *files = json_array();
+    const int64_t undo_start = find_undo_start(store, list);
     char command[COMMAND_SIZE];
 
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_kept_file *file = &list->file[i];
 
-        format_command(cli, store, file, command);
+        format_command(cli, store, file, undo_start, command);
         json_array_append_new(
             files,
             json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",

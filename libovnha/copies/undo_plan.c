@@ -50,6 +50,27 @@ enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
                                                      : compare(request, undo, err);
 }
 
+/* A window that begins before every history makes the reader keep no transaction. */
+enum ovnha_result ovnha_undo_find_earliest(const struct ovnha_undo_request *request,
+                                           json_t *schema, int64_t *earliest,
+                                           struct ovnha_err *err)
+{
+    struct ovnha_undo_request whole = *request;
+    struct ovnha_undo undo = {.changes = calloc(1, sizeof *undo.changes)};
+
+    if (!undo.changes) {
+        return ovnha_salvage_status(NULL, err);
+    }
+    whole.since = -1;
+    undo.changes->database = request->database;
+    undo.changes->server_schema = json_incref(schema);
+    const enum ovnha_result result = undo_read_history(&whole, &undo, err);
+
+    *earliest = undo.earliest;
+    ovnha_undo_free(&undo);
+    return result;
+}
+
 void ovnha_undo_free(struct ovnha_undo *undo)
 {
     for (size_t i = 0; i < undo->n_transactions; i++) {

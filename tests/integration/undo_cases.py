@@ -447,6 +447,44 @@ def a_window_beyond_the_history_is_refused_with_the_earliest_time(lab, node):
     same(node.names("Logical_Switch"), ["other"])
 
 
+def run_command_of_kept(node):
+    words = re.search(r"ovnha (undo .*)", node.ovnha("kept"))[1].split()
+    same({file["command"] for file in json.loads(node.ovnha("kept", "--json"))["files"]}, {" ".join(["ovnha", *words])})
+    return node.ovnha(*words, codes=[0, 1])
+
+
+@case
+def kept_prints_a_window_with_the_whole_history(lab, node):
+    mistake(node)
+    node.compact()
+    node.nbctl("ls-add", "later")
+    node.compact()
+    says(run_command_of_kept(node), "deleted Logical_Router", "ls-add later")
+
+
+@case
+def kept_prints_a_window_that_begins_after_another_database(lab, node):
+    node.nbctl("ls-add", "foreign")
+    node.compact()
+    os.utime(node.state + "/undo/nb.00000001.db", (time.time() - 60,) * 2)
+    other = lab.add()
+    other.transact({"op": "insert", "table": "NB_Global", "row": {}})
+    node.follow(other)
+    node.promote()
+    now()
+    node.nbctl("ls-add", "later")
+    says(run_command_of_kept(node), "ls-add later")
+
+
+@case
+def kept_prints_a_window_that_begins_after_a_damaged_file(lab, node):
+    node.compact()
+    os.truncate(node.state + "/undo/nb.00000001.db", 100)
+    os.utime(node.state + "/undo/nb.00000001.db", (time.time() - 60,) * 2)
+    node.nbctl("ls-add", "later")
+    says(run_command_of_kept(node), "ls-add later")
+
+
 @case
 def a_damaged_old_file_does_not_hide_the_rest(lab, node):
     since, _ = mistake(node)

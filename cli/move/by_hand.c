@@ -78,8 +78,16 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
                                   node->name, wanted);
     }
     ovnha_cli_preflight_leave(cluster, node->name, &findings);
-    const bool served = ovnha_cli_tell_findings(work, &findings);
+    const bool served = findings.worst != OVNHA_CRITICAL;
+    const bool is_for_choice = !served && work->cli->force &&
+                               !ovnha_cli_preflight_successor(cluster, node->name)[0] &&
+                               ovnha_holds_other_history(cluster->db->id);
 
+    if (is_for_choice) {
+        findings = (struct ovnha_findings){0};
+        ovnha_cli_preflight_choice(cluster, &findings);
+    }
+    (void)ovnha_cli_tell_findings(work, &findings);
     if (!served && !work->cli->force) {
         return ovnha_cli_complain(
             work,
@@ -118,7 +126,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     }
     if (!active[0]) {
         ovnha_cli_tell(work, "there is no active node");
-        return EXIT_WARNING;
+        return is_for_choice ? EXIT_OK : EXIT_WARNING;
     }
     ovnha_cli_tell(work, "%s is the active node", active);
     return EXIT_OK;

@@ -50,3 +50,15 @@ bool ovnha_lacks_log(const char *resource, const char *node)
     ovnha_overview_free(overview);
     return lacks;
 }
+
+bool ovnha_holds_other_history(const char *resource)
+{
+    struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+    bool is_held = false;
+
+    for (size_t i = 0; i < overview->n_nodes; i++) {
+        is_held = is_held || overview->node[i].history.state == OVNHA_HISTORY_HELD;
+    }
+    ovnha_overview_free(overview);
+    return is_held;
+}

@@ -16,4 +16,8 @@ bool ovnha_serves_other_clients(const char *resource, const char *database);
 /* Whether a server on `node` has no log in which to report a change that it skips. */
 bool ovnha_lacks_log(const char *resource, const char *node);
 
+/* Whether a node has a history that only `ovnha accept-loss` can have served, for which
+ * no node may be active. */
+bool ovnha_holds_other_history(const char *resource);
+
 #endif

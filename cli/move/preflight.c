@@ -310,6 +310,18 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
     }
 }
 
+void ovnha_cli_preflight_choice(const struct ovnha_cli_cluster *cluster,
+                                struct ovnha_findings *f)
+{
+    check_cluster(cluster, f);
+    (void)find_active(cluster, f);
+    ovnha_say(f, OVNHA_WARNING,
+              "clients will not be served until a history is chosen, or the ban is "
+              "removed");
+    ovnha_advise(f, "on the node whose history you keep: ovnha accept-loss; then: ovnha "
+                    "clear");
+}
+
 void ovnha_cli_preflight_shutdown(const struct ovnha_cli_cluster *cluster,
                                   const struct ovnha_cli_node *node,
                                   struct ovnha_findings *f)

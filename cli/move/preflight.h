@@ -40,7 +40,12 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,
                                struct ovnha_findings *findings);
 
-/* The same if its host may be shut down afterwards. */
+/* Whether the active node can be demoted so that another history can be chosen.  No node
+ * needs to take over. */
+void ovnha_cli_preflight_choice(const struct ovnha_cli_cluster *cluster,
+                                struct ovnha_findings *findings);
+
+/* ovnha_cli_preflight_leave() if the host of `node` may be shut down afterwards. */
 void ovnha_cli_preflight_shutdown(const struct ovnha_cli_cluster *cluster,
                                   const struct ovnha_cli_node *node,
                                   struct ovnha_findings *findings);

@@ -6,7 +6,6 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_readiness.h"
-#include "cli/view/waiting.h"
 #include "cli/base/text_codes.h"
 #include "damage.h"
 #include "outage.h"
@@ -476,7 +475,7 @@ static void judge_sync(const struct ovnha_overview *o,
 {
     if (!ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster, node->name,
                                 node->reason_code, node->reason,
-                                ovnha_resync_progress_at(o, node)) ||
+                                node->awaits_resync_since) ||
         (node->reason_code == OVNHA_REASON_AWAITS_NODES &&
          ovnha_by_confirming_loss(f, &o->cluster))) {
         return;

@@ -6,6 +6,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/address_probe.h \
 	cli/view/bundle.c \
 	cli/view/bundle.h \
+	cli/view/cib_archive.c \
+	cli/view/cib_archive.h \
 	cli/view/cluster.c \
 	cli/view/cluster.h \
 	cli/view/cluster_bundle.c \

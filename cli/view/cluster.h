@@ -235,8 +235,7 @@ struct ovnha_cli_cluster {
 
     int64_t now; /* when it was so, in ms since 1970 */
     /* In s since 1970, or 0 (waiting.h). */
-    int64_t progress_at;   /* the last change of the membership, or operation */
-    int64_t configured_at; /* the same, or the last change of the configuration */
+    int64_t progress_at; /* the last change of the membership, or operation */
     char state[OVNHA_CLI_STATE_SIZE]; /* of the DC's controller; "": not known */
 
     /* The record of generations: of the CIB, or what a helper knows better. */

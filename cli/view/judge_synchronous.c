@@ -465,7 +465,7 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "acknowledged writes can be lost while that node is active",
                            node->name, node->version);
         ovnha_by_waiting_since(
-            f, &o->cluster, o->cluster.configured_at, OVNHA_WAIT_S,
+            f, &o->cluster, node->awaits_mode_since, OVNHA_WAIT_S,
             "the restart of the resource",
             "upgrade ovnha on %.128s if its "
             "version lacks the parameter, and restart the instance: ovnha "

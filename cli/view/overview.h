@@ -199,8 +199,8 @@ struct ovnha_overview_node {
     char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
     struct ovnha_overview_decision decision;
     struct ovnha_node_history history;
-    /* Since when its daemon has waited without progress, in s since 1970; 0: unknown. */
-    int64_t awaits_promotion_since, awaits_resync_since;
+    /* Since when it has waited without progress, in s since 1970; 0: unknown. */
+    int64_t awaits_promotion_since, awaits_resync_since, awaits_mode_since;
     char loss_objection[OVNHA_ERR_SIZE]; /* why its daemon refuses accept-loss, or "" */
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     int64_t in_doubt;  /* those of them whose loss is not certain */

@@ -13,7 +13,7 @@
 #define OVNHA_WAIT_S      60  /* for a reaction of Pacemaker or of a daemon */
 #define OVNHA_WAIT_LONG_S 120 /* for work: fencing, an operation or a resync */
 
-/* Sets cluster->progress_at and cluster->configured_at. */
+/* Sets cluster->progress_at. */
 void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster);
 
 /* The start of the last operation below `element` of the CIB, in s since 1970, or 0. */
@@ -23,10 +23,12 @@ int64_t ovnha_cli_last_operation(const xmlNode *element);
 void ovnha_take_waits(const struct ovnha_cli_cluster *cluster,
                       struct ovnha_overview_node *node, const json_t *waits);
 
-/* The last progress towards a promotion, and towards the resync of `node`. */
+/* Finds the start of the waits that no daemon has timed: for synchronous mode, and for
+ * the resync of a node whose daemon is of an earlier version.  `o` must be complete. */
+void ovnha_date_waits(struct ovnha_overview *o, const char *cib_directory);
+
+/* The last progress towards a promotion. */
 int64_t ovnha_promotion_progress_at(const struct ovnha_overview *o);
-int64_t ovnha_resync_progress_at(const struct ovnha_overview *o,
-                                 const struct ovnha_overview_node *node);
 
 /* Advises waiting for `event` until `limit_s` after `since`, and the formatted step
  * afterwards.  `since` is in s since 1970, or 0 if it is unknown. */

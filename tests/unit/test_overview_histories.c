@@ -377,7 +377,7 @@ static void report_waits(const char *name, int promotion_s, int resync_s)
     json_t *waits = json_pack("{s:i,s:i}", "promotion-ms", promotion_s * 1000,
                               "resync-ms", resync_s * 1000);
 
-    o.cluster.progress_at = o.cluster.configured_at = o.cluster.now / 1000;
+    o.cluster.progress_at = o.cluster.now / 1000;
     ovnha_take_waits(&o.cluster, node(name), waits);
     json_decref(waits);
 }

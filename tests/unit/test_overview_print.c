@@ -515,9 +515,9 @@ static void test_no_reinit_right_after_a_promotion(void **state)
     (void)state;
     look("in-sync node1 node2");
     assert_has(print(false), "ovnha reinit node3");
-    overview->cluster.configured_at = overview->cluster.now / 1000 - 5;
+    overview->node[2].awaits_resync_since = overview->cluster.now / 1000 - 5;
     assert_has(print_again(), "wait up to 115 s for the resync; if it does not come");
-    overview->cluster.configured_at -= 115;
+    overview->node[2].awaits_resync_since -= 115;
     assert_has(print_again(), "next step    the resync is overdue; fix");
 }
 

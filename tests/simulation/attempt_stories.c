@@ -92,7 +92,7 @@ static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **stat
 }
 
 /* One voter has stopped before, and the other stores the attempt but not the opening. */
-static void a_promotion_fails_at_once_when_most_voters_are_off(void **state)
+static void a_promotion_is_abandoned_when_most_voters_are_off(void **state)
 {
     struct host *others[2], *active = start(others), *next = others[0];
 
@@ -107,11 +107,14 @@ static void a_promotion_fails_at_once_when_most_voters_are_off(void **state)
 
     power_off(others[1]);
     pass(10000); /* far less than the timeout */
-    assert_true(n_failed_operations > failed_before);
-    assert_false(somebody_serves());
+    assert_null(next->helper->roles->promoting);
+    assert_false(accepts_writes(next));
     power_on_all();
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), next);
     active->managed.is_standby = false;
     assert_all_is_well();
+    assert_int_equal(n_failed_operations, failed_before);
 }
 
 /* With the attempt in the record, a crash would move the role. */
@@ -186,7 +189,7 @@ static const struct CMUnitTest stories[] = {
     STORY(the_same_node_is_promoted_after_the_stack_restarts),
     STORY(a_node_does_not_serve_before_its_generation_counts),
     STORY(a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
-    STORY(a_promotion_fails_at_once_when_most_voters_are_off),
+    STORY(a_promotion_is_abandoned_when_most_voters_are_off),
     STORY(a_loss_is_accepted_when_no_node_has_a_record),
     STORY(an_abandoned_attempt_leaves_the_record),
     STORY(an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),

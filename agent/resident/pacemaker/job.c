@@ -484,6 +484,18 @@ static void await_server(struct resident *r)
     }
 }
 
+/* Voters that are off cannot return, because Pacemaker starts no instance meanwhile. */
+static bool lacks_votes(struct resident *r)
+{
+    struct ovnha_duty_facts facts;
+
+    if (ovnha_decision(r)->lacks_votes && !ovnha_peers_awaits_evidence(r)) {
+        return true;
+    }
+    ovnha_resident_duty_facts(r, &facts);
+    return ovnha_repl_lacks_voters(&facts);
+}
+
 void ovnha_resident_keep_job(struct resident *r)
 {
     struct resident_job *job = &r->pacemaker->job;
@@ -491,10 +503,9 @@ void ovnha_resident_keep_job(struct resident *r)
     interrupt_for_hung_disk(r);
     const bool awaits_votes = job->recording && promotes_by_order(r);
     const bool is_attempt = ovnha_sync_record(r)->attempt_node[0];
-    const bool lacks_votes =
-        ovnha_decision(r)->lacks_votes && !ovnha_peers_awaits_evidence(r);
+    const bool is_short = awaits_votes && lacks_votes(r);
 
-    if (ovnha_resident_lasts(&job->short_since, awaits_votes && lacks_votes, VOTES_MS) ||
+    if (ovnha_resident_lasts(&job->short_since, is_short, VOTES_MS) ||
         (awaits_votes && is_attempt &&
          ovnha_deadline_passed(job->recorded_by, ovnha_now()))) {
         r->pacemaker->calls.call[0]->has_stalled = true;

@@ -50,8 +50,6 @@ void ovnha_resident_check_promotion(struct resident *r)
         ovnha_resident_reply(&r->roles->promoting, "");
     } else if (facts.quorate == OVNHA_NO) {
         give_up(r, "quorum was lost during the promotion");
-    } else if (ovnha_repl_lacks_voters(&facts)) {
-        give_up(r, "most voters were stopped or fenced during the promotion");
     }
 }
 

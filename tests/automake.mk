@@ -512,6 +512,7 @@ script_tests = \
 	tests/unit/test_layout.sh \
 	tests/unit/test_logging.sh \
 	tests/unit/test_overwrites.sh \
+	tests/unit/test_promotions.sh \
 	tests/unit/test_tap.sh \
 	tests/unit/test_timeline.sh
 # What they use.

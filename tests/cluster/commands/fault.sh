@@ -10,7 +10,9 @@
 #      asynchronous mode, it may lack the most recent writes.  In synchronous mode, a routine event is no excuse for a
 #      missing write until max_lag has passed.
 #   3. Otherwise the status is critical, and its first next step restores the service.
-#   4. No operation fails, except on a node whose own process was killed.
+#   4. No operation fails, except on a node whose own process was killed.  A promotion may also fail if Pacemaker's log
+#      shows that its node had lost a majority of the nodes, and so the quorum (promotions).  Pacemaker stops that instance
+#      anyway.  With quorum, a promotion that lacks voters must be abandoned without a failure.
 #
 # Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
 #
@@ -52,8 +54,43 @@ note_fault() { # STEP: before it runs
 
 has_killed_process() { [[ $killed ]]; }
 
+# Pacemaker shows only the last failure of an instance, but counts those of each operation.
+failed_only_without_majority() { # HOST
+	local cib n_failures
+	local counts="//node_state[@uname='$1']//nvpair[starts-with(@name, 'fail-count-$RESOURCE#')]"
+	cib=$(admin cibadmin --query --scope status) || return
+	[[ $(xmllint --xpath "boolean(${counts}[not(contains(@name, '#promote_'))])" - <<<"$cib") == false ]] || return
+	n_failures=$(xmllint --xpath "string($counts/@value)" - <<<"$cib")
+	# shellcheck disable=SC2046 # one word each
+	"$HERE/commands/promotions" "$(pacemaker_log_of "$1")" "${n_failures:-1}" $(all_nodes)
+}
+
+find_promotions_without_majority() { # sets excused to their nodes
+	local host
+	excused=
+	for host in $(all_nodes); do
+		xml_says "boolean(//failures/failure[@node='$host' and @task='promote'])" || continue
+		if failed_only_without_majority "$host"; then excused+=" $host"; fi
+	done
+}
+
+may_need_cleanup() {
+	local excused
+	has_killed_process || { find_promotions_without_majority && [[ $excused ]]; }
+}
+
 has_only_allowed_failures() { # [XPATH-PREDICATE]: for the failures that count
-	xml_says "not(//failures/failure[not(contains('$killed ', concat(' ', @node, ' ')))]${1-})" || no_failed_actions
+	local excused
+	find_promotions_without_majority
+	local on_killed="contains('$killed ', concat(' ', @node, ' '))"
+	local lacked_majority="@task='promote' and contains('$excused ', concat(' ', @node, ' '))"
+	xml_says "not(//failures/failure[not($on_killed) and not($lacked_majority)]${1-})" || no_failed_actions
+}
+
+# Shows that a sequence of steps has caused the case.
+step_await_failed_promotion() {
+	local excused
+	eventually xml_says "boolean(//failures/failure[@task='promote'])" && find_promotions_without_majority && [[ $excused ]]
 }
 
 # Such a step would hide a failed operation from end_fault.  An offline node's history ends when it returns anyway.
@@ -130,7 +167,7 @@ run_advised() { # COMMAND
 	*accept-loss*) return 1 ;;
 	# The step has two commands.  Without the second, Pacemaker would not know of the address.
 	*--force-start*) admin sh -c "$1 && $(grep -oE 'crm_resource --refresh[^;]*' <<<"$next")" ;;
-	*cleanup*) has_killed_process && admin sh -c "$1" ;;
+	*cleanup*) may_need_cleanup && admin sh -c "$1" ;;
 	# It ends the standby, and then fails if the node is banned or awaits a host that is off.  That is the next step.
 	'ovnha unstandby'*) admin env PATH="$PREFIX/sbin:$PATH" sh -c "$1" || is_pending 'clear|boot' ;;
 	# Up to Pacemaker 3.0.0, pcs cannot find a clone that is active on an offline node in maintenance.
@@ -230,7 +267,7 @@ end_fault() {
 	((needed == 1)) || step_set synchronous_strict=yes || return # a next step may have ended strict mode
 	admin cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id, 'ovnha-move')]" || true
 	step_settle || return
-	if has_killed_process; then
+	if may_need_cleanup; then
 		eventually all_follow || true # a server that was killed while unmanaged fails only its next monitor
 		has_only_allowed_failures || return
 		step_cleanup

@@ -220,6 +220,7 @@ step_push() {
 step_cut() { sandbox cut "$1"; }
 step_heal() { sandbox heal; }
 step_power_off() { sandbox poweroff "$1"; }
+step_fence() { admin stonith_admin --reboot "$1"; }
 step_crash() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnnb_db' || true; }
 step_crash_southbound() { on "$1" pkill -KILL -f '^ovsdb-server.*ovnsb_db' || true; }
 step_kill_gate() { kill_gates "$1" --pidfile || true; }
@@ -293,6 +294,31 @@ step_release() {
 		on "$host" sh -c 'rm /run/hold && umount --lazy /usr/lib/ocf/resource.d/ovnha/ovndb-servers' || true
 	done
 }
+
+pacemaker_log_of() { echo "$SANDBOX_STATE/hosts/$1/disk/var/log/pacemaker/pacemaker.log"; }
+
+count_log_lines() { # HOST TEXT
+	grep -cF -- "$2" "$(pacemaker_log_of "$1")" || true
+}
+
+has_more_log_lines() { # HOST TEXT N
+	(($(count_log_lines "$1" "$2") > $3))
+}
+
+signal_northbound() { on "$2" pkill "-$1" -f '^ovsdb-server.*ovnnb_db'; }
+
+# Releases the promote of B, and holds it again between its committed attempt and the opening of its generation, until
+# step_release_opening.  No third node may have a daemon.
+step_hold_opening() { # VOTER
+	local begun='notice: may be promoted:' committed='promote: record-attempt: done' n_begun n_committed
+	n_begun=$(count_log_lines "${node[B]}" "$begun") n_committed=$(count_log_lines "${node[B]}" "$committed")
+	on "$1" pkill -STOP -x ovnha-helper && step_release || return
+	eventually has_more_log_lines "${node[B]}" "$begun" "$n_begun" || return
+	signal_northbound STOP "${node[B]}" && on "$1" pkill -CONT -x ovnha-helper || return
+	eventually has_more_log_lines "${node[B]}" "$committed" "$n_committed"
+}
+
+step_release_opening() { signal_northbound CONT "${node[B]}"; }
 
 # --- waiting ----------------------------------------------------------------------------------
 

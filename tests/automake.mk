@@ -347,6 +347,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
 	tests/simulation/reload_stories.c \
+	tests/simulation/return_stories.c \
 	tests/simulation/slow_disk_stories.c \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \

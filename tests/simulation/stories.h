@@ -34,6 +34,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     power_stories, promotion_stories, client_stories, move_stories, command_stories,
     slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories,
     dispute_stories;
+extern const struct stories return_stories;
 
 void power_on_all(void);
 void power_off_all(void);

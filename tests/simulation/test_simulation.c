@@ -243,6 +243,7 @@ static const struct {
     {"administrator", &(const struct stories){commands, 2}},
     {"slow_disk", &slow_disk_stories},
     {"reload", &reload_stories},
+    {"return", &return_stories},
     {"evidence", &evidence_stories},
     {"survivor", &survivor_stories},
     {"dispute", &dispute_stories},

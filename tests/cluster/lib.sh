@@ -391,6 +391,8 @@ crm_xml() {
 view_of() { # HOST
 	local xml
 	xml=$(on "$1" crm_mon -1 --output-as=xml) || return "$UNANSWERED"
+	# Until a host that has just booted has joined, its CIB has no status: every node looks offline.
+	[[ $xml == *' online="true"'* ]] || { echo "$1 has not joined the cluster yet" >&2; return "$UNANSWERED"; }
 	if [[ $BUNDLE ]]; then guests_to_hosts "$xml"; else printf '%s\n' "$xml"; fi
 }
 
@@ -720,6 +722,18 @@ writes_work() { # northd's answer included, if there is one
 	local wait=sb
 	if [[ $NORTHD == no ]]; then wait=none; fi
 	nbctl --wait="$wait" set NB_Global . "external_ids:probe=$RANDOM$RANDOM"
+}
+
+# The active node reports its clients to the other daemons every 5 s, and those do not show what they have heard.
+await_client_report() {
+	sleep 7
+}
+
+# Prints a whole second that lies between the transactions before and after the call.
+boundary() {
+	sleep 1.5
+	date +%T
+	sleep 0.5
 }
 
 # Makes Northbound larger than 64 MiB, with rows for which ovn-northd computes nothing.

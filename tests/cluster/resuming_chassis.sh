@@ -5,8 +5,6 @@
 
 # shellcheck disable=SC2153,SC2154 # the test sets CHASSIS, and lib.sh sets scratch
 
-# Seconds after which all daemons know of a client: the active node reports them every five.
-readonly TOLD=7
 declare -A replies_before
 ports=0
 
@@ -55,7 +53,7 @@ add_port() { # EVENT: sets mac
 
 note_replies() {
 	local chassis
-	sleep "$TOLD"
+	await_client_report
 	for chassis in "${CHASSIS[@]}"; do replies_before[$chassis]=$(replies "$chassis"); done
 }
 

@@ -62,7 +62,7 @@ def session(address, port, rounds):
         connection.sendall(request * AT_ONCE)
         for n in range(rounds * AT_ONCE):
             if n % AT_ONCE == 0:
-                time.sleep(0.005)
+                time.sleep(0.005)  # load: the pace of a client
                 connection.sendall(request * AT_ONCE)
             reply = next(received)
             if error := reply["error"] or reply["result"][0].get("error"):
@@ -76,7 +76,7 @@ def repeat(*arguments):
         try:
             session(*arguments)
         except (OSError, StopIteration):
-            time.sleep(0.02)
+            time.sleep(0.02)  # load: the pace of a client
 
 
 TLS = tls_context(*sys.argv[2:]) if sys.argv[2:] else None

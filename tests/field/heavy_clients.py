@@ -29,7 +29,7 @@ def fill(address):
 def repeat(address, message, start):
     """The next request is always waiting.  It also counts as an answer to the server's probes."""
     connection = socket.create_connection((address, 6641))
-    time.sleep(max(0, start - time.monotonic()))
+    time.sleep(max(0, start - time.monotonic()))  # load: the pace of a client
     connection.sendall(message * 2)
     while data := connection.recv(1 << 20):
         connection.sendall(message * data.count(b'"result"'))
@@ -43,7 +43,7 @@ def main(address, clients, scans=None):
     arguments = (address, request([scan] * int(scans)), time.monotonic() + 3)
     for _ in range(int(clients)):
         threading.Thread(target=repeat, args=arguments).start()
-        time.sleep(0.1)
+        time.sleep(0.1)  # load: the pace of a client
 
 
 main(*sys.argv[1:])

@@ -63,7 +63,7 @@ new_clients_write() {
 }
 
 start_arrivals() {
-	while sleep 1; do new_clients_write || true; done >/dev/null 2>&1 &
+	while sleep 1; do new_clients_write || true; done >/dev/null 2>&1 & # load: a new client each second
 	arrivals=$!
 }
 
@@ -129,16 +129,15 @@ manage_address() { # true|false
 # HOST keeps the role for STAY_SECONDS, and the question is true all the time.  That nobody answers is a no,
 # because a second try would begin after the move.
 keeps_role() { # HOST [QUESTION...]
-	local end=$((SECONDS + STAY_SECONDS)) before
-	before=$(generation)
-	while ((SECONDS < end)); do
-		if ! is_promoted "$1" || ! has_moved_times "$before" 0; then
-			echo "the role has left $1: $(status_of "$1")"
-			return 1
-		fi
-		(($# == 1)) || "${@:2}" || return 1
-		sleep 1
-	done
+	holds_for "$STAY_SECONDS" has_role_still "$(generation)" "$@" || return 1
+}
+
+has_role_still() { # GENERATION HOST [QUESTION...]
+	if ! is_promoted "$2" || ! has_moved_times "$1" 0; then
+		echo "the role has left $2: $(status_of "$2")"
+		return 1
+	fi
+	(($# == 2)) || "${@:3}"
 }
 
 # The status has this exit code in the end.  Unless that is 2, it is never critical.

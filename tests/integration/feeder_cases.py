@@ -199,6 +199,7 @@ def the_wait_for_an_answer_can_be_extended(lab):
     active.write(put("new"))
     feeder = replica.follow(active, "--answer-timeout=3000")
     question = feeder.question()
+    # fault: the answer is postponed beyond its timeout.
     until = time.monotonic() + 5
     while time.monotonic() < until:
         feeder.ctl("feeder/postpone")

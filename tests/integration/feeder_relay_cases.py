@@ -94,7 +94,7 @@ def a_relay_keeps_its_connection_while_many_writes_wait(lab):
     relay.move_to(second).question()
     for i in range(10):
         client.request("transact", DB, put("large%d" % i, data="x" * 100000), id=i)
-    time.sleep(5)
+    time.sleep(5)  # fault: longer than the timeout
     relay.feeder.reach()
     for i in range(10):
         same(client.reply(), [{"uuid": ["uuid", uuid_of("large%d" % i)]}])
@@ -253,7 +253,7 @@ def a_busy_server_may_take_longer_than_the_timeout(lab):
     first, _, relay = start(lab, "--timeout=3000")
     before = relay.versions()
     first.pause()
-    time.sleep(4)
+    time.sleep(4)  # fault: longer than the timeout
     first.resume()
     assert_equal_dumps(relay, first)
     same(relay.versions()["common"], before["common"])
@@ -264,7 +264,7 @@ def a_resume_may_take_longer_than_the_timeout(lab):
     _, second, relay = start(lab, "--timeout=3000")
     before = relay.versions()
     relay.move_to(second).question()
-    time.sleep(3.5)
+    time.sleep(3.5)  # fault: longer than the timeout
     relay.feeder.reach()
     assert_equal_dumps(relay, second)
     same(relay.versions()["common"], before["common"])

@@ -86,14 +86,14 @@ def one_change_to_a_large_set(lab):
     plain.start(["ovsdb-server", "-vconsole:off", "-vsyslog:off", "--unixctl=" + plain.control,
                  "--remote=punix:" + plain_socket, "relay:%s:unix:%s" % (DB, active.unix)])
     plain.wait_until_ready("version")
-    time.sleep(2)
+    time.sleep(2)  # timer: the initial load is not measured
     processes = plain, relay, relay.feeder
     query = {"op": "select", **named("set"), "columns": ["tags"]}
     for mutator, changed in ("insert", members[20000:]), ("delete", members[:20000:200]):
         before = [cpu_seconds(one) for one in processes]
         for member in changed:
             active.write({"op": "mutate", **named("set"), "mutations": [["tags", mutator, member]]})
-            time.sleep(0.06)
+            time.sleep(0.06)  # load: the pace of the changes
         plain_ms, relay_ms, feeder_ms = (10 * (cpu_seconds(one) - start) for one, start in zip(processes, before))
         print("# %s: plain relay %.2f ms, resuming relay %.2f ms and its feeder %.2f ms: %.2f x" % (
             mutator, plain_ms, relay_ms, feeder_ms, (relay_ms + feeder_ms) / plain_ms))

@@ -207,7 +207,7 @@ def no_probe_conceals_a_stalled_server(lab):
     session.request("echo", 1)
     gate.status()
     gate.ctl("gate/set-probe", 100)
-    time.sleep(0.5)
+    time.sleep(0.5)  # fault: several probe intervals
     assert session.is_silent()
     active.resume()
     same(session.reply(), [1])

@@ -55,6 +55,7 @@ has_no_rows_on_disk() { # NODE
 }
 
 # Each transaction is a record of its own: the reset's is there, the load's is not.
+# fault: aimed at that moment.
 kill_at_reset() { # NODE PID SIZE: the server, when its file is larger than that
 	local limit=$((SECONDS + 60))
 	while (($(size_of "$1") == $3 && SECONDS < limit)); do :; done
@@ -75,6 +76,7 @@ kill_in_mid_resync() { # NODE: fails when it was too soon or too late
 }
 
 # It may have loaded all before it is killed, or not have written all of the reset: then once more.
+# fault: repeated until it hits.
 until_killed_in_mid_resync() { # NODE
 	local limit=$((SECONDS + 120))
 	until kill_in_mid_resync "$1"; do

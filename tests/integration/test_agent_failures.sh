@@ -68,7 +68,7 @@ is "no pidfile is left" "$(ls /run/ovn/*.pid 2>/dev/null)" ""
 ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
 goes_on_late() { # MONITOR SINCE: fails when it was too late for who waits for it
-	sleep 0.2
+	sleep 0.2 # fault: a late monitor process
 	kill -CONT "$1"
 	wait_for 30 gone "$1" && (($(ms) - $2 < 800))
 }
@@ -108,7 +108,7 @@ while not client.recv(1): # who only looks says nothing
 open(sys.argv[4], "w").write("asked\n")
 for held in pidfile, listener, client:
     held.close()
-time.sleep(0.1) # of the second that it is waited for
+time.sleep(0.1) # fault: a part of the second for which the agent waits
 lock.close()
 PYTHON
 ok_within 30 "something is there that is about to die" grep -qx there "$work/asked"
@@ -278,7 +278,7 @@ done
 if [ "\$own" ]; then
 	touch $work/begun.\$own
 	for i in \$(seq 300); do
-		[ -e $work/begun.\$other ] || sleep 0.1
+		[ -e $work/begun.\$other ] || sleep 0.1 # fault: each start waits for the other
 	done
 	[ -e $work/begun.\$other ] && [ ! -e $work/fail.\$own ] || exit 1
 fi
@@ -319,7 +319,7 @@ addresses=("${config[@]}")
 config+=(OCF_RESKEY_node_addresses='')
 cat >"$work/bin/busy" <<END
 #!/bin/sh
-if [ "\$1" = look-up-nodes ]; then exec sleep "\$((\$2 / 1000 + 1))"; fi # as it would
+if [ "\$1" = look-up-nodes ]; then exec sleep "\$((\$2 / 1000 + 1))"; fi # fault: a lookup that times out
 exec "$helper" "\$@"
 END
 chmod 755 "$work/bin/busy"

@@ -111,7 +111,7 @@ expecting="many resyncs"
 # Equal contents from the same second are kept only once.
 for i in {1..8}; do
 	resync
-	((i > 4)) || sleep 1
+	((i > 4)) || sleep 1 # timer: the next second
 done
 nbctl 1 ls-add e
 ok_within 30 "node2 has a new row" has_switches 2 "a e"

@@ -70,7 +70,7 @@ new_client_waits() { # NAME FAULT REPAIR
 cut_off() { ctl 1 sb ovsdb-server/remove-remote "$SOURCE"; }
 connect() { ctl 1 sb ovsdb-server/add-remote "$SOURCE"; }
 stop_feeder() { kill -STOP "$(pid_in feeder)"; }
-hang_feeder() { stop_feeder && sleep 11; } # two of the relay's default probe intervals
+hang_feeder() { stop_feeder && sleep 11; } # fault: two of the relay's default probe intervals
 monitor_quickly() { expect 1 monitor 0 OCF_RESKEY_CRM_meta_timeout=4000; }
 
 has_unread_input() { # SELECTOR...: of a socket

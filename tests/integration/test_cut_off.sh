@@ -23,8 +23,8 @@ mkdir -p "$work/bin" "$work/state"
 cat >"$work/bin/crm_mon" <<SCRIPT
 #!/bin/sh
 echo crm_mon >>"$work/looks"
-while [ -e "$work/hang.crm_mon" ]; do sleep 0.1; done
-[ ! -e "$work/slow" ] || sleep 20
+while [ -e "$work/hang.crm_mon" ]; do sleep 0.1; done # fault: it hangs
+[ ! -e "$work/slow" ] || sleep 20 # fault: it is slow
 cat "$DATA/plain.crm_mon.xml"
 SCRIPT
 cat >"$work/bin/cibadmin" <<SCRIPT
@@ -33,7 +33,7 @@ case "\$1" in
 --query) exec cat "$work/cib" ;;
 esac
 echo "cibadmin \$*" >>"$work/changes"
-while [ -e "$work/hang\$1" ]; do sleep 0.1; done
+while [ -e "$work/hang\$1" ]; do sleep 0.1; done # fault: it hangs
 if [ "\$1" = --create ] && [ -e "$work/cib.other" ]; then
 	mv "$work/cib.other" "$work/cib"
 	exit 76
@@ -46,7 +46,7 @@ SCRIPT
 cat >"$work/bin/crm_attribute" <<SCRIPT
 #!/bin/sh
 echo "crm_attribute \$*" >>"$work/changes"
-while [ -e "$work/hang.crm_attribute" ]; do sleep 0.1; done
+while [ -e "$work/hang.crm_attribute" ]; do sleep 0.1; done # fault: it hangs
 SCRIPT
 chmod +x "$work/bin"/*
 PATH=$work/bin:$PATH

@@ -20,7 +20,7 @@ mkdir -p "$work/bin" "$work/state"
 cat >"$work/bin/crm_mon" <<SCRIPT
 #!/bin/sh
 echo . >>"$work/looks"
-while [ -e "$work/wait" ]; do sleep 0.1; done
+while [ -e "$work/wait" ]; do sleep 0.1; done # fault: it hangs
 cat "$OVNHA_SRCDIR/tests/data/pacemaker/plain.crm_mon.xml"
 SCRIPT
 cat >"$work/bin/cibadmin" <<SCRIPT
@@ -103,7 +103,7 @@ exec 6>&-
 
 touch "$work/wait"
 : >"$work/looks"
-sleep 1.1 # the page is not fresh any more
+sleep 1.1 # timer: the cached page expires
 fetch /metrics >"$work/third" &
 ok_within 30 "it looks again" looks_now
 kill "$server"

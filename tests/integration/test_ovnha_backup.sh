@@ -100,6 +100,7 @@ chmod +x "$work/bin/ovsdb-client"
 filtered() { FILTER=$1 PATH=$work/bin:$PATH ovnha backup --to "$work/C"; } # COMMAND
 on_terminal() { # COMMAND: like filtered, once the progress line has been shown
 	rm -f "$work/seen"
+	# fault: the dump hangs.
 	FILTER="until [ -e $work/seen ]; do sleep 0.1; done; $1" PATH=$work/bin:$PATH TERM=xterm COLUMNS=200 \
 		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
 		python3 "$OVNHA_SRCDIR/tests/integration/on_terminal.py" KiB "touch $work/seen" \
@@ -140,6 +141,7 @@ ok "a PATH without the programs does not matter" env PATH=/nonexistent OVNHA_STA
 # Nine backups cannot all have a second of their own.  None ends before all have begun.
 together=()
 for n in {1..9}; do
+	# fault: all dumps end together.
 	FILTER="cat; touch $work/begun.$n; until [ \$(ls $work/begun.* | wc -l) = 9 ]; do sleep 0.1; done" \
 		PATH=$work/bin:$PATH ovnha backup --to "$work/shared/" >/dev/null &
 	together+=($!)
@@ -151,6 +153,7 @@ is "each has a directory" "$(find "$work/shared" -name manifest.json | wc -l)" 9
 
 # The filter's grandparent is the command.
 signalled() { # SIGNAL
+	# fault: a signal during the dump.
 	FILTER="cat; kill -$1 \$(ps -o ppid= -p \$PPID); sleep 1" PATH=$work/bin:$PATH \
 		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
 		env --default-signal "$command" backup --to "$work/left/"

@@ -80,7 +80,7 @@ done
 data=$OVNHA_SRCDIR/tests/data/pacemaker
 cat >"$work/bin/crm_mon" <<SCRIPT
 #!/bin/sh
-until [ -e "$work/go" ]; do sleep 0.1; done
+until [ -e "$work/go" ]; do sleep 0.1; done # fault: it hangs
 cat "$data/plain.crm_mon.xml"
 SCRIPT
 printf '#!/bin/sh\ncat "%s"\n' "$data/plain.cib.xml" >"$work/bin/cibadmin"

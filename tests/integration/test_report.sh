@@ -77,7 +77,7 @@ is "and kept" "$(<mine)" mine
 ok "a missing directory is refused" fails_with "cannot create none/a.tgz: No such file" none/a.tgz
 
 # It holds a lock for as long as it hangs.
-printf '#!/bin/sh\nexec flock --shared "%s" sleep 600\n' "$work/waits" >bin/crm_mon
+printf '#!/bin/sh\nexec flock --shared "%s" sleep 600\n' "$work/waits" >bin/crm_mon # fault: it hangs
 chmod +x bin/crm_mon
 
 # Pacemaker hangs, and so does the disk of a file.

@@ -354,7 +354,7 @@ def without_periods_every_record_before_a_token_may_be_the_resume(lab, node):
     node.mark("barrier")
     inner = now()
     node.receive("a", "b")
-    time.sleep(1.1)
+    time.sleep(1.1)  # fault: the token is late
     node.attempt([{"op": "mutate", "table": "NB_Global", "where": [],
                    "mutations": [["external_ids", "insert", ["map", [["ovnha-ovndb-token-node1", "1"]]]]]}])
     check_merged(node, outer, inner)

@@ -10,6 +10,7 @@
 #   is "the answer" "$got" "$wanted"     # passes if the two texts are the same
 #   prints "the answer" "42" ask x       # passes if the command succeeds and prints that
 #   ok_within 30 "a VIP" ping -c1 ...    # passes if the command succeeds before the limit
+#   ok "it stays" holds_for 5 has_vip    # passes if the command succeeds at every look for that time
 #   ok "no VIP" not has_vip              # `not` turns a yes into a no, and a no into a yes
 #   ok "a VIP" answers "*10.0.0.1*" ip a # the answer matches a pattern; where nobody answers, that stays
 #   finish                               # prints the plan; the exit code is 1 if a test failed
@@ -176,6 +177,30 @@ wait_for() { # SECONDS COMMAND...
 		((SECONDS <= deadline)) || return $((code == UNANSWERED ? code : 1))
 		tap_pause $((${EPOCHREALTIME//[!0-9]/} - began + wait_backoff))
 		((wait_backoff >= 600000)) || wait_backoff=$((wait_backoff + 75000))
+	done
+}
+
+# Without the growing pauses of wait_for, for a fault that is aimed at that moment.  Prints the last answer if it fails.
+wait_closely() { # SECONDS COMMAND...
+	local tap_deadline=$((SECONDS + $1))
+	shift
+	until "$@" >/dev/null 2>&1; do
+		((SECONDS <= tap_deadline)) || { "$@"; return; }
+		sleep 0.1
+	done
+}
+
+# The last look begins when that time has passed, however busy the machine is.  It fails as the command does,
+# so `ok` begins again if nobody has answered.
+holds_for() { # SECONDS COMMAND...
+	local tap_look=${EPOCHREALTIME//[!0-9]/} tap_answer
+	local tap_until=$((tap_look + $1 * 1000000))
+	shift
+	while :; do
+		tap_answer=$("$@" 2>&1) || { set -- $?; printf '%s\n' "$tap_answer"; return "$1"; }
+		((tap_look < tap_until)) || return 0
+		tap_pause $((3 * (${EPOCHREALTIME//[!0-9]/} - tap_look)))
+		tap_look=${EPOCHREALTIME//[!0-9]/}
 	done
 }
 

@@ -47,6 +47,18 @@ plant_faults() {
 		compute
 		echo "$answer" "$unset"
 	SH
+	plant tests/field/test-waits <<-'SH'
+		#!/bin/bash
+		sleep 1
+		until true; do :; done
+		while ((SECONDS < 1)); do :; done
+		sleep 1 # fault: marked
+		true && sleep "$1" # a remark is no mark
+		# load: marked
+		while sleep 1; do :; done
+
+		while ! true; do :; done
+	SH
 }
 
 check_linters() { # DIRECTORY: where the small tree is made
@@ -62,6 +74,8 @@ check_linters() { # DIRECTORY: where the small tree is made
 	ok "shellcheck does" grep 'new/unquoted:2:.*SC2086' <<<"$found"
 	is "... in variables that a sourced script neither sets nor reads" \
 		"$(sed -En 's/.*new\/sourcing:[0-9:]+ [a-z]+: ([a-z]+) .*/\1/p' <<<"$found")" $'unread\nunset'
+	is "waits.awk finds the sleeps and loops without a mark" \
+		"$(sed -En 's/.*test-waits:([0-9]+):1: a .* without a mark/\1/p' <<<"$found" | xargs)" "2 3 4 6 10"
 	refused "none looks at a released file" grep 'old/untidy\.c' <<<"$found"
 	ok "a released file that was moved is missed" grep 'old/moved\.c' <<<"$found"
 	echo '#include "null.h"' | plant new/outer.h

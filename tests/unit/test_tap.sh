@@ -37,6 +37,7 @@ one_line_test() { # LINE
 			: >"$0/asked"
 			silent
 		}
+		only_once() { [[ ! -e $0/asked ]] && : >"$0/asked" && "$@"; } # [COMMAND...]
 		'"$1"'
 		finish' "$directory" 2>&1
 }
@@ -73,4 +74,13 @@ is "ok_within: nobody answers, then yes" "$(verdict 'ok_within 60 x late 0')" "o
 is "ok_within: nobody answers" "$(verdict 'ok_within 0 x silent')" "not ok 1 - x 1..1"
 is "wait_for: what it waited for was never answered" \
 	"$(verdict 'refused x wait_for 0 silent; refused y wait_for 0 exits 2')" "not ok 1 - x ok 2 - y 1..2"
+is "wait_closely: a late yes, and none" \
+	"$(verdict 'ok x wait_closely 60 late 0; ok y wait_closely 0 exits 1')" "ok 1 - x not ok 2 - y 1..2"
+
+is "holds_for: yes, and no" "$(verdict 'ok x holds_for 0 exits 0; refused y holds_for 60 exits 1')" "ok 1 - x ok 2 - y 1..2"
+is "holds_for: yes only at first" "$(verdict 'refused x holds_for 60 only_once')" "ok 1 - x 1..1"
+is "holds_for: a slow look is not the last one" "$(verdict 'refused x holds_for 1 only_once sleep 1.1')" "ok 1 - x 1..1"
+is "holds_for: nobody answers" "$(verdict 'ok x holds_for 0 silent; refused y holds_for 0 silent')" \
+	"not ok 1 - x not ok 2 - y 1..2"
+is "holds_for: a late yes" "$(patient_verdict 'ok x holds_for 0 late 0')" "ok 1 - x 1..1"
 finish

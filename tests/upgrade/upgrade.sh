@@ -155,7 +155,7 @@ restart_old_sync_once() { # HOST
 		ovs-appctl -T 5 -t "/run/ovnha/$RESOURCE/helper.ctl" ovnha/judge >/dev/null || return 0
 	touch "$marker"
 	on "$1" pkill -KILL -x ovnha-sync
-	sleep 5 # the warning is absent until the new child has read the file
+	sleep 5 # timer: the warning is absent until the new child has read the file
 }
 
 all_agree() {

@@ -104,6 +104,7 @@ follow_advice() {
 }
 
 # Adds to `actions` what it took besides cleanups.  Gives up if Pacemaker stays idle and status has no advice.
+# load: an administrator who acts every second.
 recover() {
 	local deadline=$((SECONDS + LIMIT)) acted=$SECONDS unadvised=0 restarted=$((SECONDS - PATIENCE))
 	until is_healthy >/dev/null; do

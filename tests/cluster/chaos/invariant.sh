@@ -140,7 +140,7 @@ watch_status() { # WHEN
 	[[ ! -s $work/hidden ]] && find_missing_rows && [[ -s $work/missing ]] || return 0
 	for host in $(hosts); do
 		status_is_ok "$host" || continue
-		sleep "$STATUS_DELAY"
+		sleep "$STATUS_DELAY" # timer: the status may lag this long
 		hides_missing_rows "$host" || continue
 		all_copies >"$work/copies"
 		echo "$1, status is OK on $host without $(describe_rows "$work/missing" "$work/copies")" >"$work/hidden"

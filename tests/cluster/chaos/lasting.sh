@@ -18,6 +18,7 @@ block_clients() { drop_all '6641, 6642' "$1"; }
 reset_chassis() { filter input 'iif != lo tcp dport 6642 reject with tcp reset' "$1"; }
 
 # On the active node, the port becomes free at the next demotion or restart.
+# fault: it takes the port as soon as that is free.
 take_port() { # HOST
 	on "$1" setsid --fork python3 -IS -c 'import os, signal, socket, time
 with open("/run/port-taker.pid", "w") as file:
@@ -47,6 +48,7 @@ needs_accept_loss() {
 } >/dev/null
 
 # Sets outlasted, unless no node may be promoted.
+# timer: each change of the role starts the period again.
 await_still_service() {
 	local deadline=$((SECONDS + RECOVERY_SECONDS + UNREACHED_SECONDS)) began=$SECONDS since role before=''
 	while ((SECONDS - began < STILL_SECONDS)); do

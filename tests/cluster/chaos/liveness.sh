@@ -44,7 +44,7 @@ watch_outage() { # WHEN SINCE-UPTIME-MS
 		cat "$work/status" >>"$work/outage"
 		if ((code == 2)) && grep -q 'next step' "$work/status"; then continue; fi
 		# A writer needs a moment to notice that the service is back.
-		sleep "$STATUS_DELAY"
+		sleep "$STATUS_DELAY" # timer: no event shows that
 		if is_served_since "$last"; then return 0; fi
 		[[ -s $work/unreported ]] ||
 			echo "$1, status exits with $code on $host: $(<"$work/status")" >"$work/unreported"
@@ -52,6 +52,7 @@ watch_outage() { # WHEN SINCE-UPTIME-MS
 }
 
 # Fails if clients are not served in that time, unless status says that they cannot be.
+# timer: the outage is watched for this long.
 await_service() { # SECONDS WHEN
 	local deadline=$((SECONDS + $1)) since
 	since=$(uptime_ms)

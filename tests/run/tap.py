@@ -9,6 +9,7 @@ TAG = re.compile(r"\[(data-loss|split-brain|outage|incomplete)\]")
 SANITIZER = re.compile(r"ERROR: (Address|Leak)Sanitizer|AddressSanitizer:DEADLYSIGNAL|: runtime error:")
 CHECK = re.compile(r"(not )?ok\b")
 SKIPPED = re.compile(r"#\s*SKIP *(.*)", re.IGNORECASE)
+TODO = re.compile(r"#\s*TODO\b")
 PLAN = re.compile(r"1\.\.(\d+)")
 REMARKS = 60  # lines of one failed check that are shown
 
@@ -59,6 +60,11 @@ def judge(said, errors, ended):
         if PLAN.match(head):
             planned = int(PLAN.match(head)[1])
             skipped += planned == 0
+        elif CHECK.match(head) and TODO.search(head):
+            # A known fault is not counted, and fails once it is gone.
+            checks += 1
+            if head.startswith("ok"):
+                failures.append(whole)
         elif head.startswith("not ok"):
             checks += 1
             failures.append(whole)

@@ -159,6 +159,17 @@ test|skips|echo '1..0 # SKIP no root'
 PLAN
 skips=1 ends "skipped, and nothing may be" 0 1 "skipped"
 
+run_plan --need-all <<PLAN
+group|1
+test|known|echo 'not ok 1 - a # TODO it hangs'; echo ok 2 - b; echo 1..2
+PLAN
+ends "a known fault" 1 0
+run_plan <<PLAN
+group|1
+test|known|echo 'ok 1 - a # TODO it hangs'; echo 1..1
+PLAN
+ends "a known fault that is gone" 0 1 "a # TODO it hangs"
+
 run_plan <<PLAN
 group|1
 step|compile|sleep 0.3; touch $work/compiled

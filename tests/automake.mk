@@ -337,18 +337,23 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/clients.h \
 	tests/simulation/commands.c \
 	tests/simulation/commands.h \
+	tests/simulation/directories.c \
 	tests/simulation/disk_io.c \
+	tests/simulation/disks.h \
 	tests/simulation/disk_stories.c \
 	tests/simulation/dispute_orders.c \
 	tests/simulation/dispute_stories.c \
 	tests/simulation/disputes.c \
 	tests/simulation/disputes.h \
+	tests/simulation/durable_stories.c \
 	tests/simulation/evidence_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
 	tests/simulation/reload_stories.c \
 	tests/simulation/return_stories.c \
 	tests/simulation/slow_disk_stories.c \
+	tests/simulation/feeders.c \
+	tests/simulation/flushes.c \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
@@ -366,6 +371,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/northd.c \
 	tests/simulation/northd_stories.c \
 	tests/simulation/observers.c \
+	tests/simulation/orders.c \
 	tests/simulation/outcomes.c \
 	tests/simulation/pacemaker.c \
 	tests/simulation/person_stories.c \
@@ -376,8 +382,10 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \
 	tests/simulation/reinit.c \
+	tests/simulation/seeds.c \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
+	tests/simulation/state_files.c \
 	tests/simulation/stories.h \
 	tests/simulation/survivor_stories.c \
 	tests/simulation/synchronous_stories.c \
@@ -502,6 +510,8 @@ script_tests = \
 	tests/run/test_field.sh \
 	tests/run/test_release.sh \
 	tests/run/test_run.sh \
+	tests/run/test_seeds.sh \
+	tests/simulation/test_failed_seeds.sh \
 	tests/run/test_suites.sh \
 	tests/unit/test_alert.sh \
 	tests/unit/test_command_line.sh \
@@ -651,6 +661,8 @@ EXTRA_DIST += $(script_tests) \
 	tests/run/summary.py \
 	tests/run/tap.py \
 	tests/run/times \
+	tests/simulation/failed-seeds \
+	tests/simulation/seeds \
 	tests/upgrade \
 	tests/lib/history \
 	tests/lib/debian_tree.sh \

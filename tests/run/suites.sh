@@ -127,6 +127,7 @@ plan_check_ci() {
 
 plan_check_deep() {
 	check_group
+	entry test "new seeds" env OVNHA_BUILDDIR="$BUILD/gcc" "$SOURCE/tests/simulation/seeds" new 300
 	optimized_in_ci | except "$NEVER_SANITIZED" | check_entries sanitized
 	group 1 # each uses all CPUs
 	entry test "all linters" "$SOURCE/tests/lint/run" deep

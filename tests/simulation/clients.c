@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "disks.h"
 #include "person_stories.h"
 
 #define STEP_MS    200
@@ -290,9 +291,15 @@ bool has_accepted(const struct host *host, unsigned port, ovnha_msec since)
  * The service.
  */
 
+/* The gate of a durable database holds its clients while the disk is hung. */
+static unsigned held_ports(const struct host *host)
+{
+    return is_durable && host->write_ms ? NB : 0;
+}
+
 static bool does_its_work(const struct host *host, unsigned port)
 {
-    return replies(host, port) && !host->has_full_disk &&
+    return replies(host, port) && !host->has_full_disk && !(port & held_ports(host)) &&
            (port != RELAY || is_relay_current(host));
 }
 
@@ -325,7 +332,8 @@ unsigned sound_ports(const struct host *host)
     if (path->lacks_carrier || host->has_full_disk || host->cannot_start_gate) {
         return 0;
     }
-    return admitted_ports(host) & ~path->taken & ~(path->relay ? RELAY : 0);
+    return admitted_ports(host) & ~held_ports(host) & ~path->taken &
+           ~(path->relay ? RELAY : 0);
 }
 
 /*

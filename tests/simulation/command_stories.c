@@ -6,6 +6,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers/private.h"
 #include "commands.h"
+#include "disks.h"
 
 static struct host *active, *others[2];
 static bool may_fail, may_lose; /* an operation, and a write, because of a fault */
@@ -98,6 +99,7 @@ static void undo_all(void)
         }
         hosts[i].managed.is_unknown |= hosts[i].is_outside;
         hosts[i].has_left_running = false;
+        hosts[i].database_flush_ms = 0;
         hosts[i].is_outside = hosts[i].is_in_maintenance = false;
         hosts[i].managed.is_standby = hosts[i].managed.is_banned = false;
     }
@@ -109,7 +111,7 @@ static void undo_all(void)
 static void assert_recovers(void)
 {
     undo_all();
-    assert_all_is_well();
+    assert_all_is_well_after_removals();
     assert_true(may_fail || n_failed_operations == 0);
     if (synchronous_mode == ASYNCHRONOUS && !may_lose) {
         assert_int_equal(age_of_loss(the_active(), ovnha_now() + 1), 0);
@@ -181,7 +183,7 @@ static void run_any_fault(struct host *host)
     faults[fault].run(host);
 }
 
-void run_any_commands(unsigned seed, bool has_fault)
+void run_any_commands(unsigned seed, unsigned variations)
 {
     static const struct {
         const char *name;
@@ -199,13 +201,17 @@ void run_any_commands(unsigned seed, bool has_fault)
         {"cluster stop", stop_cluster},
     };
 
+    const bool has_fault = variations & WITH_A_FAULT;
+
     begin(2 + seed % 2, seed);
-    set_synchronous_mode((enum synchronous_mode)(seed / 2 % 3));
+    set_durable(variations & DURABLE);
+    set_synchronous_mode(is_durable ? SYNCHRONOUS + seed / 2 % 2 : seed / 2 % 3);
     has_fencing = has_fault;
     active = start(others);
     active->managed.rests_on_monitor = any_of(2);
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].view.delay_ms = any_of(2) * any_of(250);
+        hosts[i].database_flush_ms = is_durable ? any_of(2) * any_of(250) : 0;
     }
     for (int n = 2 + any_of(5); n > 0; n--) {
         const int command = any_of(sizeof commands / sizeof commands[0]);

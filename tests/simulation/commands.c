@@ -5,6 +5,8 @@
 #include <stdio.h>
 
 #include "bookkeeping.h"
+#include "disks.h"
+#include "disputes.h"
 #include "stories.h"
 
 /* For a demote and a stop. */
@@ -154,6 +156,7 @@ void reboot_host(struct host *host)
     stop_cluster(host);
     clients_rest = true;
     pass(100);
+    flush_host(host);
     lose_host(host);
     clients_rest = false;
     pass(10000);
@@ -415,4 +418,47 @@ void complete_cluster(void)
         reinstall(removed, any_of(2));
         boot(removed);
     }
+}
+
+static bool has_lost_its_disk(const struct ovnha_voter *voter)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct resident *r = hosts[i].helper;
+
+        if (!r || ovnha_voter_is(voter, hosts[i].name, r->membership->id)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A node was removed, but no active node has recorded that, and the voters that remain
+ * are no majority.  For all that they know, it was promoted before its removal. */
+static bool awaits_removed_voter(struct host *host)
+{
+    if (!has_record(host)) {
+        return false;
+    }
+    const struct ovnha_voters *voters = &host->helper->sync->record.voters;
+    size_t n_lost = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        n_lost += has_lost_its_disk(&voters->voter[i]);
+    }
+    return n_lost > 0 && 2 * n_lost >= voters->n && has_reason(host, "awaits-nodes");
+}
+
+/* The administrator ends such a wait with accept-loss, which must lose nothing here. */
+void assert_all_is_well_after_removals(void)
+{
+    pass(SETTLE_MS);
+    for (size_t i = 0; i < n_hosts && !somebody_serves(); i++) {
+        if (awaits_removed_voter(&hosts[i])) {
+            print_message("#   %s awaits a removed node: accept-loss\n", hosts[i].name);
+            assert_keeps_all(&hosts[i]);
+            assert_true(accept_loss(&hosts[i]));
+            pass(SETTLE_MS);
+        }
+    }
+    assert_all_is_well_now();
 }

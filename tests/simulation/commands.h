@@ -49,5 +49,7 @@ bool reinit_node(struct host *host);
 void rewrite_any_bookkeeping(struct host *host);
 /* Starts Pacemaker where it was stopped, and adds a host for one that was removed. */
 void complete_cluster(void);
+/* assert_all_is_well(), for a sequence that may have removed nodes. */
+void assert_all_is_well_after_removals(void);
 
 #endif

@@ -2,6 +2,8 @@
 /* Random sequences of faults, accept-loss and disks from elsewhere. */
 #include "disputes.h"
 
+#include "disks.h"
+
 #define N_EVENTS 10
 
 static const struct image *foreign; /* from a test cluster */
@@ -210,12 +212,13 @@ static void end_disputes(void)
     }
 }
 
-void run_any_disputes(unsigned seed)
+void run_any_disputes(unsigned seed, unsigned variations)
 {
     static const int pauses[] = {10, 100, 1000, 5000, STEP_MS};
 
     begin(2 + seed % 2, seed);
-    set_synchronous_mode(seed / 2 % 2 ? SYNCHRONOUS : ASYNCHRONOUS);
+    set_durable(variations & DURABLE);
+    set_synchronous_mode(is_durable || seed / 2 % 2 ? SYNCHRONOUS : ASYNCHRONOUS);
     write_every_ms = 500;
     foreign = run_test_cluster(any_of(4), seed / 4 % 2 ? REPLICAS_FIRST : ALL_AT_ONCE);
     has_fencing = n_hosts == 2 || any_of(3) > 0;

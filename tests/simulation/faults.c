@@ -2,7 +2,11 @@
 /* Draws a sequence of faults, and applies it to the hosts. */
 #include "faults.h"
 
+#include <errno.h>
 #include <stdio.h>
+
+#include "disks.h"
+#include "stories.h"
 
 static const char *const names[N_FAULT_KINDS] = {
     [BLOCKED_PORTS] = "new connections are dropped",
@@ -29,6 +33,10 @@ static const char *const names[N_FAULT_KINDS] = {
     [STOPPED_RELAY] = "stopped relay",
     [CUT_OFF_RELAY] = "cut-off relay",
     [HUNG_RELAY] = "hung relay",
+    [FAILED_STATE_DIRECTORY] = "failed state directory",
+    [STALLED_STATE_DIRECTORY] = "stalled state directory",
+    [FULL_RUNTIME_DIRECTORY] = "full runtime directory",
+    [STALLED_RUNTIME_DIRECTORY] = "stalled runtime directory",
 };
 
 /*
@@ -63,10 +71,10 @@ static unsigned draw_subset(unsigned set)
 static enum fault_kind draw_kind(const struct sequence *sequence)
 {
     for (;;) {
-        const unsigned n = draw(N_FAULT_KINDS + 6);
-        const enum fault_kind kind = n < N_FAULT_KINDS       ? n
-                                     : n < N_FAULT_KINDS + 2 ? CRASH
-                                                             : n % 2;
+        const unsigned n = draw(N_GENERAL_KINDS + 6);
+        const enum fault_kind kind = n < N_GENERAL_KINDS       ? n
+                                     : n < N_GENERAL_KINDS + 2 ? CRASH
+                                                               : n % 2;
 
         if ((kind != FAILING_GATE || sequence->mode) &&
             (kind < STOPPED_RELAY || sequence->ports & RELAY)) {
@@ -90,13 +98,18 @@ static unsigned draw_hosts(const struct sequence *sequence, enum fault_kind kind
     return choice == 1 ? all : draw_subset(all);
 }
 
-static void add_fault(struct sequence *sequence, int from)
+static enum fault_kind draw_directory_kind(void)
+{
+    return N_GENERAL_KINDS + draw(N_FAULT_KINDS - N_GENERAL_KINDS);
+}
+
+static void add_fault(struct sequence *sequence, int from, bool is_of_directory)
 {
     static const int durations[] = {3, 25, 70, FOR_GOOD, FOR_GOOD};
     struct timed_fault *fault = &sequence->fault[sequence->n_faults++];
     int duration = durations[draw(sizeof durations / sizeof durations[0])];
 
-    fault->kind = draw_kind(sequence);
+    fault->kind = is_of_directory ? draw_directory_kind() : draw_kind(sequence);
     fault->hosts = draw_hosts(sequence, fault->kind);
     if (fault->kind <= TAKEN_PORTS) {
         fault->ports =
@@ -104,6 +117,8 @@ static void add_fault(struct sequence *sequence, int from)
     } else if (fault->kind == CRASH) {
         fault->ports = draw_subset(BOTH);
         duration = 1;
+    } else if (fault->kind == STALLED_RUNTIME_DIRECTORY) {
+        duration = 1 + (int)draw(RUNTIME_STALL_MAX_S);
     }
     fault->from = from;
     fault->until = duration == FOR_GOOD ? FOR_GOOD : from + duration;
@@ -115,21 +130,30 @@ static void add_fault(struct sequence *sequence, int from)
     }
 }
 
-struct sequence draw_sequence(unsigned seed)
+struct sequence draw_sequence(unsigned seed, unsigned variations)
 {
     static const int pauses[] = {0, 2, 10, 40, 70};
     struct sequence sequence = {.seed = seed, .n_hosts = 2 + seed % 2, .ports = BOTH};
 
     random_state = seed;
     sequence.mode = draw(4) ? ASYNCHRONOUS : SYNCHRONOUS;
+    sequence.is_durable = variations & DURABLE;
+    if (sequence.is_durable) {
+        sequence.mode = SYNCHRONOUS;
+    }
     sequence.ports |= draw(3) ? 0 : PRIVILEGED;
     sequence.ports |= draw(2) ? 0 : RELAY;
     sequence.staying =
         draw(2) ? sequence.ports & ~PRIVILEGED : draw(ALL_PORTS + 1) & sequence.ports;
     sequence.arriving = !draw(3) || !sequence.staying ? draw_subset(sequence.ports) : 0;
     sequence.route_ms = draw(4) ? 0 : 20000;
-    for (int n = 2 + (int)draw(FAULTS_MAX - 1), from = 0; n > 0; n--) {
-        add_fault(&sequence, from);
+    const unsigned n_faults = 2 + draw(FAULTS_MAX - 1);
+    const unsigned of_directory =
+        variations & WITH_DIRECTORY_FAULTS ? draw(n_faults) : n_faults;
+    int from = 0;
+
+    for (unsigned i = 0; i < n_faults; i++) {
+        add_fault(&sequence, from, i == of_directory);
         from += pauses[draw(sizeof pauses / sizeof pauses[0])];
     }
     sequence.database_bytes = draw(2) ? 1000000 : 20000000;
@@ -158,6 +182,7 @@ void print_sequence(const struct sequence *sequence)
 
     printf("# %zu hosts, %ssynchronous, route %d ms", sequence->n_hosts,
            sequence->mode ? "" : "a", sequence->route_ms);
+    printf("%s", sequence->is_durable ? ", durable" : "");
     printf(", %d MB", (int)(sequence->database_bytes / 1000000));
     print_set("; ports:", sequence->ports, ports, N_PORTS);
     print_set("; clients stay on:", sequence->staying, ports, N_PORTS);
@@ -234,6 +259,10 @@ static void apply_to_host(struct host *host, const bool has[])
     host->has_full_disk = has[FULL_DISK];
     host->write_ms = has[HUNG_DISK] ? FOR_GOOD * 1000 : 0;
     host->has_full_run = has[FULL_RUN];
+    host->state_directory = (struct directory_fault){
+        has[FAILED_STATE_DIRECTORY] ? EIO : 0, has[STALLED_STATE_DIRECTORY]};
+    host->runtime_directory = (struct directory_fault){
+        has[FULL_RUNTIME_DIRECTORY] ? ENOSPC : 0, has[STALLED_RUNTIME_DIRECTORY]};
     host->failing_step = has[HUNG_DISK]           ? &starting
                          : has[FAILING_PROMOTION] ? &opening
                                                   : NULL;

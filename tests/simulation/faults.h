@@ -32,6 +32,12 @@ enum fault_kind {
     STOPPED_RELAY,
     CUT_OFF_RELAY,
     HUNG_RELAY,
+    N_GENERAL_KINDS,
+    /* Only WITH_DIRECTORY_FAULTS draws the following. */
+    FAILED_STATE_DIRECTORY = N_GENERAL_KINDS,
+    STALLED_STATE_DIRECTORY,
+    FULL_RUNTIME_DIRECTORY, /* unlike FULL_RUN, it also fails the daemon's own writes */
+    STALLED_RUNTIME_DIRECTORY,
     N_FAULT_KINDS,
 };
 
@@ -49,6 +55,7 @@ struct sequence {
     unsigned seed;
     size_t n_hosts;
     enum synchronous_mode mode;
+    bool is_durable;
     unsigned ports, staying, arriving;
     int route_ms;
     uint64_t database_bytes;
@@ -57,7 +64,7 @@ struct sequence {
     int last_change;
 };
 
-struct sequence draw_sequence(unsigned seed);
+struct sequence draw_sequence(unsigned seed, unsigned variations);
 void print_sequence(const struct sequence *sequence);
 /* Gives each host exactly the faults that it has at `second`. */
 void apply_faults(const struct sequence *sequence, int second);

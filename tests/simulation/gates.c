@@ -9,12 +9,14 @@
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
+#include "disks.h"
+#include "stories.h"
 
 #define REPLY_MS 1
 #define TASK_MS  15
 
 enum synchronous_mode synchronous_mode;
-bool is_acknowledged[WRITES_MAX];
+bool is_durable, is_acknowledged[WRITES_MAX];
 
 static json_int_t last_id;
 
@@ -24,6 +26,12 @@ void set_synchronous_mode(enum synchronous_mode mode)
     setenv("OCF_RESKEY_synchronous", mode ? "nb" : "", 1);
     setenv("OCF_RESKEY_synchronous_strict", mode == STRICTLY_SYNCHRONOUS ? "yes" : "no",
            1);
+}
+
+void set_durable(bool durable)
+{
+    is_durable = durable;
+    setenv("OCF_RESKEY_synchronous_durable", durable ? "yes" : "no", 1);
 }
 
 bool gate_listens(const struct host *host, size_t i)
@@ -50,9 +58,20 @@ static bool is_listed(const json_int_t ids[HOSTS_MAX], json_int_t id)
     return false;
 }
 
+/* A durable gate takes confirmations only from a feeder, which flushes first. */
+static void pass_confirmation(struct host *replica, struct modelled_session *session)
+{
+    if (!is_durable) {
+        session->confirmed = session->written;
+    } else if (has_feeder(replica) && !replica->is_stuck) {
+        session->confirmed =
+            follow_flushes(replica, 0, &session->flush, session->written);
+    }
+}
+
 static void run_session(struct host *host, size_t h)
 {
-    const struct host *replica = &hosts[h];
+    struct host *replica = &hosts[h];
     struct modelled_session *session = &host->gate.session[h];
     const unsigned epoch = host->copy[0].version;
     const bool is_responsive =
@@ -75,7 +94,13 @@ static void run_session(struct host *host, size_t h)
         (!replica->confirm_ms ||
          (session->owed_since &&
           ovnha_now() >= session->owed_since + replica->confirm_ms))) {
-        session->confirmed = epoch;
+        session->written = epoch;
+    }
+    const unsigned before = session->confirmed;
+
+    pass_confirmation(replica, session);
+    if (session->confirmed != before) {
+        session->owed_since = 0;
     }
     if (session->confirmed == epoch) {
         session->owed_since = 0;
@@ -124,6 +149,23 @@ static void close_clients(struct modelled_gate *gate)
     }
 }
 
+/* The newest epoch that the gate's own disk lets it release. */
+static unsigned find_flushed(struct host *host)
+{
+    const unsigned epoch = host->copy[0].version;
+
+    return is_durable ? follow_flushes(host, 0, &host->gate.flush, epoch) : epoch;
+}
+
+/* Clients read all the time, so they also see writes that were never acknowledged. */
+static void serve_reads(struct host *host)
+{
+    if (host->gate.shown != host->gate.released) {
+        host->gate.shown = host->gate.released;
+        note_read(host, host->gate.shown);
+    }
+}
+
 void run_gate(struct host *host)
 {
     if (!host->gate.pid || host->gate.is_hung) {
@@ -135,10 +177,16 @@ void run_gate(struct host *host)
     if (!host->world.server[0].clients) {
         close_clients(&host->gate);
     }
+    const unsigned flushed = find_flushed(host);
+    const unsigned exempt = host->gate.exempt;
+
     if (host->gate.is_open) {
-        release(&host->gate, find_safe(&host->gate, host->copy[0].version));
+        release(&host->gate, find_safe(&host->gate, flushed));
     }
-    release(&host->gate, host->gate.exempt);
+    release(&host->gate, is_durable && flushed < exempt ? flushed : exempt);
+    if (is_durable && host->world.server[0].clients) {
+        serve_reads(host);
+    }
 }
 
 void hold_reply(struct host *host, int n)
@@ -185,10 +233,10 @@ static char *format_status(const struct host *host)
             json_array_append_new(sessions, session_to_json(gate, h));
         }
     }
-    json_t *status =
-        json_pack("{s:i,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid, "epoch",
-                  (int)host->copy[0].version, "releases", true, "hold", !gate->is_open,
-                  "holding", gate->n_held > 0, "replicas", sessions);
+    json_t *status = json_pack("{s:i,s:b,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid,
+                               "durable", is_durable, "epoch", (int)host->copy[0].version,
+                               "releases", true, "hold", !gate->is_open, "holding",
+                               gate->n_held > 0, "replicas", sessions);
     char *text = json_dumps(status, JSON_COMPACT);
 
     json_decref(status);
@@ -407,6 +455,7 @@ static json_t *run_task(enum gate_task_kind kind)
     }
     if (kind == GATE_TASK_FLUSH) {
         here->flushed_at = ovnha_now();
+        flush_database(here, 0);
         return json_object();
     }
     if (kind == GATE_TASK_STOP) {

@@ -23,6 +23,7 @@
 #include "agent/base/log.h"
 #include "agent/base/log_qb.h"
 #include "agent/loop/loop_timer.h"
+#include "disks.h"
 #include "images.h"
 
 #define NEVER INT64_MAX
@@ -40,7 +41,7 @@ struct host *here;
 static ovnha_msec now;
 static unsigned random_state;
 static void (*watch_all)(void);
-static char directory[32];
+static char directory[32];     /* "" between scenarios */
 static bool is_loop_destroyed; /* of the helper that is being freed */
 
 /*
@@ -51,6 +52,7 @@ struct ovnha_loop_timer {
     struct host *host;
     unsigned life; /* of its helper; a single one is dropped after that */
     bool is_single;
+    const struct host *awaited; /* it does not run while that host is blocked */
     ovnha_msec at;
     void (*run)(void *aux);
     void *aux;
@@ -83,8 +85,12 @@ static struct ovnha_loop_timer *add_timer(void (*run)(void *aux), void *aux)
         last = &(*last)->next;
     }
     *last = timer;
-    *timer = (struct ovnha_loop_timer){
-        .host = here, .life = here ? here->life : 0, .at = NEVER, .run = run, .aux = aux};
+    *timer = (struct ovnha_loop_timer){.host = here,
+                                       .life = here ? here->life : 0,
+                                       .awaited = here,
+                                       .at = NEVER,
+                                       .run = run,
+                                       .aux = aux};
     return timer;
 }
 
@@ -116,7 +122,8 @@ void ovnha_loop_timer_close(struct ovnha_loop_timer *timer)
     }
 }
 
-void later(struct host *host, int ms, void (*run)(void *aux), void *aux)
+static struct ovnha_loop_timer *add_single(struct host *host, int ms,
+                                           void (*run)(void *aux), void *aux)
 {
     struct host *const before = here;
 
@@ -126,6 +133,17 @@ void later(struct host *host, int ms, void (*run)(void *aux), void *aux)
     timer->is_single = true;
     timer->at = now + ms;
     here = before;
+    return timer;
+}
+
+void later(struct host *host, int ms, void (*run)(void *aux), void *aux)
+{
+    (void)add_single(host, ms, run, aux);
+}
+
+void later_on(struct host *host, int ms, void (*run)(void *aux), void *aux)
+{
+    add_single(NULL, ms, run, aux)->awaited = host;
 }
 
 int any_of(int n)
@@ -136,10 +154,15 @@ int any_of(int n)
 
 static struct ovnha_loop_timer *find_next(void)
 {
-    struct ovnha_loop_timer *next = timers;
+    struct ovnha_loop_timer *next = NULL;
 
     for (struct ovnha_loop_timer *timer = timers; timer; timer = timer->next) {
-        next = timer->at < next->at ? timer : next;
+        if (next && timer->at >= next->at) {
+            continue;
+        }
+        if (!timer->awaited || !is_blocked(timer->awaited)) {
+            next = timer;
+        }
     }
     return next;
 }
@@ -154,6 +177,13 @@ static void hang_up(struct host *host)
     }
 }
 
+static void forget_helper(struct host *host)
+{
+    is_loop_destroyed = false;
+    host->life++;
+    memset(host->poll, 0, sizeof host->poll);
+}
+
 static void end_helper(struct host *host)
 {
     struct resident *helper = host->helper;
@@ -162,11 +192,9 @@ static void end_helper(struct host *host)
     host->helper = NULL;
     ovnha_resident_refuse(&helper->core->exit.request, "the helper has ended");
     ovnha_resident_free(helper);
-    is_loop_destroyed = false;
+    forget_helper(host);
     hang_up(host);
     host->is_over = host->is_mute = host->has_lost_socket = false;
-    host->life++;
-    memset(host->poll, 0, sizeof host->poll);
     here = NULL;
 }
 
@@ -272,10 +300,20 @@ int32_t qb_loop_poll_del(qb_loop_t *loop, int32_t fd)
     return 0;
 }
 
+static void make_readable_now(void *aux)
+{
+    make_readable(here, (int)(intptr_t)aux);
+}
+
 void make_readable(struct host *host, int fd)
 {
     struct host *const before = here;
 
+    if (is_blocked(host)) {
+        // NOLINTNEXTLINE(performance-no-int-to-ptr): it is only a number
+        later(host, 0, make_readable_now, (void *)(intptr_t)fd);
+        return;
+    }
     for (size_t i = 0; i < POLLS_MAX && host->helper; i++) {
         if (host->poll[i].fd == fd) {
             here = host;
@@ -313,8 +351,14 @@ void begin_helper(struct host *host)
     struct ovnha_err err;
 
     here = host;
-    if (ovnha_resident_new(&host->invocation, &simulated_provider, &host->helper, &err) !=
-        OVNHA_OK) {
+    const enum ovnha_result result =
+        ovnha_resident_new(&host->invocation, &simulated_provider, &host->helper, &err);
+
+    if (result != OVNHA_OK && has_directory_fault(host)) {
+        ovnha_log(LOG_ERR, "%s", err.text);
+        host->helper = NULL;
+        forget_helper(host);
+    } else if (result != OVNHA_OK) {
         fprintf(stderr, "%s: %s\n", host->name, err.text);
         abort();
     }
@@ -370,7 +414,8 @@ static void clear_memory(struct host *host)
     memset(&host->world, 0, sizeof host->world);
     end_northd(host);
     kill_gate(host);
-    host->gate.is_wanted = false;
+    host->gate.is_wanted = host->feeder.is_wanted = false;
+    host->awaits_runtime_directory = false;
 }
 
 void power_on(struct host *host)
@@ -382,6 +427,7 @@ void power_on(struct host *host)
     host->lacks_pacemaker = host->has_left_running = false;
     host->has_met_all = host->has_forced_quorum = false;
     host->side = 0;
+    flush_host(host);
     clear_memory(host);
     (void)mkdir(place(host, "run"), 0700);
     (void)mkdir(place(host, "run/ovndb"), 0700);
@@ -390,10 +436,15 @@ void power_on(struct host *host)
 
 void power_off(struct host *host)
 {
+    const bool was_on = host->is_on;
+
     host->is_on = false;
     forget_host(host);
     kill_helper(host);
     clear_memory(host);
+    if (was_on) {
+        drop_unflushed(host);
+    }
     clear(place(host, "run"));
     regroup();
 }
@@ -482,13 +533,6 @@ bool is_routed(const struct host *from, const struct host *to)
     return is_reached(from, to) ||
            (from->is_on && to->is_on && (from->is_outside || to->is_outside) &&
             !from->is_unplugged && !to->is_unplugged);
-}
-
-/* Whatever power does to these files, the test does itself. */
-int fsync(int fd)
-{
-    (void)fd;
-    return 0;
 }
 
 /*
@@ -581,6 +625,35 @@ struct host *add_host(void)
     return host;
 }
 
+static void remove_directory(void)
+{
+    if (directory[0]) {
+        clear(directory);
+        directory[0] = '\0';
+    }
+}
+
+/* A random test that fails does not reach end_hosts(). */
+__attribute__((destructor)) static void leave_nothing_behind(void)
+{
+    remove_directory();
+}
+
+static bool make_directory_in(const char *parent)
+{
+    snprintf(directory, sizeof directory, "%s/ovnha-helpers-XXXXXX", parent);
+    return mkdtemp(directory) != NULL;
+}
+
+/* The daemons replace files all the time, which is faster in memory. */
+static void make_directory(void)
+{
+    remove_directory();
+    if (!make_directory_in("/dev/shm") && !make_directory_in("/tmp")) {
+        abort();
+    }
+}
+
 void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
 {
     static const char *const parameters[][2] = {{"listen_on_master_ip_only", "no"},
@@ -597,12 +670,10 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
         setenv(name, parameters[i][1], 1);
     }
     set_synchronous_mode(ASYNCHRONOUS);
+    set_durable(false);
     memset(is_acknowledged, 0, sizeof is_acknowledged);
     begin_log();
-    snprintf(directory, sizeof directory, "/tmp/ovnha-helpers-XXXXXX");
-    if (!mkdtemp(directory)) {
-        abort();
-    }
+    make_directory();
     random_state = seed;
     n_hosts = n;
     now = 1000000;
@@ -634,5 +705,7 @@ void end_hosts(void)
         ovnha_loop_timer_close(timers);
     }
     free_images();
-    clear(directory);
+    free_flushes();
+    free_state_files();
+    remove_directory();
 }

@@ -19,8 +19,9 @@
  * daemon's environment at link time (tests/README.md): hosts.c has the clock, the event
  * loop, power and network; servers.c OVN's databases and replication; gates.c the gates
  * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations;
- * bookkeeping.h Pacemaker's records of the nodes; clients.h the path of the clients.
- * Files are real, in one directory for each host. */
+ * bookkeeping.h Pacemaker's records of the nodes; clients.h the path of the clients;
+ * disks.h durable mode and the faults of disks.  Files are real, in one directory for
+ * each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -77,10 +78,31 @@ struct modelled_northd {
     int n_waiting;                   /* for its answer, since then */
 };
 
+/* The state of follow_flushes().  All zeros: nothing is flushed or awaited. */
+struct flush_wait {
+    unsigned flushed, awaited; /* versions */
+    unsigned flush;            /* the number of the one that is awaited; 0: none */
+};
+
+struct modelled_feeder {
+    bool is_wanted;
+    bool is_waiting; /* in feeder/wait */
+    unsigned told_serial;
+    uintptr_t n_requests; /* a delivery for an earlier number is void */
+    struct ovnha_control_link *link;
+};
+
+struct directory_fault {
+    int errnum; /* of each write */
+    bool is_stalled;
+};
+
 /* A replica's session at a gate.  Epochs are versions of the database. */
 struct modelled_session {
-    json_int_t id;   /* 0: none */
-    unsigned number; /* the replica's count of its sessions */
+    json_int_t id;           /* 0: none */
+    unsigned number;         /* the replica's count of its sessions */
+    unsigned written;        /* the last epoch that the replica has answered for */
+    struct flush_wait flush; /* of its feeder, which holds that answer */
     unsigned confirmed;
     ovnha_msec owed_since; /* 0: it owes no confirmation */
 };
@@ -91,7 +113,9 @@ struct modelled_gate {
     bool is_open; /* it was told whom to await, and not to hold */
     json_int_t awaited[HOSTS_MAX], tracked[HOSTS_MAX];
     struct modelled_session session[HOSTS_MAX];
+    struct flush_wait flush;
     unsigned released;
+    unsigned shown;            /* the last epoch that clients have read */
     unsigned exempt;           /* by gate/release */
     unsigned held[WRITES_MAX]; /* the epoch of each write whose reply is held, or 0 */
     int n_held;
@@ -177,6 +201,11 @@ struct host {
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */
 
+    struct modelled_feeder feeder;
+    int database_flush_ms; /* added to each flush of a database, in durable mode */
+    struct directory_fault state_directory, runtime_directory;
+    bool awaits_runtime_directory;
+
     struct modelled_view view;
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
@@ -189,6 +218,7 @@ struct host {
     bool is_set_back;               /* somebody has put back an older one */
     uint64_t frozen_version;        /* of the CIB's file, while it lacks Pacemaker */
     bool is_frozen_unmanaged;       /* according to that file */
+    bool are_all_frozen_unmanaged;  /* ... the other nodes are, too */
 };
 
 extern struct host hosts[HOSTS_MAX];
@@ -210,6 +240,8 @@ struct host *add_host(void); /* a third one, which is off */
 void pass(ovnha_msec ms);
 /* Call this later, unless the host's helper has ended by then. */
 void later(struct host *host, int ms, void (*run)(void *aux), void *aux);
+/* Call this later in any case, but not while the host is blocked (disks.h). */
+void later_on(struct host *host, int ms, void (*run)(void *aux), void *aux);
 int any_of(int n); /* 0 to n - 1 */
 
 void clear_copy(struct copy *copy);
@@ -234,6 +266,7 @@ extern unsigned n_unanswered_probes;
 #define PROBE_TIMEOUT_MS 1200
 extern int probe_held_ms; /* for which the probes of a task have held connections */
 
+/* Only a fault of a directory may keep it from starting. */
 void begin_helper(struct host *host);
 void kill_helper(struct host *host);
 void make_readable(struct host *host, int fd);
@@ -253,6 +286,7 @@ void restore_files(struct host *host);
 void replicate(void);
 bool accepts_writes(const struct host *host);
 void write_row(struct host *host, int n); /* into each database */
+unsigned version_of_write(int n);         /* in the first database */
 extern bool clients_skip_southbound;      /* the active node sees no write there */
 pid_t new_pid(void);
 

@@ -2,6 +2,7 @@
 /* Tracks where each database comes from, and what administrators have chosen. */
 #include "lineages.h"
 
+#include "disks.h"
 #include "stories.h"
 
 #define LINEAGES_MAX 32
@@ -72,6 +73,7 @@ static void assign(struct host *host, int lineage)
 {
     for (size_t i = 0; i < DATABASES; i++) {
         host->copy[i].lineage = lineage;
+        flush_database(host, i);
     }
 }
 

@@ -12,6 +12,8 @@
 
 #include "agent/host/service/run_northd.h"
 #include "agent/loop/control_link.h"
+#include "disks.h"
+#include "libovnha/ovsdb/private_socket.h"
 
 /* No descriptor of ours has such a number. */
 #define QUESTION_FD 99999999
@@ -159,6 +161,9 @@ enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
     struct modelled_northd *northd = &here->northd;
     char name[32];
 
+    if (strstr(path, "-feeder.ctl")) {
+        return open_feeder_link(link);
+    }
     snprintf(name, sizeof name, "/ovn-northd.%d.ctl", (int)northd->pid);
     if (!northd->pid || !strstr(path, name)) {
         return OVNHA_ERR_UNAVAILABLE;
@@ -175,7 +180,9 @@ enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
 
 void ovnha_control_link_close(struct ovnha_control_link *link)
 {
-    if (link->ctl) {
+    if (link->ctl && is_feeder_link(link)) {
+        close_feeder_link();
+    } else if (link->ctl) {
         qb_loop_poll_del(link->loop, QUESTION_FD);
         link->ctl = NULL;
     }
@@ -184,6 +191,10 @@ void ovnha_control_link_close(struct ovnha_control_link *link)
 bool ovnha_control_link_send(struct ovnha_control_link *link,
                              const struct ovnha_unixctl_command *command)
 {
+    if (is_feeder_link(link)) {
+        send_to_feeder(command);
+        return true;
+    }
     assert_true(strcmp(command->method, "status") == 0 ||
                 strcmp(command->method, "memory/show") == 0);
     link->sent.method = command->method;
@@ -194,6 +205,12 @@ bool ovnha_control_link_send(struct ovnha_control_link *link,
 }
 
 /* A simulated host has no real sockets. */
+MOCK(bool, ovnha_socket_is_bound, const char *method)
+{
+    (void)method;
+    return false;
+}
+
 MOCK(int, ovnha_unix_connect, int fd, const char *path)
 {
     (void)fd;
@@ -212,8 +229,8 @@ void watch_northd(const struct host *host)
     ovnha_msec *at = &works_at[host - hosts];
 
     if (host->world.northd == OVNHA_NORTHD_ACTIVE || !accepts_writes(host) ||
-        !host->helper || is_in_maintenance || !is_quorate(host) || host->northd.is_busy ||
-        host->helper->roles->handover.at_barrier) {
+        !host->helper || is_blocked(host) || is_in_maintenance || !is_quorate(host) ||
+        host->northd.is_busy || host->helper->roles->handover.at_barrier) {
         *at = ovnha_now();
     } else if (ovnha_now() > *at + WITHOUT_NORTHD_MS) {
         fail_msg("%s serves, and ovn-northd does not work", host->name);

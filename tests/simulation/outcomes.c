@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "disks.h"
 #include "stories.h"
 
 /* All times are in seconds. */
@@ -162,8 +163,8 @@ static void note_faults(struct moment *now)
     const struct path *path = path_of(host);
 
     now->is_diagnosed = !accepts_writes(host) || host->has_full_disk || host->write_ms ||
-                        path->lacks_carrier || path->has_expired ||
-                        path->taken & now->failing ||
+                        has_directory_fault(host) || path->lacks_carrier ||
+                        path->has_expired || path->taken & now->failing ||
                         (now->failing & RELAY &&
                          (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
     now->has_hidden_fault =
@@ -201,8 +202,8 @@ static bool is_promotable(const struct host *host)
 {
     return host->helper && is_quorate(host) && is_in_sync(host, host) &&
            !host->managed.is_banned && !host->cannot_start_gate &&
-           (accepts_writes(host) ||
-            !(host->has_full_run || host->write_ms || host->failing_step));
+           (accepts_writes(host) || !(host->has_full_run || host->write_ms ||
+                                      host->failing_step || has_directory_fault(host)));
 }
 
 static void note_candidates(struct run_record *run)
@@ -241,6 +242,7 @@ static void run_sequence(const struct sequence *sequence, bool may_move, int len
     setenv("OCF_RESKEY_on_crash", may_move ? "auto" : "restart", 1);
     begin_clients(sequence->n_hosts, sequence->seed, sequence->ports);
     set_synchronous_mode(sequence->mode);
+    set_durable(sequence->is_durable);
     ignores_negative_scores = !may_move;
     database_bytes = sequence->database_bytes;
     write_every_ms = 5000;
@@ -329,10 +331,10 @@ static void print_run(const char *title, const struct run_record *run)
     printf(" end at %d s\n", run->n);
 }
 
-bool has_good_outcome(unsigned seed)
+void run_any_lasting_faults(unsigned seed, unsigned variations)
 {
     static struct run_record run, unmoved;
-    const struct sequence sequence = draw_sequence(seed);
+    const struct sequence sequence = draw_sequence(seed, variations);
 
     print_sequence(&sequence); /* first, because a broken promise ends the test */
     run_sequence(&sequence, true, 0, &run);
@@ -352,5 +354,7 @@ bool has_good_outcome(unsigned seed)
     if (is_shown && has_moved) {
         print_run("without them", &unmoved);
     }
-    return is_good;
+    if (!is_good) {
+        fail_msg("the outcome is not permitted");
+    }
 }

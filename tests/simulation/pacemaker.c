@@ -300,12 +300,16 @@ static void run_program(void *aux)
             host->command(ovnha_request_new(NULL, NULL), "ovnha/let-go", "",
                           host->helper);
         }
-        later(NULL, STOP_MS, stop_instance, host);
+        later_on(host, STOP_MS, stop_instance, host);
     } else {
         if (!host->helper) {
             begin_helper(host);
         }
-        have_helper_operate(host);
+        if (host->helper) {
+            have_helper_operate(host);
+        } else {
+            run_alone(host);
+        }
     }
 }
 
@@ -318,14 +322,14 @@ static void call(struct host *host, const char *action)
     if (is_kept_in_history(&host->managed)) {
         record_result(host, false); /* as pending */
     }
-    later(NULL, PROGRAM_MS, run_program, host);
+    later_on(host, PROGRAM_MS, run_program, host);
 }
 
 void retry_call(struct host *host)
 {
     if (host->managed.calling) {
         host->managed.called_at = ovnha_now();
-        later(NULL, PROGRAM_MS, run_program, host);
+        later_on(host, PROGRAM_MS, run_program, host);
     }
 }
 

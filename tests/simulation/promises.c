@@ -9,6 +9,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/state/record_file.h"
+#include "disks.h"
 #include "lineages.h"
 
 #define WRITE_MS 100
@@ -36,6 +37,8 @@ const struct host *must_serve;
 
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
+static bool is_seen[WRITES_MAX];                /* in the durable database */
+static bool was_dropped[DATABASES][WRITES_MAX]; /* by a power loss, in durable mode */
 static ovnha_msec acknowledged_at[WRITES_MAX];
 static ovnha_msec recorded_at, alone_at, known_at, quorate_at[HOSTS_MAX],
     may_restart_at[HOSTS_MAX];
@@ -100,7 +103,7 @@ static bool is_recorded(const struct host *active)
             return false;
         }
     }
-    return active->helper != NULL;
+    return active->helper && !is_blocked(active);
 }
 
 static void write_all(void *aux)
@@ -148,6 +151,47 @@ void accept_all_losses(void)
 }
 
 /*
+ * Durable mode: no power loss takes back a write that a client has seen.
+ */
+
+/* Whether Pacemaker could promote the host after a power loss of all hosts. */
+static bool may_be_promoted(const struct host *active, const struct host *host)
+{
+    if (host == active) {
+        return true;
+    }
+    return active->helper && is_in_sync(active, host) && !has_withdrawn(active, host);
+}
+
+/* The power may fail at once, so the oracle does not wait until it does. */
+static void assert_is_flushed(const struct host *active, int write)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (!is_on_disk(&hosts[i], 0, write) && may_be_promoted(active, &hosts[i])) {
+            fail_msg("a client of %s sees write %d, which is not on the disk of %s",
+                     active->name, write, hosts[i].name);
+        }
+    }
+}
+
+void note_read(const struct host *active, unsigned version)
+{
+    for (int i = 0; i < n_written; i++) {
+        if (!is_seen[i] && active->copy[0].write[i] && version_of_write(i) <= version) {
+            is_seen[i] = true;
+            assert_is_flushed(active, i);
+        }
+    }
+}
+
+void note_power_loss(const struct host *host, size_t db, const struct copy *left)
+{
+    for (int i = 0; i < n_written; i++) {
+        was_dropped[db][i] |= host->copy[db].write[i] && !left->write[i];
+    }
+}
+
+/*
  * At every moment.
  */
 
@@ -171,7 +215,10 @@ void assert_keeps_all(const struct host *host)
             if (!includes_write(lineage_of(host), i)) {
                 continue;
             }
-            if (is_to_be_kept[i]) {
+            if (db == 0 && is_seen[i]) {
+                fail_msg("%s lacks write %d, which a client has seen", host->name, i);
+            }
+            if (is_to_be_kept[i] && !was_dropped[db][i]) {
                 fail_msg("%s lacks write %d", host->name, i);
             }
             if (db == 0 && is_acknowledged[i]) {
@@ -355,14 +402,28 @@ static bool replicas_may_stay(const struct host *active)
     return true;
 }
 
+/* An unmanaged node serves without quorum unless it knows of a managed replica.  One
+ * whose Pacemaker stopped while all nodes were unmanaged cannot learn that this has
+ * ended. doc/development/events.md promises nothing for a node whose cluster does not
+ * run. */
+static bool has_missed_end_of_maintenance(const struct host *host)
+{
+    return host->lacks_pacemaker && host->are_all_frozen_unmanaged;
+}
+
+static bool may_serve_as_to_quorum(const struct host *host)
+{
+    return is_quorate(host) || is_blocked(host) || has_missed_end_of_maintenance(host);
+}
+
 static void watch_writes(const struct host *host, size_t *n_writable)
 {
     const ovnha_msec now = ovnha_now();
 
-    if (is_quorate(host) || !accepts_writes(host)) {
+    if (!accepts_writes(host) || may_serve_as_to_quorum(host)) {
         quorate_at[host - hosts] = now;
     }
-    if (!host->helper || is_in_maintenance) {
+    if (!host->helper || is_blocked(host) || is_in_maintenance) {
         return; /* nobody sees to it */
     }
     if (now > quorate_at[host - hosts] + WITHOUT_QUORUM_MS) {
@@ -394,7 +455,7 @@ static void watch_restart(const struct host *host)
 {
     const struct resident *r = host->helper;
 
-    if (!r || !ovnha_resident_is_restarting(r) || is_quorate(host)) {
+    if (!r || !ovnha_resident_is_restarting(r) || is_quorate(host) || is_blocked(host)) {
         may_restart_at[host - hosts] = ovnha_now();
     } else if (ovnha_now() > may_restart_at[host - hosts] + NOTICED_MS) {
         fail_msg("%s: a restart in place goes on without quorum", host->name);
@@ -495,10 +556,14 @@ static void assert_is_in_order(const struct host *host, const struct host *activ
 
 void assert_all_is_well(void)
 {
-    const struct host *active;
-
     pass(SETTLE_MS);
-    active = the_active();
+    assert_all_is_well_now();
+}
+
+void assert_all_is_well_now(void)
+{
+    const struct host *active = the_active();
+
     assert_ptr_equal(active, promoted_host());
     assert_gates_are_right(active);
     for (size_t i = 0; i < n_hosts; i++) {
@@ -533,6 +598,8 @@ void begin(size_t n, unsigned seed)
     must_serve = NULL;
     n_written = 0;
     write_every_ms = WRITE_MS;
+    memset(is_seen, 0, sizeof is_seen);
+    memset(was_dropped, 0, sizeof was_dropped);
     memset(kept, 0, sizeof kept);
     memset(attempted, 0, sizeof attempted);
     clients_rest = clients_skip_southbound = false;

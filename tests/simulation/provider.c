@@ -184,7 +184,7 @@ static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
         struct message *message = malloc(sizeof *message);
 
         *message = (struct message){here, &hosts[i], json_incref(json)};
-        later(NULL, MESSAGE_MS, deliver, message);
+        later_on(&hosts[i], MESSAGE_MS, deliver, message);
     }
     json_decref(json);
     return OVNHA_OK;
@@ -608,6 +608,7 @@ void freeze_saved_cib(struct host *host)
     here = host;
     host->frozen_version = saved_version(NULL);
     host->is_frozen_unmanaged = saved_is_unmanaged(NULL, host->name);
+    host->are_all_frozen_unmanaged = is_in_maintenance;
     here = before;
 }
 

@@ -6,6 +6,7 @@
 
 #include "agent/cluster/publish.h"
 #include "agent/host/preserve/overwrite.h"
+#include "disks.h"
 #include "libovnha/protocol/history_text.h"
 #include "libovnha/protocol/reinit_request.h"
 #include "stories.h"
@@ -49,6 +50,7 @@ MOCK(enum ovnha_result, ovnha_overwrite_remove, const struct ovnha_context *cont
     assert_ptr_equal(here, requested);
     ovnha_text_copy(overwrite->quarantined, sizeof overwrite->quarantined, "quarantine");
     clear_copy(&here->copy[i]);
+    flush_database(here, i);
     allow_older_record(here);
     return OVNHA_OK;
 }

@@ -40,6 +40,7 @@
 #include "agent/host/operation/worker.h"
 #include "libovnha/base/server_progress.h"
 #include "libovnha/base/wall_clock.h"
+#include "disks.h"
 #include "lineages.h"
 #include "stories.h"
 
@@ -58,6 +59,7 @@ static pid_t last_pid = FIRST_PID;
 static unsigned last_version;
 
 static ovnha_msec written_at[WRITES_MAX];
+static unsigned written_version[WRITES_MAX];
 
 pid_t new_pid(void)
 {
@@ -167,7 +169,11 @@ void replicate(void)
         replicate_one(&hosts[i / DATABASES], i % DATABASES);
     }
     for (size_t i = 0; i < n_hosts; i++) {
+        run_flushes(&hosts[i]);
+    }
+    for (size_t i = 0; i < n_hosts; i++) {
         keep_northd_lock(&hosts[i]);
+        run_feeder(&hosts[i]);
         run_gate(&hosts[i]);
     }
 }
@@ -250,7 +256,13 @@ void write_row(struct host *host, int n)
     for (size_t h = 0; h < n_hosts && clients_skip_southbound; h++) {
         hosts[h].copy[1].write[n] = true; /* no host can lack it */
     }
+    written_version[n] = host->copy[0].version;
     hold_reply(host, n);
+}
+
+unsigned version_of_write(int n)
+{
+    return written_version[n];
 }
 
 /* One of `here`'s copies stands for the connection. */
@@ -348,6 +360,9 @@ MOCK(enum ovnha_result, ovnha_ovsdb_transact, struct ovnha_ovsdb *db, const char
         if (strcmp(op, "mutate") == 0) {
             json_array_append_new(*results,
                                   mutate(copy, json_object_get(operation, "mutations")));
+        } else if (json_is_true(json_object_get(operation, "durable"))) {
+            flush_database(here, (size_t)(copy - here->copy));
+            json_array_append_new(*results, json_object());
         } else if (table && strstr(table, "_Global") && column) {
             json_array_append_new(*results, select_keys(copy, json_string_value(column)));
         } else {
@@ -542,7 +557,9 @@ static void lose_writes(struct host *host, int ms)
 
 void lose_power(struct host *host)
 {
-    lose_writes(host, SYNCED_MS);
+    if (!is_durable) {
+        lose_writes(host, SYNCED_MS);
+    }
     power_off(host);
 }
 
@@ -593,7 +610,7 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
     if (step->kind == OVNHA_STEP_START_HELPER && !here->helper) {
         begin_helper(here);
     }
-    if (step->kind == OVNHA_STEP_START_HELPER) {
+    if (step->kind == OVNHA_STEP_START_HELPER && here->helper) {
         here->world.memory.guarded = OVNHA_YES;
     }
     if (step->kind == OVNHA_STEP_STOP_HELPER && here->helper) {
@@ -604,6 +621,7 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
         load_file(here, step->db);
     }
     execute_gate_step(step);
+    execute_feeder_step(step);
     if (step->kind == OVNHA_STEP_WRITE_MARKER) {
         write_marker(&here->copy[step->db], x->facts->settings.db[step->db].database, x);
     }
@@ -625,6 +643,9 @@ void ovnha_execute_at_once(struct execution *x, step_function *function,
             run.fail_at = (int)i;
         } else {
             prepare(x, &steps[i]);
+        }
+        if (steps[i].kind == OVNHA_STEP_START_HELPER && !here->helper) {
+            run.fail_at = (int)i;
         }
     }
     model_steps(steps, n, &run, outcomes);
@@ -814,14 +835,18 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                               size_t i)
 {
     (void)files;
-    return (struct ovnha_file_synced){.needs_rewrite = here->has_failed_sync && i == 0,
-                                      .written = here->copy[i].written_at_ms,
-                                      .unwritable = here->has_full_disk ? ENOSPC : 0,
-                                      .flushed_at = here->write_ms ? 1 : 0,
-                                      .flush_ms = here->flush_ms,
-                                      /* Each start may have converted the file. */
-                                      .suspicions = (unsigned)here->pid[i],
-                                      .is_pending = here->write_ms != 0};
+    struct ovnha_file_synced synced = {.needs_rewrite = here->has_failed_sync && i == 0,
+                                       .written = here->copy[i].written_at_ms,
+                                       .unwritable = here->has_full_disk ? ENOSPC : 0,
+                                       .flushed_at = here->write_ms ? 1 : 0,
+                                       .flush_ms = here->flush_ms,
+                                       /* Each start may have converted the file. */
+                                       .suspicions = (unsigned)here->pid[i],
+                                       .is_pending = here->write_ms != 0,
+                                       .state_errnum = here->state_directory.errnum};
+
+    report_flushes(here, i, &synced);
+    return synced;
 }
 
 enum ovnha_result ovnha_file_sync_revive(struct ovnha_file_sync *files,
@@ -904,13 +929,16 @@ MOCK(void, ovnha_readiness_check, const struct ovnha_context *context,
     (void)context;
     (void)facts;
     (void)deadline;
+    const bool has_full_run = here->has_full_run || here->runtime_directory.errnum;
+
     readiness->is_about_tls = here->has_unusable_key;
-    readiness->is_fatal = here->has_full_run;
+    readiness->is_fatal = has_full_run;
     ovnha_text_copy(readiness->hindrance.text, sizeof readiness->hindrance.text,
-                    here->has_unusable_key ? "the key does not match"
-                    : here->has_full_run   ? "cannot write to /run"
-                    : here->has_taken_port ? "the port is in use"
-                                           : "");
+                    here->has_unusable_key         ? "the key does not match"
+                    : has_full_run                 ? "cannot write to /run"
+                    : here->state_directory.errnum ? "cannot write to /var/lib/ovnha"
+                    : here->has_taken_port         ? "the port is in use"
+                                                   : "");
     /* The ports are not configured for TLS, so the daemon reads no certificate itself. */
     if (path_of(here)->has_expired && !readiness->hindrance.text[0]) {
         readiness->is_about_tls = true;

@@ -35,6 +35,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories,
     dispute_stories;
 extern const struct stories return_stories;
+extern const struct stories durable_stories;
 
 void power_on_all(void);
 void power_off_all(void);
@@ -51,6 +52,7 @@ struct host *the_active(void);
 bool somebody_serves(void);
 /* A minute later one serves, the others are in sync with it, and nothing is lost. */
 void assert_all_is_well(void);
+void assert_all_is_well_now(void);
 void assert_keeps_all(const struct host *host);
 /* Call it before database `i` of the replica gets the contents of the source's. */
 void assert_may_overwrite(const struct host *replica, const struct host *source,
@@ -72,6 +74,10 @@ ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
 int count_acknowledged(void);
 /* synchronous_stories.c: only the active host has a gate, and no client waits for it. */
 void assert_gates_are_right(const struct host *active);
+/* In durable mode: a client has read this version of the first database. */
+void note_read(const struct host *active, unsigned version);
+/* ... and only `left` remains of the host's database `db`. */
+void note_power_loss(const struct host *host, size_t db, const struct copy *left);
 /* What was acknowledged until now may be lost. */
 void accept_all_losses(void);
 /* history_stories.c: the last entry in the host's file; `from` may be NULL.  Returns its
@@ -81,12 +87,24 @@ int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
 /* The entry before that. */
 void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
 
-/* outcomes.c: runs the sequence of lasting faults with this seed, instead of a story.
- * Prints what clients have suffered, if anything. */
-bool has_good_outcome(unsigned seed);
+/* A set of variations of a random sequence.  One that is absent draws no random number,
+ * so that a new variation leaves the meaning of each seed as it is. */
+enum variation {
+    WITH_GATE = 1,    /* in orders.c; the other sequences draw their mode */
+    WITH_A_FAULT = 2, /* among commands */
+    DURABLE = 4,
+    WITH_DIRECTORY_FAULTS = 8,
+};
+
+/* orders.c: runs the sequence of faults with this seed, instead of a story. */
+void run_any_order(unsigned seed, unsigned variations);
+/* outcomes.c: likewise, with faults that last.  Prints what clients have suffered. */
+void run_any_lasting_faults(unsigned seed, unsigned variations);
 /* command_stories.c: likewise, for the commands of an administrator. */
-void run_any_commands(unsigned seed, bool has_fault);
+void run_any_commands(unsigned seed, unsigned variations);
 /* dispute_orders.c: likewise, with accept-loss and disks from elsewhere. */
-void run_any_disputes(unsigned seed);
+void run_any_disputes(unsigned seed, unsigned variations);
+/* seeds.c: the tests that run these sequences. */
+extern const struct stories order_tests, lasting_tests, administrator_tests, choice_tests;
 
 #endif

@@ -108,6 +108,7 @@ unit_tests = \
 	tests/unit/test_replace_stream \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_disks \
+	tests/unit/test_resident_evidence \
 	tests/unit/test_resident_final_state \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
@@ -120,6 +121,8 @@ unit_tests = \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
+	tests/unit/test_resident_histories \
+	tests/unit/test_resident_lag \
 	tests/unit/test_resident_placement \
 	tests/unit/test_resident_policy \
 	tests/unit/test_resident_ports \
@@ -129,6 +132,7 @@ unit_tests = \
 	tests/unit/test_resident_record \
 	tests/unit/test_resident_rest \
 	tests/unit/test_resident_standby \
+	tests/unit/test_resident_standing \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_resident_withdrawal \
 	tests/unit/test_role \
@@ -263,6 +267,12 @@ tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neig
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 tests_unit_test_resident_final_state_SOURCES = tests/unit/test_resident_final_state.c $(neighbours)
 tests_unit_test_resident_withdrawal_SOURCES = tests/unit/test_resident_withdrawal.c $(neighbours)
+# One whole daemon without its loop, which gets one event at a time.
+lone_daemon = tests/lib/lone_daemon.c tests/lib/lone_daemon.h
+tests_unit_test_resident_evidence_SOURCES = tests/unit/test_resident_evidence.c $(lone_daemon)
+tests_unit_test_resident_histories_SOURCES = tests/unit/test_resident_histories.c $(lone_daemon)
+tests_unit_test_resident_lag_SOURCES = tests/unit/test_resident_lag.c $(lone_daemon)
+tests_unit_test_resident_standing_SOURCES = tests/unit/test_resident_standing.c $(lone_daemon)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \
 	tests/model/test_holder \

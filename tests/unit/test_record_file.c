@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include <errno.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -8,18 +9,34 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
 #include "agent/state/record_file.h"
+#include "agent/state/writer.h"
+#include "tests/lib/mock.h"
 
 static char directory[64], path[80], temporary[96], room[96];
 static struct ovnha_repl_state first, second;
 
+/* The error of each write while the reserve takes the last free space, or 0. */
+static int full_disk;
+
+MOCK(int, ovnha_state_replace, enum ovnha_state_file file, const char *name,
+     const char *text, enum ovnha_durability durability)
+{
+    if (full_disk && access(room, F_OK) == 0) {
+        return full_disk;
+    }
+    return real_ovnha_state_replace(file, name, text, durability);
+}
+
 static int set_up(void **state)
 {
     (void)state;
+    full_disk = 0;
     snprintf(directory, sizeof directory, "/tmp/ovnha-record-XXXXXX");
     assert_non_null(mkdtemp(directory));
     snprintf(path, sizeof path, "%s/record.json", directory);
@@ -99,6 +116,24 @@ static void test_a_failed_write_keeps_an_unrenamed_record(void **state)
     assert_in_file(&second);
 }
 
+/* Of two nodes, the other one cannot be promoted unless this one stores its attempt. */
+static void test_a_full_disk_has_room_for_the_record(void **state)
+{
+    static const int errors[] = {ENOSPC, EDQUOT};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof errors / sizeof errors[0]; i++) {
+        struct stat reserve;
+
+        assert_int_equal(stat(room, &reserve), 0);
+        assert_true(reserve.st_size > 0);
+        full_disk = errors[i];
+        second.revision++;
+        assert_int_equal(ovnha_record_file_write(path, &second, NULL), OVNHA_OK);
+        assert_in_file(&second);
+    }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -106,6 +141,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_only_a_whole_successor_counts_in_the_temporary_file),
         TEST(test_a_failed_write_keeps_an_unrenamed_record),
+        TEST(test_a_full_disk_has_room_for_the_record),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

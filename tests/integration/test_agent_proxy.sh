@@ -71,7 +71,7 @@ prints "it does not run" 7 proxy monitor
 leave_state_of_a_killed_container() {
 	echo $$ >"$work/run/ovn/ovnnb_db.pid"
 	echo '{"format": 1, "role": "active", "promoted": "node1", "probe_ms": 0, "remotes": {}}' >"$state/memory.json"
-	touch "$state/unbroken"
+	touch "$state/unbroken" "$state/standing.json"
 }
 
 leave_state_of_a_killed_container
@@ -79,6 +79,7 @@ echo '{"format": 1, "started": -1}' >"$state/container.json"
 prints "a probe in a new container finds nothing" 7 guest monitor
 refused "the stale pidfile is gone" test -e "$work/run/ovn/ovnnb_db.pid"
 refused "the old role is forgotten" grep -s '"role": "active"' "$state/memory.json"
+refused "the standing, which names servers by their PIDs, is gone" test -e "$state/standing.json"
 ok "the host is still known to have kept its power" test -e "$state/unbroken"
 leave_state_of_a_killed_container
 prints "another probe in the same container" 7 guest monitor

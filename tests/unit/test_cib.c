@@ -234,6 +234,9 @@ static void test_the_history_shows_whether_an_instance_runs(void **state)
         {LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false}, /* after a refresh */
         {ONLY_PACEMAKER_LEFT, HISTORY(""), OVNHA_NODE_SHUT_DOWN, false, false},
         {LEFT, "", OVNHA_NODE_RESET, false, false},
+        {"in_ccm='true' crmd='online' expected='down'", "", OVNHA_NODE_EXPECTED, false, false},
+        {ONLINE, LAST("id='ovndb'", "monitor", "0"), OVNHA_NODE_EXPECTED, false, true},
+        {ONLINE, LAST("id='ovndb'", "demote", "7"), OVNHA_NODE_EXPECTED, false, true},
         {"", "", OVNHA_NODE_UNSEEN, false, false},
     };
 
@@ -256,6 +259,34 @@ static void test_a_result_has_its_time(void **state)
     SET_CIB("<configuration/><status><node_state uname='a' %s>%s</node_state></status>", LEFT,
             LAST("id='ovndb'", "stop", "0' last-rc-change='4102444800"));
     assert_int_equal(read_status("a").result_time, 4102444800);
+}
+
+static uint32_t read_stop(const char *attributes)
+{
+    SET_CIB("<configuration/><status><node_state uname='a' " LEFT ">"
+            LAST("id='ovndb' ", "stop", "0' %s x='") "</node_state></status>", attributes);
+    return read_status("a").stop;
+}
+
+static void test_each_stop_has_its_own_id(void **state)
+{
+    const uint32_t first = read_stop("");
+
+    (void)state;
+    assert_int_equal(read_stop(""), first);
+    assert_int_not_equal(read_stop("transition-key='2'"), first);
+    assert_int_not_equal(read_stop("call-id='2'"), first);
+    assert_int_not_equal(read_stop("last-rc-change='2'"), first);
+}
+
+static void test_startup_fencing_is_on_by_default(void **state)
+{
+    (void)state;
+    SET_CIB(NODES, "");
+    assert_false(read_status("b").lacks_boot_fencing);
+    assert_int_equal(read_status("b").entry, OVNHA_NODE_UNSEEN);
+    SET_CIB(NODES, PROPERTY("startup-fencing", "false"));
+    assert_true(read_status("b").lacks_boot_fencing);
 }
 
 #define CONTAINER(NUMBER, NAME, CODE) OPERATION("id='dbs-podman-" NUMBER "' type='podman'", NAME, CODE)
@@ -311,6 +342,8 @@ static void test_only_what_has_changed_is_fetched(void **state)
     read_version("epoch='2' num_updates='1'", "freeze", LOST);
 
     /* The other side of a partition has reached the same numbers. */
+    read_version("epoch='2' num_updates='1' update-origin='b'", "ignore", ONLINE);
+    read_version("epoch='2' num_updates='1' update-origin='b' dc-uuid='2'", "ignore", LOST);
     read_version("epoch='2' num_updates='1' update-origin='b'", "ignore", ONLINE);
 
     /* So has a new CIB manager. */
@@ -384,6 +417,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_the_history_shows_whether_an_instance_runs, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_a_result_has_its_time, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_each_stop_has_its_own_id, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_startup_fencing_is_on_by_default, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_only_what_has_changed_is_fetched, set_up,
                                         tear_down),

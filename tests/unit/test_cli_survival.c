@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether a node could be fenced, who would win the race, and whose data is best. */
+/* Whether the site would survive the loss of a node, who would win the race to fence, and
+ * whose data is best. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -149,6 +150,139 @@ static void test_the_race_to_fence(void **state)
     }
 }
 
+/* Judges the loss of the active node. */
+static struct ovnha_survival judge_loss(void)
+{
+    return ovnha_judge_loss(&overview.cluster, &overview, &overview.cluster.node[0]);
+}
+
+static struct ovnha_survival judge_loss_after(const char *changes)
+{
+    all_is_well(&overview);
+    change(&overview, changes);
+    return judge_loss();
+}
+
+static void test_whether_a_replica_could_take_over(void **state)
+{
+    static const char *const cases[][2] = {
+        {"", ""},
+        {"node2 offline", ""},
+        {"in-sync node1", "no other node is in sync"},
+        {"in-sync node1; removed node4", "node4 is not a cluster node"},
+        {"in-sync node1 node2; node2 offline", "node2 is offline"},
+        {"in-sync node1 node2; node2 lost", "node2"},
+        {"in-sync node1 node2; node2 joining", "node2"},
+        {"in-sync node1 node2; node2 standby", "node2 is in standby"},
+        {"in-sync node1 node2; node2 stopped", "node2"},
+        {"in-sync node1 node2; node2 maintenance", "node2"},
+        {"in-sync node1 node2; node2 unmanaged", "node2"},
+        {"in-sync node1 node2; node2 blocked", "node2"},
+        {"in-sync node1 node2; node2 banned", "ban-1"},
+        {"in-sync node1 node2; node2 unfit", "node2 could not serve clients"},
+        {"maintenance-mode", "the cluster is in maintenance mode"},
+        /* It is the last choice, or its score is still to come. */
+        {"in-sync node1 node2; node2 not-ready", ""},
+        {"in-sync node1 node2; node2 no-score", ""},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_says(judge_loss_after(cases[i][0]).data, cases[i][1]);
+    }
+}
+
+/* The CIB lists it as in sync, but it has booted without its volume. */
+static void test_an_unverified_replica_could_not_take_over(void **state)
+{
+    (void)state;
+    assert_says(judge_loss_after("in-sync node1 node2").data, "");
+    overview.node[1].unverified = true;
+    assert_says(judge_loss().data, "node2");
+}
+
+static void test_a_replica_that_is_starting_could_take_over(void **state)
+{
+    (void)state;
+    assert_says(judge_loss_after("in-sync node1 node2; node2 stopped").data, "node2");
+    overview.cluster.node[1].pending_op = "Starting";
+    assert_says(judge_loss().data, "");
+}
+
+static void test_pacemakers_ban_counts_without_the_daemons(void **state)
+{
+    static const struct site site = {
+        "", "", "",
+        "<resources><clone id='clone'><resource id='ovndb' role='Promoted' active='true' "
+        "managed='true'><node name='a'/></resource><resource id='ovndb' role='Unpromoted' "
+        "active='true' managed='true'><node name='b'/></resource></clone></resources>"
+        "<bans><ban id='x' resource='clone' node='b' weight='-1000000'/></bans>",
+        ""};
+    struct ovnha_cli_cluster cluster;
+
+    (void)state;
+    parse(&site, &cluster);
+    assert_string_not_equal(ovnha_judge_loss(&cluster, NULL, &cluster.node[0]).data, "");
+    cluster.n_bans = 0;
+    assert_says(ovnha_judge_loss(&cluster, NULL, &cluster.node[0]).data, "");
+    ovnha_cli_cluster_free(&cluster);
+}
+
+static void test_whether_enough_voters_would_remain(void **state)
+{
+    static const char *const cases[][2] = {
+        {"members 3", ""},
+        {"members 2", ""}, /* half of them, once the other is fenced */
+        {"members 1", "only 0 of 1"},
+        {"members 3; node3 offline", "only 1 of 3 database nodes would remain, but a "
+                                     "promotion needs 2; missing: node3"},
+        {"members 3; node3 without-helper", "missing: node3"},
+        {"members 3; node3 silent", ""},
+        {"members 4", ""},
+        {"members 5", "only 2 of 5"}, /* two are no longer cluster nodes */
+        {"members 3; node3 offline; no-helper", "missing: node3"},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_says(judge_loss_after(cases[i][0]).voters, cases[i][1]);
+    }
+}
+
+static void test_whether_quorum_would_remain(void **state)
+{
+    static struct ovnha_cli_pair policy = {"no-quorum-policy", "freeze"};
+
+    (void)state;
+    assert_says(judge_loss_after("votes-left 2").quorum, "");
+    assert_says(judge_loss_after("votes-left 1; ignored-quorum").quorum, "");
+    assert_says(judge_loss_after("votes-left 1").quorum, "quorum needs 2 votes");
+    overview.cluster.properties = (struct ovnha_cli_pairs){1, &policy};
+    assert_says(judge_loss().quorum, "quorum needs 2 votes");
+}
+
+static void test_the_loss_of_a_replica_needs_no_promotion(void **state)
+{
+    (void)state;
+    all_is_well(&overview);
+    change(&overview, "members 3; node3 offline; node1 banned");
+    const struct ovnha_survival survival =
+        ovnha_judge_loss(&overview.cluster, &overview, &overview.cluster.node[1]);
+
+    assert_null(ovnha_survival_obstacle(&survival));
+}
+
+static void test_each_reason_is_an_obstacle(void **state)
+{
+    static const struct ovnha_survival survivals[] = {
+        {.data = "why"}, {.voters = "why"}, {.quorum = "why"}, {.fencing = "why"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof survivals / sizeof survivals[0]; i++) {
+        assert_string_equal(ovnha_survival_obstacle(&survivals[i]), "why");
+    }
+}
+
 static void test_status_and_the_metric_agree(void **state)
 {
     (void)state;
@@ -209,6 +343,14 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_whether_a_node_could_be_fenced),
         cmocka_unit_test(test_the_race_to_fence),
+        cmocka_unit_test(test_whether_a_replica_could_take_over),
+        cmocka_unit_test(test_an_unverified_replica_could_not_take_over),
+        cmocka_unit_test(test_a_replica_that_is_starting_could_take_over),
+        cmocka_unit_test(test_pacemakers_ban_counts_without_the_daemons),
+        cmocka_unit_test(test_whether_enough_voters_would_remain),
+        cmocka_unit_test(test_whether_quorum_would_remain),
+        cmocka_unit_test(test_the_loss_of_a_replica_needs_no_promotion),
+        cmocka_unit_test(test_each_reason_is_an_obstacle),
         cmocka_unit_test(test_status_and_the_metric_agree),
         cmocka_unit_test(test_a_replica_whose_vote_is_needed),
         cmocka_unit_test(test_whose_data_is_better),

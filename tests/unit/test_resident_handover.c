@@ -227,6 +227,20 @@ static void who_is_complete_stays(void **state)
     assert_string_equal(r->roles->handover.completed_in, "g1");
 }
 
+/* An earlier switchover was given up, and clients have written since. */
+static void the_proof_of_an_earlier_barrier_does_not_count(void **state)
+{
+    (void)state;
+    ovnha_text_copy(r->peers->peer[0].completed, OVNHA_UUID_SIZE, "earlier");
+    up_to_read_only();
+    ovnha_resident_hand_over(r, &at_handover);
+    assert_string_equal(story, "");
+    r->roles->handover.hand_over_at = ovnha_now();
+    at_handover.hung_up = true;
+    look();
+    assert_b_is_left_out();
+}
+
 /* Here that would keep the barrier from being found; forty megabytes would take time. */
 static void what_came_before_the_barrier_is_not_read(void **state)
 {
@@ -603,6 +617,7 @@ int main(void)
         TEST(but_only_for_a_moment),
         TEST(a_long_tail_gets_another_barrier),
         TEST(who_is_complete_stays),
+        TEST(the_proof_of_an_earlier_barrier_does_not_count),
         TEST(what_came_before_the_barrier_is_not_read),
         TEST(a_file_that_was_compacted_is_read_as_a_whole),
         TEST(a_busy_server_gets_its_barrier_later),

@@ -48,14 +48,14 @@ find_advice() { # HOST OVNHA-COMMAND
 
 # The administrator confirms the command.  It must not be refused, but it may warn.
 run_confirmed() { # HOST ovnha COMMAND [ARGUMENT...]
-	local code=0 worst=1
+	local code=0 worst=1 said
 	local -a confirmation=(--yes)
 	[[ $3 != ban ]] || worst=0 # the outage is its purpose
 	[[ " $* " != *' --yes '* ]] || confirmation=()
 	echo "following: ${*:2} on $1"
-	on "$1" "$PREFIX/sbin/ovnha" "$3" "${confirmation[@]}" "${@:4}" </dev/null >"$scratch/advised" || code=$?
-	cat "$scratch/advised"
-	! grep -q '^  error ' "$scratch/advised" || { echo "status advises this command, but it reports errors"; return 1; }
+	said=$(on "$1" "$PREFIX/sbin/ovnha" "$3" "${confirmation[@]}" "${@:4}" </dev/null) || code=$?
+	echo "$said"
+	! grep -q '^  error ' <<<"$said" || { echo "status advises this command, but it reports errors"; return 1; }
 	((code <= worst)) || { echo "status advises this command, but it exits with $code"; return 1; }
 }
 

@@ -106,6 +106,7 @@ unit_tests = \
 	tests/unit/test_relocation \
 	tests/unit/test_replace \
 	tests/unit/test_replace_stream \
+	tests/unit/test_resident_attachment \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_disks \
 	tests/unit/test_resident_evidence \
@@ -269,6 +270,7 @@ tests_unit_test_resident_final_state_SOURCES = tests/unit/test_resident_final_st
 tests_unit_test_resident_withdrawal_SOURCES = tests/unit/test_resident_withdrawal.c $(neighbours)
 # One whole daemon without its loop, which gets one event at a time.
 lone_daemon = tests/lib/lone_daemon.c tests/lib/lone_daemon.h
+tests_unit_test_resident_attachment_SOURCES = tests/unit/test_resident_attachment.c $(lone_daemon)
 tests_unit_test_resident_evidence_SOURCES = tests/unit/test_resident_evidence.c $(lone_daemon)
 tests_unit_test_resident_histories_SOURCES = tests/unit/test_resident_histories.c $(lone_daemon)
 tests_unit_test_resident_lag_SOURCES = tests/unit/test_resident_lag.c $(lone_daemon)

@@ -516,6 +516,7 @@ script_tests = \
 	bench/test_report.sh \
 	bench/test_responder.sh \
 	bench/test_scale.sh \
+	tests/mutation/test_mutation_runner.sh \
 	tests/mutation/test_mutations.sh \
 	tests/packaging/test_dist.sh \
 	tests/packaging/test_install.sh \

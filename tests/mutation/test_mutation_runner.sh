@@ -1,0 +1,71 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# test_mutation_runner - run counts only a failure of the test as a kill, in a tree with one small program.
+
+set -euo pipefail
+# shellcheck source=tests/lib/tap.sh
+. "${OVNHA_SRCDIR:?}/tests/lib/tap.sh"
+
+command -v python3 >/dev/null || skip_all "there is no python3"
+unset MAKEFLAGS MFLAGS MAKELEVEL
+work=$(mktemp -d)
+on_exit rm -rf "$work"
+cd "$work"
+readonly BUILD=_build/mutation/tree/_build/debug
+mkdir -p doc tests/lib tests/mutation "$BUILD/tests"
+cp "$OVNHA_SRCDIR/tests/lib/run-cmocka" tests/lib
+echo '**No [write](page.md) is lost.**' >doc/guarantees.md
+printf '%s\n' '#!/bin/sh' 'echo 1..1' 'echo ok 1' ': unused' >program
+cp program original
+cat >"$BUILD/Makefile" <<'END'
+all test-tools print-test-environment: ; @:
+print-tests: ; @echo tests/test_program tests/test_failing tests/test_skipping
+tests/test_program: ../../program ; sh -n $< && install $< $@
+tests/test_failing: ../../program ; sed 's/ok 1/not ok 1/' $< >$@ && chmod +x $@
+tests/test_skipping: ../../program ; sed 's/ok 1/ok 1 \\# SKIP/' $< >$@ && chmod +x $@
+END
+
+mutation() { # NAME OLD NEW [TEST [GUARANTEE]]
+	printf '%s\n' "mutation: $1" "guarantee: ${5-no write is lost}" "test: ${4-tests/test_program}" "file: program" "-$2" "+$3"
+}
+
+{
+	mutation fails 'echo   ok' 'echo not ok'
+	mutation crashes 'echo ok 1' 'kill -KILL $$'
+	mutation survives unused other
+	mutation does-not-compile unused '; fi'
+	mutation hangs ': unused' 'exec tail -f /dev/null'
+	mutation gone absent other
+	mutation ambiguous echo :
+	mutation failed-before unused other tests/test_failing
+	mutation skipped 'echo 1..1' 'exit 1' tests/test_skipping
+	mutation unknown-test 'echo ok' 'echo not ok' tests/test_other
+	mutation unknown-guarantee 'echo ok' 'echo not ok' tests/test_program 'no read is lost'
+} >tests/mutation/all.mutations
+
+run() { # ARGUMENT...
+	python3 "$OVNHA_SRCDIR/tests/mutation/run" --source "$work" "$@"
+}
+
+# shellcheck disable=SC2317 # called by ok
+fails_with() { # TEXT ARGUMENT...
+	local output
+	if output=$(run "${@:2}"); then return 1; fi
+	[[ $output == *"$1"* ]] || { echo "$output" && return 1; }
+}
+
+ok "a failed check and a crash are kills" run all/fails 'all/cr*'
+ok "a survivor fails the run" fails_with "it survived" all/fails all/survives
+ok "a compile error is no kill" fails_with "make failed" all/does-not-compile
+ok "a test that hangs is no kill" fails_with "did not end" --limit 2 all/hangs
+ok "a mutation must apply" fails_with "occurs 0 times" all/gone
+ok "... in one place" fails_with "occurs 2 times" all/ambiguous
+ok "its test must pass without it" fails_with "does not pass without it" all/failed-before
+ok "... and not be skipped" fails_with "no check ran" all/skipped
+ok "a pattern must match" fails_with "no mutation matches" all/fails other
+ok "the source tree is unchanged" cmp program original
+ok "... and so is the copy" cmp _build/mutation/tree/program original
+is "--check finds those that do not fit the tree" "$(run --check "$BUILD" | sed -n 's/^not ok .*all.\(.*\) applies/\1/p' | xargs)" \
+	"gone ambiguous unknown-test unknown-guarantee"
+finish

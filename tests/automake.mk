@@ -49,6 +49,7 @@ unit_tests = \
 	tests/unit/test_deadline \
 	tests/unit/test_detach \
 	tests/unit/test_disk_wait \
+	tests/unit/test_durable_options \
 	tests/unit/test_eligibility \
 	tests/unit/test_endpoint \
 	tests/unit/test_env \
@@ -111,6 +112,8 @@ unit_tests = \
 	tests/unit/test_resident_disks \
 	tests/unit/test_resident_evidence \
 	tests/unit/test_resident_final_state \
+	tests/unit/test_resident_flush \
+	tests/unit/test_resident_gate_orders \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
 	tests/unit/test_client_stall \
@@ -119,7 +122,10 @@ unit_tests = \
 	tests/unit/test_feeder_kept \
 	tests/unit/test_feeder_ledger \
 	tests/unit/test_feeder_values \
+	tests/unit/test_feeder_durable \
+	tests/unit/test_flush_file \
 	tests/unit/test_gate \
+	tests/unit/test_gate_barrier \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
 	tests/unit/test_resident_histories \
@@ -158,6 +164,7 @@ unit_tests = \
 	tests/unit/test_stamp \
 	tests/unit/test_undo_periods \
 	tests/unit/test_standing \
+	tests/unit/test_state_durability \
 	tests/unit/test_state_files \
 	tests/unit/test_stream \
 	tests/unit/test_spawn \
@@ -248,6 +255,14 @@ tests_unit_test_feeder_ledger_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_feeder_values_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
+fake_disk = tests/lib/fake_disk.c tests/lib/fake_disk.h tests/lib/wait_until.h
+wire = tests/lib/wire.c tests/lib/wire.h
+tests_unit_test_flush_file_SOURCES = tests/unit/test_flush_file.c $(fake_disk)
+tests_unit_test_flush_file_LDADD = $(gate_libs) $(NETTLE_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_gate_barrier_SOURCES = tests/unit/test_gate_barrier.c $(fake_disk) $(wire)
+tests_unit_test_gate_barrier_LDADD = $(gate_libs) $(NETTLE_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_feeder_durable_SOURCES = tests/unit/test_feeder_durable.c $(fake_disk) $(wire)
+tests_unit_test_feeder_durable_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_unit_test_proxy_SOURCES = tests/unit/test_proxy.c tests/unit/fake_cluster.h
 tests_unit_test_admin_epoch_LDADD = $(LDADD) $(CIB_LIBS)
@@ -265,6 +280,10 @@ tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(neighbours)
 tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neighbours)
+tests_unit_test_resident_flush_SOURCES = tests/unit/test_resident_flush.c $(fake_disk) $(neighbours)
+tests_unit_test_resident_gate_orders_SOURCES = tests/unit/test_resident_gate_orders.c $(neighbours)
+tests_unit_test_durable_options_SOURCES = tests/unit/test_durable_options.c $(fake_disk)
+tests_unit_test_state_durability_SOURCES = tests/unit/test_state_durability.c $(fake_disk)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 tests_unit_test_resident_final_state_SOURCES = tests/unit/test_resident_final_state.c $(neighbours)
 tests_unit_test_resident_withdrawal_SOURCES = tests/unit/test_resident_withdrawal.c $(neighbours)

@@ -16,6 +16,8 @@ unit_tests = \
 	tests/unit/test_candidacy \
 	tests/unit/test_carrier \
 	tests/unit/test_reachability \
+	tests/unit/test_client_path \
+	tests/unit/test_cli_served \
 	tests/unit/test_outage_rule \
 	tests/unit/test_relay_rule \
 	tests/unit/test_service_search \
@@ -227,6 +229,7 @@ tests_unit_test_stamp_LDADD = $(cli_libs) $(LDADD)
 # With what the OCF binary does without libqb.
 tests_unit_test_log_qb_SOURCES = tests/unit/test_log_qb.c agent/base/log_module.c
 tests_unit_test_switchover_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_served_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_vip_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_managed_real_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_forecast_real_LDADD = $(cli_libs) $(LDADD)

@@ -91,6 +91,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/send.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
+	agent/resident/reachability/path.c \
 	agent/resident/reachability/private.h \
 	agent/resident/reachability/reachability.c \
 	agent/resident/reachability/reports.c \

@@ -65,9 +65,13 @@ const char *ovnha_reachability_relay_hindrance(const struct resident *r);
  * given way.  Each returns a new reference, or NULL if there is nothing to report. */
 json_t *ovnha_reachability_describe(const struct resident *r, size_t i);
 json_t *ovnha_reachability_describe_trial(const struct resident *r);
-/* Likewise, a port that this node has recently ceased to reach while others still do. */
+/* Likewise, a port that this node has ceased to reach while others still do. */
 json_t *ovnha_reachability_describe_loss(const struct resident *r);
-/* Likewise, a port of this active node that has begun to fail, but never had a client. */
+/* The name of this node's path to the clients (libovnha/rules/client_path.h); and an
+ * object with those of all nodes.  Both are new references. */
+json_t *ovnha_reachability_describe_path(const struct resident *r);
+json_t *ovnha_reachability_list_paths(const struct resident *r);
+/* A port of this active node that has begun to fail, but never had a client; or NULL. */
 json_t *ovnha_reachability_describe_spare(const struct resident *r);
 /* Why a move would not help the clients that this active node fails, or "". */
 const char *ovnha_reachability_reason_to_stay(const struct resident *r);

@@ -10,7 +10,9 @@ cli_libcli_a_SOURCES += \
 	cli/move/preflight.h \
 	cli/move/preflight_target.c \
 	cli/move/restart_check.c \
-	cli/move/restart_check.h
+	cli/move/restart_check.h \
+	cli/move/served.c \
+	cli/move/served.h
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \
@@ -30,6 +32,8 @@ cli_ovnha_SOURCES += \
 	cli/move/restart_turn.h \
 	cli/move/restart_values.c \
 	cli/move/restart_values.h \
+	cli/move/served_wait.c \
+	cli/move/served_wait.h \
 	cli/move/switchover.c \
 	cli/move/work.c \
 	cli/move/work.h

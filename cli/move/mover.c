@@ -20,6 +20,7 @@
 #include "move.h"
 #include "not_ready.h"
 #include "outage.h"
+#include "served_wait.h"
 
 #define LOOK_MS       400 /* a look costs a tenth of a second of a processor */
 #define LAST_WRITE_MS 10000
@@ -36,6 +37,7 @@ struct move {
     const struct ovnha_cli_sequel *held;
     struct ovnha_cli_constraint guard;
     ovnha_msec renew_at; /* for a lease */
+    bool expects_service;
 };
 
 /*
@@ -442,6 +444,10 @@ static int check_result(struct ovnha_cli_work *work, const struct move *m,
 {
     bool fine = await_others(work, m->cluster, m->to, m->leaving);
 
+    if (m->expects_service && !ovnha_cli_await_service(work, m->cluster->db->id, m->to)) {
+        end_clients(work, clients, 0);
+        return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
+    }
     fine = end_clients(work, clients, LAST_WRITE_MS) && fine;
     fine = check_northd(work, m->cluster) && fine;
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : fine ? EXIT_OK : EXIT_WARNING;
@@ -458,6 +464,7 @@ static int move_now(struct ovnha_cli_work *work, struct move *m)
     if (!ovnha_cli_constraint_begin(work, m->cluster, OVNHA_CLI_TO_MOVE, &m->guard)) {
         return EXIT_CRITICAL;
     }
+    m->expects_service = ovnha_cli_expects_service(m->cluster->db->id, m->to);
     begin_clients(work, m->cluster, &clients);
     ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", m->to,
                    m->guard.ids.constraint);

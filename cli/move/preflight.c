@@ -263,9 +263,10 @@ void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
 
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *other = &cluster->node[i];
+        const bool is_fit =
+            !ovnha_cli_impediments(cluster, other) && other->path != OVNHA_PATH_LOST;
 
-        n += other != leaving && (other->role == OVNHA_CLI_PROMOTED ||
-                                  !ovnha_cli_impediments(cluster, other));
+        n += other != leaving && (other->role == OVNHA_CLI_PROMOTED || is_fit);
     }
     if (n <= 1 && leaving && ovnha_cli_role_runs(leaving->role)) {
         ovnha_say(f, OVNHA_WARNING,

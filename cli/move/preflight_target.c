@@ -193,6 +193,20 @@ static void check_relays(const struct ovnha_cli_cluster *cluster,
     }
 }
 
+/* It is no refusal, because only a move can show that a firewall is the cause. */
+static void check_path(const struct ovnha_cli_node *node, struct ovnha_findings *f)
+{
+    if (node->path == OVNHA_PATH_PRESUMED) {
+        return;
+    }
+    ovnha_say(f, OVNHA_WARNING,
+              "%s %s lost its path to the virtual IP: clients may not be served there "
+              "until the active role returns",
+              node->name, node->path == OVNHA_PATH_LOST ? "has" : "may have");
+    ovnha_advise(f, "check the connection of %s to the clients' network: ovnha status",
+                 node->name);
+}
+
 void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_node *node, const char *leaving,
                                 struct ovnha_findings *f)
@@ -241,4 +255,5 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                         node);
     }
     check_relays(cluster, node, f);
+    check_path(node, f);
 }

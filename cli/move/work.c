@@ -352,6 +352,7 @@ static void ask_daemon(struct ovnha_cli_cluster *cluster)
 
     (void)ovnha_cli_take_daemon_record(cluster, reply);
     ovnha_cli_anticipate_scores(cluster, reply);
+    ovnha_cli_take_paths(cluster, reply);
     json_decref(reply);
 }
 

@@ -376,6 +376,7 @@ static const struct rule {
     {{F(CERTIFICATE)}, {F(NOT_SERVED)}, own_certificate_has_expired},
     {{F(NOT_SERVED)}, {F(NOT_REPLICATING)}, source_is_down},
     {{F(NOT_SERVED)}, {F(GAVE_WAY)}, always},
+    {{F(NOT_SERVED)}, {F(PORT_UNREACHABLE)}, same_node},
 
     /* A lost active node or server. */
     {{F(UNCLEAN)}, {F(NO_DC)}, always},

@@ -6,6 +6,33 @@
 
 #include "cli/view/judge.h"
 
+static const char *find_standby(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->cluster.n_nodes; i++) {
+        if (o->cluster.node[i].standby) {
+            return o->cluster.node[i].name;
+        }
+    }
+    return NULL;
+}
+
+/* The role cannot return to a node in standby, and only an administrator may end that. */
+static void by_restoring_path(struct ovnha_findings *f, const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *node)
+{
+    const char *standby = find_standby(o);
+
+    if (standby) {
+        ovnha_advise(f,
+                     "repair the connection of %.64s to the clients' network, or let the "
+                     "role return: ovnha unstandby %.64s",
+                     node->name, standby);
+    } else {
+        ovnha_advise(f, "check the connection of %.64s to the clients' network",
+                     node->name);
+    }
+}
+
 static void find_unserved(struct ovnha_findings *f, const struct ovnha_overview *o,
                           const struct ovnha_overview_node *node,
                           const struct ovnha_overview_db *db)
@@ -31,6 +58,9 @@ static void find_unserved(struct ovnha_findings *f, const struct ovnha_overview 
             "connected clients are served, so try a new one from a client's host; "
             "if it fails, check on %.64s: nft list ruleset",
             node->name);
+    }
+    if (node->has_lost_path) {
+        by_restoring_path(f, o, node);
     }
     if (node->has_unfit_tls && strncmp(db->service.address, "ssl:", 4) == 0) {
         ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
@@ -70,6 +100,12 @@ static bool is_successor_unproven(const struct ovnha_overview *o)
     return false;
 }
 
+/* A node that may not have the role needs no path. */
+static enum ovnha_severity rate_lost_path(const struct ovnha_overview_node *node)
+{
+    return node->banned[0] ? OVNHA_FINE : OVNHA_WARNING;
+}
+
 static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview *o,
                           const struct ovnha_overview_node *node)
 {
@@ -79,6 +115,8 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
     if (node->gave_way_earlier) {
         severity = OVNHA_FINE;
         state = "only its next promotion can show whether that is fixed";
+    } else if (node->has_lost_path) {
+        severity = rate_lost_path(node); /* its trial lasts beyond the outage */
     } else if (!node->gave_way_for_good && is_successor_unproven(o)) {
         severity = OVNHA_CRITICAL;
         state = "the new active node is being tried";
@@ -88,6 +126,10 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
                        node->gave_way, state);
     ovnha_advise(f, "on %.64s, check the firewall and any TLS files: nft list ruleset",
                  node->name);
+    if (node->has_lost_path) {
+        ovnha_advise(f, "check the connection of %.64s to the clients' network",
+                     node->name);
+    }
     if (node->has_unfit_tls) {
         ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
     }
@@ -98,6 +140,28 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
             "then: crm_resource --restart --resource %.128s --node %.64s",
             o->top, node->name);
     }
+}
+
+static void find_lost_path(struct ovnha_findings *f, const struct ovnha_overview *o,
+                           const struct ovnha_overview_node *node)
+{
+    if (ovnha_overview_is_active(o, node)) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PORT_UNREACHABLE, node->name,
+                           "%.64s had lost its path to the clients, and no other host "
+                           "has reached it since its promotion",
+                           node->name);
+        by_restoring_path(f, o, node);
+        return;
+    }
+    ovnha_findings_add(f, rate_lost_path(node), OVNHA_FINDING_PORT_UNREACHABLE,
+                       node->name,
+                       "some clients are served, but %.64s can no longer use any client "
+                       "port, such as %s",
+                       node->name, node->lost_port);
+    ovnha_advise(f,
+                 "check the connection of %.64s to the clients' network; if it is meant "
+                 "to have no access, %s",
+                 node->name, OVNHA_SEE("Clients are not served"));
 }
 
 static void find_lost_port(struct ovnha_findings *f,
@@ -138,7 +202,9 @@ void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_ov
         if (node->spare_port[0]) {
             find_spare_port(f, node);
         }
-        if (node->lost_port[0]) {
+        if (node->has_lost_path) {
+            find_lost_path(f, o, node);
+        } else if (node->lost_port[0]) {
             find_lost_port(f, node);
         }
         if (node->gave_way[0] && !ovnha_overview_is_active(o, node)) {

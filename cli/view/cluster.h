@@ -14,6 +14,7 @@
 #include "agent/base/scalar.h"
 #include "agent/cluster/ring.h"
 #include "libovnha/protocol/repl_state.h"
+#include "libovnha/rules/client_path.h"
 
 /* Pacemaker's view of the cluster, as of one moment: what `crm_mon` says of its state and
  * `cibadmin` of its configuration, both in Pacemaker's public XML (2.1.5 to 3.0).
@@ -135,6 +136,7 @@ struct ovnha_cli_node {
     const char *synchronous; /* the state that its daemon last published, or NULL */
     int64_t held_since;      /* when that state became "blocked", in s since 1970, or 0 */
     long long failcount;   /* of the databases; INFINITY is 1000000 */
+    enum ovnha_client_path path; /* if a daemon was asked (takeover.h) */
     struct ovnha_cli_hold hold;
     struct ovnha_cli_fencing_gap fencing_gap;
     struct ovnha_votes votes; /* without this node (survival.h) */

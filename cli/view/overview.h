@@ -192,6 +192,7 @@ struct ovnha_overview_node {
     char stays[OVNHA_ERR_SIZE]; /* why it keeps the active role despite a fault, or "" */
     char spare_port[OVNHA_OVERVIEW_TEXT]; /* which fails and has no client, and the error */
     char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
+    bool has_lost_path;                  /* to the clients: it reaches no port at all */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];

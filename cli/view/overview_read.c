@@ -455,6 +455,8 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "stays", node->stays);
     WORD(from, "spare-port", node->spare_port);
     WORD(from, "lost-port", node->lost_port);
+    node->has_lost_path = ovnha_client_path_parse(json_string_value(json_object_get(
+                              from, "client-path"))) == OVNHA_PATH_LOST;
     node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");

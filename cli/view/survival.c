@@ -50,6 +50,7 @@ static unsigned find_impediments(const struct ovnha_cli_cluster *cluster,
         (ovnha_cli_impediments(cluster, node) & ~ignored) |
         ovnha_impediment_if(report->banned[0], OVNHA_IS_BANNED) |
         ovnha_impediment_if(report->unverified, OVNHA_IS_OUT_OF_SYNC) |
+        ovnha_impediment_if(report->has_lost_path, OVNHA_LACKS_PATH) |
         ovnha_impediment_if(is_unfit, OVNHA_IS_NOT_READY));
 }
 
@@ -68,6 +69,9 @@ static void explain(const struct ovnha_cli_cluster *cluster,
         ovnha_find_reported_ban(&found, report, cluster->db->id);
     } else if (impediments & OVNHA_IS_STOPPED) {
         ovnha_find_stopped(&found, OVNHA_WARNING, node->name, cluster->db->id);
+    } else if (impediments == OVNHA_LACKS_PATH) {
+        ovnha_say(&found, OVNHA_WARNING, "%s %s", node->name,
+                  ovnha_impediments_describe(impediments));
     } else {
         ovnha_say(&found, OVNHA_WARNING, "%s could not serve clients", node->name);
     }

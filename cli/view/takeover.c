@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "libovnha/base/json_member.h"
 #include "libovnha/protocol/lag.h"
 
 #define TEXT_OF(NUMBER)  TEXT_OF_(NUMBER)
@@ -58,6 +59,22 @@ void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
 
         if (json_object_get(json_object_get(judgement, "withheld"), node->name)) {
             node->score = TEXT_OF(OVNHA_SCORE_TRIED);
+        }
+    }
+}
+
+void ovnha_cli_take_paths(struct ovnha_cli_cluster *cluster, const json_t *judgement)
+{
+    const json_t *paths = json_object_get(judgement, "client-paths");
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        struct ovnha_cli_node *node = &cluster->node[i];
+        const char *name = ovnha_json_string(paths, node->name);
+
+        if (name) {
+            node->path = ovnha_client_path_parse(name);
+        } else if (ovnha_cli_score(node->score) == OVNHA_SCORE_NO_PATH) {
+            node->path = OVNHA_PATH_LOST;
         }
     }
 }

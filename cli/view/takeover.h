@@ -14,6 +14,9 @@ unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
 void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
                                  const json_t *judgement);
 
+/* Notes each node's path to the clients.  Without a `judgement`, the scores tell. */
+void ovnha_cli_take_paths(struct ovnha_cli_cluster *cluster, const json_t *judgement);
+
 /* Whether `node` is a replica without impediments. */
 bool ovnha_cli_could_take_over(const struct ovnha_cli_cluster *cluster,
                                const struct ovnha_cli_node *node);

@@ -191,6 +191,7 @@ static void decide_score(struct turn *t)
          "did not serve its clients, and leaves the role to %s", .subject = t->successor},
         {"no-gate", cause & OVNHA_LACKS_GATE, score,
          "is not ready to start its gate: %s", .subject = f->gate_obstacle},
+        {"no-path", cause & OVNHA_LACKS_PATH, score, .text = "has lost its path to the clients"},
         {"southbound-lags", cause & OVNHA_IS_OUTDATED, score,
          .text = "has every Northbound write, but its Southbound lags by more than max_lag"},
         {"relay-behind", cause & OVNHA_RELAY_LOADS, score, .text = "has a relay that is behind"},

@@ -8,6 +8,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/barred_sources.h \
 	libovnha/rules/busy_rule.c \
 	libovnha/rules/busy_rule.h \
+	libovnha/rules/client_path.c \
+	libovnha/rules/client_path.h \
 	libovnha/rules/reachability.c \
 	libovnha/rules/reachability.h \
 	libovnha/rules/outage_rule.c \

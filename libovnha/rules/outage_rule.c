@@ -17,6 +17,11 @@ bool ovnha_port_is_spare(const struct ovnha_outage_facts *facts, size_t i)
     return false;
 }
 
+bool ovnha_outage_awaits_network(const struct ovnha_outage_facts *facts)
+{
+    return facts->is_new && !facts->was_reached && !facts->is_cut_off;
+}
+
 static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *facts,
                                             const struct ovnha_port_use *port)
 {
@@ -30,7 +35,7 @@ static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *fac
         [OVNHA_FAULT_ROWS] = OVNHA_STAY_ROWS};
 
     return port->fault == OVNHA_FAULT_PATH &&
-                   (port->is_unproven || (facts->is_new && !facts->was_reached))
+                   (port->is_unproven || ovnha_outage_awaits_network(facts))
                ? OVNHA_STAY_NEW
                : verdicts[port->fault];
 }

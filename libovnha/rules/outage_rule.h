@@ -32,6 +32,7 @@ struct ovnha_outage_facts {
     const struct ovnha_port_use *port;
     bool is_new;      /* the network and the clients may not have followed a promotion */
     bool was_reached; /* from another host, on any port, since the promotion */
+    bool is_cut_off;  /* it had lost its path to the clients, and none has come in time */
 };
 
 enum ovnha_outage_verdict {
@@ -47,6 +48,9 @@ enum ovnha_outage_verdict {
 
 /* Whether port `i` has never had a client, while another one has some. */
 bool ovnha_port_is_spare(const struct ovnha_outage_facts *facts, size_t i);
+
+/* Whether the network may still have to follow the promotion. */
+bool ovnha_outage_awaits_network(const struct ovnha_outage_facts *facts);
 
 enum ovnha_outage_verdict ovnha_outage_judge(const struct ovnha_outage_facts *facts);
 

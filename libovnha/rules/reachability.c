@@ -72,6 +72,10 @@ enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
         is_tls_dispute) {
         return OVNHA_PORT_SERVED;
     }
+    /* The active node's own attempts bypass the network that it could not cross. */
+    if (facts->doubts_path) {
+        return OVNHA_PORT_NOT_SERVED;
+    }
     /* A replica without a result has time to object before the verdict is confirmed. */
     if (tally.failed || (tally.has_worked && fails_locally(facts))) {
         return OVNHA_PORT_NOT_SERVED;

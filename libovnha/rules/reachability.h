@@ -45,6 +45,7 @@ struct ovnha_service_facts {
     bool had_clients;    /* the former active node had some on this port */
     bool was_served;     /* a replica was, in this generation */
     bool is_unused;      /* no client has ever been served, on any port */
+    bool doubts_path;    /* of the active node to the clients (client_path.h) */
 };
 
 /* A database has the last of the states of its ports. */

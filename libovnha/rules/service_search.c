@@ -64,7 +64,8 @@ void ovnha_search_observe(struct ovnha_search *search,
     if (has_lasted(search->served_since, OVER_AFTER_MS, now)) {
         search->n_outages = facts->is_active ? 0 : search->n_outages;
         search->trial.turn = 0;
-        if (!ovnha_search_is_final(search)) {
+        /* Without its path, a node that a constraint pulls back would fail again. */
+        if (!ovnha_search_is_final(search) && !facts->has_lost_path) {
             search->trial.n_failed = 0;
         }
     }

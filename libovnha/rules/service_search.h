@@ -39,6 +39,7 @@ struct ovnha_search_facts {
     bool has_active;    /* a node is active, and is not busy */
     uint32_t last_turn; /* the highest of the other nodes */
     uint32_t n_failed;  /* in the trial of the active node, if that is another one */
+    bool has_lost_path; /* to the clients (client_path.h) */
 };
 
 /* Call on every turn of the loop. */

@@ -23,9 +23,14 @@ enum effect {
     (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_BLOCKS_REPLICAS |                      \
      OVNHA_LACKS_FORECAST | TRIALS)
 
+/* A node that has lost its path may only be kept from the ports by a firewall.  It is
+ * worth a try if clients fail here, but not if a restart in place would serve them. */
+#define NO_PATH  OVNHA_LACKS_PATH
+#define FALLBACK (PARTIAL | NO_PATH)
+
 /* No node serves after a failed promotion or a loss, so any promotable node will do. */
 #define WAITING                                                                          \
-    (PARTIAL | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW | OVNHA_IS_NOT_READY)
+    (FALLBACK | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW | OVNHA_IS_NOT_READY)
 
 #define NEVER       OVNHA_SCORE_NEVER
 #define LAST_CHOICE OVNHA_SCORE_LAST_CHOICE
@@ -40,32 +45,33 @@ static const struct row {
     unsigned tolerated; /* in the successor of a node that has it */
     const char *text;
 } table[] = {
-    {OVNHA_IS_ABSENT,        NONE,      0,                  WAITING, "is absent"},
-    {OVNHA_IS_UNMANAGED,     NONE,      0,                  0,       "is unmanaged"},
-    {OVNHA_IS_BANNED,        NONE,      0,                  0,       "is banned"},
-    {OVNHA_IS_STOPPED,       NONE,      0,                  PARTIAL, "is stopped"},
-    {OVNHA_IS_OUT_OF_SYNC,   NONE,      0,                  0,       "is out of sync"},
-    {OVNHA_IS_LAGGING,       NONE,      0,                  0,       "is resynchronizing"},
-    {OVNHA_IS_SLOW,          NONE,      0,                  0,       "is behind"},
-    {OVNHA_IS_INELIGIBLE,    NONE,      0,                  0,       "may lack writes"},
-    {OVNHA_FAILED_PROMOTION, GIVES_WAY, NEVER,              WAITING, "failed its promotion"},
-    {OVNHA_LACKS_GATE,       LOWERS,    NEVER,              0,       "cannot start its gate"},
-    {OVNHA_IS_UNFIT,         LOWERS,    NEVER,              0,       "cannot be promoted"},
-    {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              PARTIAL, "cannot write"},
-    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              PARTIAL, "has a failing gate"},
-    {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              PARTIAL, "has no steady carrier"},
-    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,       "did not serve clients either"},
-    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        PARTIAL, "is not ready to serve"},
-    {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,       "has no current relay"},
-    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,       "did not serve clients either"},
-    {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "is behind"},
-    {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "has no current relay"},
-    {OVNHA_IS_UPGRADED,      LOWERS,    UPGRADED,           PARTIAL, "has a newer schema"},
-    {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,       "may hold an expired TLS certificate"},
-    {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,       "cannot be reached on its replication ports"},
-    {OVNHA_LACKS_SCORE,      NONE,      0,                  0,       "has no promotion score"},
-    {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,       "would lack the virtual IP"},
-    {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,       "might lack the virtual IP"},
+    {OVNHA_IS_ABSENT,        NONE,      0,                  WAITING,  "is absent"},
+    {OVNHA_IS_UNMANAGED,     NONE,      0,                  0,        "is unmanaged"},
+    {OVNHA_IS_BANNED,        NONE,      0,                  0,        "is banned"},
+    {OVNHA_IS_STOPPED,       NONE,      0,                  PARTIAL,  "is stopped"},
+    {OVNHA_IS_OUT_OF_SYNC,   NONE,      0,                  0,        "is out of sync"},
+    {OVNHA_IS_LAGGING,       NONE,      0,                  0,        "is resynchronizing"},
+    {OVNHA_IS_SLOW,          NONE,      0,                  0,        "is behind"},
+    {OVNHA_IS_INELIGIBLE,    NONE,      0,                  0,        "may lack writes"},
+    {OVNHA_FAILED_PROMOTION, GIVES_WAY, NEVER,              WAITING,  "failed its promotion"},
+    {OVNHA_LACKS_GATE,       LOWERS,    NEVER,              0,        "cannot start its gate"},
+    {OVNHA_IS_UNFIT,         LOWERS,    NEVER,              0,        "cannot be promoted"},
+    {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              FALLBACK, "cannot write"},
+    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              FALLBACK, "has a failing gate"},
+    {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              FALLBACK, "has no steady carrier"},
+    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              NO_PATH,  "did not serve clients either"},
+    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        FALLBACK, "is not ready to serve"},
+    {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,        "has no current relay"},
+    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  NO_PATH,  "did not serve clients either"},
+    {OVNHA_LACKS_PATH,       LOWERS,    OVNHA_SCORE_NO_PATH, 0,       "has lost its path to the clients"},
+    {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "is behind"},
+    {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "has no current relay"},
+    {OVNHA_IS_UPGRADED,      LOWERS,    UPGRADED,           PARTIAL,  "has a newer schema"},
+    {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,        "may hold an expired TLS certificate"},
+    {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,        "cannot be reached on its replication ports"},
+    {OVNHA_LACKS_SCORE,      NONE,      0,                  0,        "has no promotion score"},
+    {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,        "would lack the virtual IP"},
+    {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,        "might lack the virtual IP"},
 };
 /* clang-format on */
 

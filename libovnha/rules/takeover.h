@@ -13,6 +13,7 @@
 
 #define OVNHA_SCORE_UPGRADED    45
 #define OVNHA_SCORE_BEHIND      40
+#define OVNHA_SCORE_NO_PATH     30 /* above a node that was tried, which may wait for it */
 #define OVNHA_SCORE_TRIED       20
 #define OVNHA_SCORE_LAST_CHOICE 10
 
@@ -45,12 +46,13 @@ enum ovnha_impediment {
     OVNHA_RELAY_LOADS = 1 << 19,     /* or has only just fallen behind */
     OVNHA_DOUBTS_TLS = 1 << 20,      /* its servers may hold an expired certificate */
     OVNHA_BLOCKS_REPLICAS = 1 << 21, /* so the role could not return from it */
+    OVNHA_LACKS_PATH = 1 << 22,      /* to the clients, which it used to have */
 
     /* What happened when it had the role. */
-    OVNHA_FAILED_PROMOTION = 1 << 22,
-    OVNHA_FAILED_GATE = 1 << 23,
-    OVNHA_FAILED_CLIENTS = 1 << 24, /* now, a moment ago, or twice in a row */
-    OVNHA_WAS_TRIED = 1 << 25,      /* earlier in an outage that has not ended */
+    OVNHA_FAILED_PROMOTION = 1 << 23,
+    OVNHA_FAILED_GATE = 1 << 24,
+    OVNHA_FAILED_CLIENTS = 1 << 25, /* now, a moment ago, or twice in a row */
+    OVNHA_WAS_TRIED = 1 << 26,      /* earlier in an outage that has not ended */
 };
 
 struct ovnha_contender {

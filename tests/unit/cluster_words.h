@@ -6,7 +6,8 @@
  *
  *   node NAME ROLE [WORD...]       off, stopped, started, backup, active; then in-sync,
  *                                  standby, maintenance, unmanaged, pending, unclean,
- *                                  blocked, mixed, score=S, failures=N, doing=PROMOTING
+ *                                  blocked, mixed, score=S, failures=N, doing=PROMOTING,
+ *                                  path=lost
  *   vip NAME [NODE] [unmanaged|blocked]  follows the promoted role
  *   ban ID RESOURCE NODE [rather] [promoted]
  *   location ID NODE SCORE [ROLE] [until=TIME] [expired]
@@ -115,6 +116,8 @@ static void world_node_word(struct world *w, struct ovnha_cli_node *node, char *
         node->certificate_ends = word + 12;
     } else if (strncmp(word, "failures=", 9) == 0) {
         node->failcount = atoll(word + 9);
+    } else if (strncmp(word, "path=", 5) == 0) {
+        node->path = ovnha_client_path_parse(word + 5);
     } else if (strncmp(word, "doing=", 6) == 0) {
         node->pending_op = word + 6;
     } else {

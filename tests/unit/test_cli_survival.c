@@ -11,6 +11,7 @@
 #include "cli/doctor/doctor.h"
 #include "cli/move/preflight.h"
 #include "cli/status/redundancy.h"
+#include "cli/status/service.h"
 #include "cli/view/best_copy.h"
 #include "cli/view/survival.h"
 #include "tests/unit/overview_text.h"
@@ -294,6 +295,30 @@ static void test_status_and_the_metric_agree(void **state)
     assert_int_equal(findings.worst, OVNHA_WARNING);
 }
 
+static void test_replicas_that_have_lost_their_path(void **state)
+{
+    (void)state;
+    all_is_well(&overview);
+    overview.node[1].has_lost_path = true;
+    assert_true(ovnha_judge_redundancy(&overview).can_fail_over);
+    memset(&findings, 0, sizeof findings);
+    ovnha_overview_judge(&overview, &findings);
+    assert_int_equal(findings.worst, OVNHA_WARNING);
+    assert_says(findings.finding[0].text, "node2 can no longer use any client port");
+
+    strcpy(overview.node[1].banned, "never-node2");
+    memset(&findings, 0, sizeof findings);
+    ovnha_find_unserved_clients(&findings, &overview);
+    assert_int_equal(findings.worst, OVNHA_FINE);
+
+    overview.node[2].has_lost_path = true;
+    assert_false(ovnha_judge_redundancy(&overview).can_fail_over);
+    assert_says(
+        ovnha_judge_loss(&overview.cluster, &overview, &overview.cluster.node[0]).data,
+        "node3 has lost its path to the clients");
+    memset(&findings, 0, sizeof findings);
+}
+
 static void test_a_replica_whose_vote_is_needed(void **state)
 {
     (void)state;
@@ -352,6 +377,7 @@ int main(void)
         cmocka_unit_test(test_the_loss_of_a_replica_needs_no_promotion),
         cmocka_unit_test(test_each_reason_is_an_obstacle),
         cmocka_unit_test(test_status_and_the_metric_agree),
+        cmocka_unit_test(test_replicas_that_have_lost_their_path),
         cmocka_unit_test(test_a_replica_whose_vote_is_needed),
         cmocka_unit_test(test_whose_data_is_better),
     };

@@ -119,6 +119,19 @@ static void the_active_node_can_tell_alone_if_the_cause_is_local(void **state)
     assert_state(NOT_SERVED);
 }
 
+static void an_active_node_that_doubts_its_path_needs_another_host(void **state)
+{
+    (void)state;
+    facts.replica[0] = facts.replica[1] = WITNESS(FAILED, LOCAL);
+    assert_state(SERVED);
+    facts.doubts_path = true;
+    assert_state(NOT_SERVED);
+    facts.n_replicas = 0;
+    assert_state(NOT_SERVED);
+    facts.has_new_client = true;
+    assert_state(SERVED);
+}
+
 static void reach_follows_the_attempts(void **state)
 {
     (void)state;
@@ -148,6 +161,8 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(one_replica_cannot_outvote_the_active_node_on_tls, set_up),
         cmocka_unit_test_setup(the_active_node_can_tell_alone_if_the_cause_is_local,
+                               set_up),
+        cmocka_unit_test_setup(an_active_node_that_doubts_its_path_needs_another_host,
                                set_up),
         cmocka_unit_test(reach_follows_the_attempts),
     };

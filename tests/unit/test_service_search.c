@@ -65,6 +65,16 @@ static void a_trial_withholds_the_score_while_the_active_node_may_be_better(void
     assert_int_equal(search.trial.n_failed, 0);
 }
 
+static void a_trial_lasts_as_long_as_the_loss_of_the_path(void **state)
+{
+    (void)state;
+    fail_ports(2, 0);
+    observe((struct ovnha_search_facts){.has_lost_path = true}, 600);
+    assert_true(ovnha_search_withholds(&search, now));
+    watch_another(0, 0);
+    assert_false(ovnha_search_withholds(&search, now));
+}
+
 static void a_second_failure_lasts_until_a_release(void **state)
 {
     (void)state;
@@ -95,6 +105,7 @@ int main(void)
         cmocka_unit_test_setup(the_number_of_failed_ports_only_rises, set_up),
         cmocka_unit_test_setup(
             a_trial_withholds_the_score_while_the_active_node_may_be_better, set_up),
+        cmocka_unit_test_setup(a_trial_lasts_as_long_as_the_loss_of_the_path, set_up),
         cmocka_unit_test_setup(a_second_failure_lasts_until_a_release, set_up),
         cmocka_unit_test_setup(
             a_node_that_is_chosen_again_keeps_the_role_against_its_equals, set_up),

@@ -54,6 +54,21 @@ static void the_checks_of_a_start_do_not_demote_the_active_node(void **state)
         OVNHA_SCORE_ACTIVE);
 }
 
+static void a_node_without_its_path_succeeds_only_one_that_fails_its_clients(void **state)
+{
+    const struct ovnha_contender peer = {.impediments = OVNHA_LACKS_PATH};
+
+    (void)state;
+    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_LACKS_PATH), NEVER);
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_LACKS_PATH), NEVER);
+    assert_true(ovnha_takeover_obstacles(OVNHA_IS_STOPPED, &facts.self, &peer));
+    facts.score = OVNHA_SCORE_FOLLOWING;
+    /* Otherwise Pacemaker would promote the tried node again, which waits for it. */
+    const int tried = score_with(OVNHA_WAS_TRIED, OVNHA_LACKS_PATH);
+
+    assert_in_range(score_with(OVNHA_LACKS_PATH, 0), tried + 1, OVNHA_SCORE_BEHIND - 1);
+}
+
 static void a_trial_needs_a_way_back(void **state)
 {
     (void)state;
@@ -233,6 +248,8 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(
             an_unwritable_node_gives_way_to_one_whose_promotion_has_failed, set_up),
+        cmocka_unit_test_setup(
+            a_node_without_its_path_succeeds_only_one_that_fails_its_clients, set_up),
     };
 
     return cmocka_run_group_tests_name("takeover", tests, NULL, NULL);

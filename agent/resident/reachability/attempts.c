@@ -101,6 +101,9 @@ static ovnha_msec interval(const struct resident *r, const struct resident_port 
     if (attempts->last.attempt == OVNHA_ATTEMPT_SERVED && ovnha_port_is_tls(port)) {
         return serves_a_replica(r, port) ? RARELY_MS : TLS_EVERY_MS;
     }
+    if (r->reachability->path == OVNHA_PATH_LOST) {
+        return EVERY_MS; /* a success ends a warning */
+    }
     if (!is_useless || port->rows.lacks_files || failing_ms < EVERY_MS) {
         return EVERY_MS;
     }
@@ -134,8 +137,8 @@ static void set_reach(struct resident *r, struct resident_port *port,
         qb_log(LOG_NOTICE, "this node cannot use %s, although it is served: %s",
                port->method, port->attempts.last.err.text);
     }
-    port->lost_at =
-        port->reach == OVNHA_REACH_REMOTE && reach == OVNHA_REACH_LOST ? ovnha_now() : 0;
+    port->is_newly_lost = port->reach == OVNHA_REACH_REMOTE && reach == OVNHA_REACH_LOST;
+    port->lost_at = port->is_newly_lost ? ovnha_now() : 0;
     port->reach = reach;
     r->reachability->is_unsaved = true;
 }
@@ -233,6 +236,13 @@ const char *ovnha_resident_rejected_by_tls(const struct resident *r)
 
 json_t *ovnha_reachability_describe_loss(const struct resident *r)
 {
+    if (r->reachability->path == OVNHA_PATH_LOST) {
+        const struct resident_port *first = &r->reachability->port[0];
+
+        return first->attempts.failing_since
+                   ? json_sprintf("%s: %s", first->method, first->attempts.last.err.text)
+                   : json_string(first->method);
+    }
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
         const struct resident_port *port = &r->reachability->port[i];
 

@@ -9,6 +9,7 @@
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/loop/task.h"
 #include "agent/resident/reachability.h"
+#include "libovnha/rules/client_path.h"
 #include "libovnha/rules/outage_rule.h"
 
 /* The firewall may be intended, so a warning about a port ends by itself. */
@@ -70,6 +71,7 @@ struct resident_port {
     struct ovnha_err rejection;
     uint64_t rejected_stamp; /* of those files */
     ovnha_msec lost_at;      /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
+    bool is_newly_lost;      /* that has happened in this turn */
     bool was_used;           /* by a client, on any node */
     bool has_failed_trial;   /* it is among the failed ports of this node's trial */
     struct resident_attempts attempts;
@@ -88,6 +90,8 @@ struct resident_reachability {
     ovnha_msec began_at;              /* when that was first seen */
     ovnha_msec judge_due;
     enum ovnha_outage_verdict outage;               /* on the active node */
+    bool awaits_network;                            /* likewise */
+    enum ovnha_client_path path;                    /* of this node */
     struct resident_report report[OVNHA_NODES_MAX]; /* by the index of the peer */
 
     struct ovnha_relay_port relay; /* this node's, if its number is not 0 */
@@ -96,7 +100,7 @@ struct resident_reachability {
     bool has_worse_relay;          /* that has lasted */
 
     json_t *reached; /* the file when the daemon started, or NULL */
-    bool is_unsaved; /* a port's reach or use has changed */
+    bool is_unsaved; /* the path, or a port's reach or use has changed */
     struct ovnha_task saving;
 
     struct ovnha_search search;
@@ -141,6 +145,10 @@ void ovnha_verdicts_update(struct resident *r);
 void ovnha_verdict_check_clients(const struct resident *r, struct resident_port *port);
 void ovnha_verdict_reset(struct resident_port *port);
 
+/* path.c */
+void ovnha_path_update(struct resident *r);
+unsigned ovnha_path_impediment(const struct resident *r);
+
 /* search.c */
 void ovnha_search_update(struct resident *r);
 
@@ -161,6 +169,9 @@ void ovnha_reports_compare_relays(struct resident *r);
 bool ovnha_reports_has_relay(const struct resident *r, size_t p);
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
 bool ovnha_reports_lacks_address(const struct resident *r, size_t p);
+enum ovnha_client_path ovnha_reports_path(const struct resident *r, size_t p);
+/* Whether another node is active, and stays only for its connected clients. */
+bool ovnha_reports_active_is_doubtful(const struct resident *r);
 /* Whether the peer that was tried first in this outage served the port. */
 bool ovnha_reports_was_served_first(const struct resident *r,
                                     const struct resident_port *port);

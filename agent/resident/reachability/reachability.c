@@ -7,8 +7,13 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/peers.h"
+#include "libovnha/base/json_member.h"
 
 #define KIND OVNHA_STATE_REACHED
+
+/* Earlier versions ignore a file with the member "lost-path", so a file without it keeps
+ * the format that they read. */
+#define FORMAT_WITHOUT_PATH 2
 
 #define RELAY_LOOK_MS 1000
 
@@ -41,6 +46,22 @@ void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol
     set_protocol(r, port, protocol);
 }
 
+/* The loss of the path to another virtual IP is forgotten. */
+static void load_path(struct resident *r)
+{
+    struct resident_reachability *self = r->reachability;
+    const char *address = ovnha_json_string(self->reached, "lost-path");
+
+    if (!address || !self->n_ports) {
+        return;
+    }
+    if (strcmp(address, r->context->params.settings.master_ip) == 0) {
+        self->path = OVNHA_PATH_LOST;
+    } else {
+        self->is_unsaved = true;
+    }
+}
+
 void ovnha_ports_load(struct resident *r)
 {
     const struct ovnha_params *params = &r->context->params;
@@ -57,6 +78,7 @@ void ovnha_ports_load(struct resident *r)
         ovnha_ports_add(r, i, db->protocol,
                         ovnha_params_of_db(params, i)->privileged_port, false);
     }
+    load_path(r);
     json_decref(file);
 }
 
@@ -72,13 +94,16 @@ static enum ovnha_result save(const struct ovnha_task_call *call)
                             json_string(ovnha_reach_names[port->reach]));
         json_object_set_new(used, port->method, json_boolean(port->was_used));
     }
-    json_t *file = json_pack("{s:i,s:o,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports",
-                             ports, "used", used);
+    const bool is_lost = r->reachability->path == OVNHA_PATH_LOST;
+    json_t *file = json_pack("{s:i,s:o,s:o,s:s*}", "format",
+                             is_lost ? OVNHA_STATE_FORMAT(KIND) : FORMAT_WITHOUT_PATH,
+                             "ports", ports, "used", used, "lost-path",
+                             is_lost ? r->context->params.settings.master_ip : NULL);
 
     return ovnha_context_store(r->context, KIND, file, JSON_COMPACT, call->err);
 }
 
-/* A failure is harmless: the next daemon learns the same from its own attempts. */
+/* After a failure, the next daemon knows only what its own attempts show. */
 static void save_ports(struct resident *r)
 {
     static const struct ovnha_task_class save_task = {.name = "ovnha-reached",
@@ -195,6 +220,7 @@ void ovnha_reachability_run(struct resident *r)
     if (ovnha_resident_phase(r) == RESIDENT_SERVING) {
         ovnha_verdicts_update(r);
     }
+    ovnha_path_update(r);
     ovnha_search_update(r);
     save_ports(r);
 }

@@ -70,16 +70,17 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                       json_string(port->attempts.last.err.text), "used", port->was_used,
                       "failed", port->has_failed_trial));
     }
-    return json_pack("{s:s,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation",
-                     self->generation, "turn", (json_int_t)self->search.trial.turn,
-                     "failed", (json_int_t)self->search.trial.n_failed, "eligible",
-                     ovnha_decision(r)->is_withheld, "no-address",
-                     self->outage == OVNHA_STAY_ADDRESS, "tls-doubt",
-                     ovnha_instance_may_hold_expired(r), "ports", ports, "relay-state",
-                     own_relay_state(r), "relay",
-                     self->relay.number ? json_pack("[i,b]", self->relay.number,
-                                                    self->relay.protocol == OVNHA_SSL)
-                                        : NULL);
+    return json_pack(
+        "{s:s,s:s,s:b,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation", self->generation,
+        "path", ovnha_client_path_name(self->path), "doubtful",
+        self->outage == OVNHA_STAY_CLIENTS, "turn", (json_int_t)self->search.trial.turn,
+        "failed", (json_int_t)self->search.trial.n_failed, "eligible",
+        ovnha_decision(r)->is_withheld, "no-address", self->outage == OVNHA_STAY_ADDRESS,
+        "tls-doubt", ovnha_instance_may_hold_expired(r), "ports", ports, "relay-state",
+        own_relay_state(r), "relay",
+        self->relay.number
+            ? json_pack("[i,b]", self->relay.number, self->relay.protocol == OVNHA_SSL)
+            : NULL);
 }
 
 void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
@@ -239,6 +240,22 @@ static bool is_current(const struct resident *r, size_t p)
     return strcmp(
                ovnha_json_string_or_empty(r->reachability->report[p].json, "generation"),
                r->reachability->generation) == 0;
+}
+
+enum ovnha_client_path ovnha_reports_path(const struct resident *r, size_t p)
+{
+    const json_t *report =
+        ovnha_peers_at(r, p)->state.present ? r->reachability->report[p].json : NULL;
+
+    return ovnha_client_path_parse(ovnha_json_string(report, "path"));
+}
+
+bool ovnha_reports_active_is_doubtful(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    return active && is_current(r, index_of(r, active)) &&
+           has_value(fresh_report(r, index_of(r, active)), "doubtful", json_true());
 }
 
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p)

@@ -35,7 +35,8 @@ void ovnha_search_update(struct resident *r)
         .is_active = is_active(r),
         .may_move = self->outage == OVNHA_MAY_MOVE &&
                     r->context->params.move_if_not_served && !ovnha_view_is_unmanaged(r),
-        .has_active = self->generation[0] != '\0'};
+        .has_active = self->generation[0] != '\0',
+        .has_lost_path = self->path == OVNHA_PATH_LOST};
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const struct ovnha_trial trial = ovnha_reachability_peer_trial(r, p);
@@ -80,16 +81,17 @@ struct ovnha_trial ovnha_reachability_trial(const struct resident *r)
 unsigned ovnha_reachability_impediments(const struct resident *r)
 {
     const struct ovnha_search *search = &r->reachability->search;
-    const unsigned relay = ovnha_reachability_relay_impediment(r) & OVNHA_RELAY_LOADS;
+    const unsigned others = (ovnha_reachability_relay_impediment(r) & OVNHA_RELAY_LOADS) |
+                            ovnha_path_impediment(r);
 
     if (!search->trial.n_failed) {
-        return relay;
+        return others;
     }
     if (ovnha_search_withholds(search, ovnha_now()) ||
         (ovnha_resident_may_acknowledge(r) && ovnha_decision(r)->has_given_way)) {
-        return relay | OVNHA_FAILED_CLIENTS;
+        return others | OVNHA_FAILED_CLIENTS;
     }
-    return relay | ovnha_impediment_if(!ovnha_resident_may_write(r), OVNHA_WAS_TRIED);
+    return others | ovnha_impediment_if(!ovnha_resident_may_write(r), OVNHA_WAS_TRIED);
 }
 
 /* The relays of the replicas are clients too, so an unexplained fault of several ports or
@@ -117,6 +119,8 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
     unsigned found = ovnha_impediment_if(ovnha_reachability_peer_trial(r, p).n_failed > 0,
                                          OVNHA_WAS_TRIED);
 
+    found |= ovnha_impediment_if(ovnha_reports_path(r, p) == OVNHA_PATH_LOST,
+                                 OVNHA_LACKS_PATH);
     if (!is_active(r)) {
         return found;
     }

@@ -23,6 +23,10 @@
 /* The same for a cloud's route, or a load balancer with slow health checks. */
 #define SLOW_NETWORK_MS 120000
 
+/* A node that had lost its path gets less: enough for clients, which wait up to 8 s
+ * between their attempts, to show that only a firewall kept it from the ports. */
+#define CUT_OFF_MS 30000
+
 /* However busy a server is, some new client must get through within this time. */
 #define STARVED_MS 60000
 
@@ -34,6 +38,8 @@
 
 /* A gate that holds replies for longer is waiting for a replica. */
 #define HELD_MS 1000
+
+#define CUT_OFF_CAUSE "as a replica, it had ceased to reach the virtual IP"
 
 /*
  * The facts.
@@ -261,6 +267,7 @@ static void gather(const struct resident *r, struct resident_port *port,
                                           .is_unused = is_unused(r)};
     const bool has_failed = ovnha_attempt_has_failed(facts->own.attempt);
 
+    facts->doubts_path = r->reachability->path != OVNHA_PATH_PRESUMED;
     if (port->rows.lacks_files && facts->own.reach == OVNHA_REACH_NEVER) {
         facts->own.reach = OVNHA_REACH_LOCAL; /* no earlier success is needed as proof */
     }
@@ -275,6 +282,7 @@ static void gather(const struct resident *r, struct resident_port *port,
                                : facts->lacks_listener ? "the server cannot listen there"
                                                        : "");
     add_cause(&verdict->cause, has_failed ? port->attempts.last.err.text : "");
+    add_cause(&verdict->cause, facts->doubts_path ? CUT_OFF_CAUSE : "");
     add_replicas(r, port, facts);
     verdict->was_served = facts->was_served;
     verdict->had_clients = facts->had_clients =
@@ -374,7 +382,9 @@ static void judge_outage(struct resident_reachability *self)
     struct ovnha_outage_facts facts = {
         .n_ports = self->n_ports,
         .port = use,
-        .is_new = !ovnha_deadline_passed(self->began_at + SLOW_NETWORK_MS, ovnha_now())};
+        .is_new = !ovnha_deadline_passed(self->began_at + SLOW_NETWORK_MS, ovnha_now()),
+        .is_cut_off = self->path == OVNHA_PATH_LOST &&
+                      ovnha_deadline_passed(self->began_at + CUT_OFF_MS, ovnha_now())};
 
     for (size_t k = 0; k < self->n_ports; k++) {
         const struct resident_verdict *verdict = &self->port[k].verdict;
@@ -394,6 +404,8 @@ static void judge_outage(struct resident_reachability *self)
         self->port[k].verdict.is_spare = ovnha_port_is_spare(&facts, k);
     }
     self->outage = ovnha_outage_judge(&facts);
+    self->awaits_network =
+        self->outage == OVNHA_STAY_NEW && ovnha_outage_awaits_network(&facts);
 }
 
 void ovnha_verdicts_update(struct resident *r)
@@ -476,10 +488,13 @@ static unsigned concern(const struct resident_port *port)
 json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
 {
     const struct resident_port *worst = NULL;
+    bool is_failing = false; /* even if that is not confirmed yet */
 
     for (size_t k = 0; k < r->reachability->n_ports; k++) {
         const struct resident_port *port = &r->reachability->port[k];
 
+        is_failing |=
+            port->db == i && ovnha_port_public_state(port) == OVNHA_PORT_NOT_SERVED;
         if (port->db == i && (!worst || concern(port) > concern(worst))) {
             worst = port;
         }
@@ -487,7 +502,8 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
     if (!worst || !ovnha_resident_may_acknowledge(r)) {
         return NULL;
     }
-    return json_pack("{s:b,s:b,s:b,s:b,s:s,s:s,s:o*}", "no-address",
+    return json_pack("{s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:o*}", "failing", is_failing,
+                     "awaits-network", r->reachability->awaits_network, "no-address",
                      worst->verdict.fault == OVNHA_FAULT_ADDRESS, "overloaded",
                      worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
                      worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED,

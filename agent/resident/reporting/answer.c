@@ -288,6 +288,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"northd-stall", ovnha_reporting_northd_stall(r)},
         {"gave-way", ovnha_reachability_describe_trial(r)},
         {"lost-port", ovnha_reachability_describe_loss(r)},
+        {"client-path", ovnha_reachability_describe_path(r)},
         {"spare-port", ovnha_reachability_describe_spare(r)},
         {"stays", ovnha_reporting_reason_to_stay(r)},
         {"unknown-nodes", ovnha_peers_unknown_to_json(r)},

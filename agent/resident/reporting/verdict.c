@@ -78,6 +78,7 @@ static json_t *decision_to_json(const struct resident *r)
 
     json_object_set_new(json, "dispute", ovnha_reporting_dispute(r));
     json_object_set_new(json, "held", ovnha_reporting_held_nodes(r));
+    json_object_set_new(json, "client-paths", ovnha_reachability_list_paths(r));
     free(record);
     return json;
 }

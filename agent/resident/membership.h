@@ -75,6 +75,9 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
                             bool serves);
 /* Makes this node a new voter. */
 void ovnha_membership_renew_id(struct resident *r);
+/* Saves a voter ID whose first write has failed.  Returns 0 or an errno value.  It has no
+ * time limit and changes no memory, so that it can run in an I/O job. */
+int ovnha_membership_save_id(const struct resident *r);
 /* For a generation, an attachment or a barrier. */
 void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE]);
 /* This node's name in the record if it was renamed since, otherwise "". */

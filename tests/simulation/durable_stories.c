@@ -146,6 +146,34 @@ static void a_replica_whose_state_directory_stalls_is_passed_over(void **state)
     assert_two_go_on_without(others[1]);
 }
 
+/* With another ID after its restart, it would have lost the state that only it has. */
+static void a_voter_id_that_could_not_be_saved_survives_a_restart(void **state)
+{
+    static const struct directory_fault faults[] = {
+        {.errnum = ENOSPC}, {.errnum = EIO}, {.is_stalled = true}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
+        start_durable(2);
+        struct host *successor = others[0];
+
+        power_off(successor);
+        replace_disk(successor);
+        allow_older_record(successor);
+        successor->state_directory = faults[i];
+        power_on(successor);
+        pass(5000);
+        restore_directories(successor);
+        assert_all_is_well();
+        power_off(active);
+        await_successor();
+        pass(5000);
+        power_off(successor);
+        power_on_all();
+        assert_all_is_well();
+    }
+}
+
 static void a_replica_with_a_full_runtime_directory_is_passed_over(void **state)
 {
     (void)state;
@@ -179,6 +207,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_replica_without_a_feeder_gets_one),
     STORY(a_replica_whose_state_directory_fails_is_passed_over),
     STORY(a_replica_whose_state_directory_stalls_is_passed_over),
+    STORY(a_voter_id_that_could_not_be_saved_survives_a_restart),
     STORY(a_replica_with_a_full_runtime_directory_is_passed_over),
     STORY(a_gate_serves_while_its_daemon_waits_for_the_runtime_directory),
 };

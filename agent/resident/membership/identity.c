@@ -32,8 +32,7 @@ static bool write_file(const struct resident *r, enum ovnha_state_file file,
     return done;
 }
 
-/* If the ID cannot be stored, the next daemon creates another one, and the node joins the
- * voters again. */
+/* An ID that cannot be stored now is stored before the next replication state. */
 static bool make_id(struct resident *r)
 {
     uint64_t number;
@@ -42,7 +41,25 @@ static bool make_id(struct resident *r)
         abort(); /* it does not fail for so little */
     }
     snprintf(r->membership->id, sizeof r->membership->id, "%016" PRIx64, number);
-    return write_file(r, OVNHA_STATE_VOTER_ID, r->membership->id);
+    r->membership->has_failed_id_write =
+        !write_file(r, OVNHA_STATE_VOTER_ID, r->membership->id);
+    return !r->membership->has_failed_id_write;
+}
+
+int ovnha_membership_save_id(const struct resident *r)
+{
+    char path[OVNHA_PATH_SIZE], saved[OVNHA_UUID_SIZE];
+
+    if (!r->membership->has_failed_id_write) {
+        return 0;
+    }
+    ovnha_context_path(r->context, OVNHA_STATE_VOTER_ID, path);
+    (void)!ovnha_text_file_read(path, saved, sizeof saved, NULL);
+    if (strcmp(saved, r->membership->id) == 0) {
+        return 0;
+    }
+    return ovnha_state_replace(OVNHA_STATE_VOTER_ID, path, r->membership->id,
+                               OVNHA_SYNC_ALL);
 }
 
 /* In another machine, under another name, while the node of the old name still belongs to

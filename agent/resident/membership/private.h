@@ -20,6 +20,7 @@ struct resident_membership {
     size_t n_members; /* of the Corosync membership */
     uint32_t member[OVNHA_NODES_MAX];
     char id[OVNHA_UUID_SIZE];
+    bool has_failed_id_write;
     struct ovnha_cluster_nodes configured;
     struct resident_nodes nodes; /* updates `configured` */
 };

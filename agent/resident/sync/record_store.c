@@ -15,6 +15,7 @@
 #include <ovnha/stall.h>
 
 #include "agent/host/repair/promotion_ban.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/storage.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
@@ -27,10 +28,15 @@
 /* The time that it takes to measure a slow disk. */
 #define UNMEASURED_MS 120000
 
+/* A vote under an ID that the next daemon does not find would be lost. */
 static int write_file(const void *aux)
 {
     const struct resident *r = aux;
+    const int errnum = ovnha_membership_save_id(r);
 
+    if (errnum != 0) {
+        return errnum;
+    }
     return ovnha_record_file_write(r->context->paths.record, &r->sync->store.writing,
                                    NULL) == OVNHA_OK
                ? 0

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "agent/state/record_file.h"
 #include "bookkeeping.h"
 #include "disks.h"
 #include "disputes.h"
@@ -270,6 +271,14 @@ static bool is_dispensable(const struct host *host)
     return true;
 }
 
+static void note_removed_id(struct host *host)
+{
+    char path[96];
+
+    snprintf(path, sizeof path, "%s/lib/ovndb/member", host->directory);
+    (void)!ovnha_text_file_read(path, host->removed_id, sizeof host->removed_id, NULL);
+}
+
 bool remove_node(struct host *host)
 {
     if (find_removed()) {
@@ -281,6 +290,7 @@ bool remove_node(struct host *host)
     if (!is_dispensable(host)) {
         return false;
     }
+    note_removed_id(host);
     host->is_removed = true;
     host->is_outside = host->has_left_running = host->awaits_fencing = false;
     host->lacks_pacemaker = host->is_in_maintenance = false;
@@ -420,16 +430,14 @@ void complete_cluster(void)
     }
 }
 
-static bool has_lost_its_disk(const struct ovnha_voter *voter)
+static bool was_removed(const struct ovnha_voter *voter)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        const struct resident *r = hosts[i].helper;
-
-        if (!r || ovnha_voter_is(voter, hosts[i].name, r->membership->id)) {
-            return false;
+        if (voter->id[0] && strcmp(voter->id, hosts[i].removed_id) == 0) {
+            return true;
         }
     }
-    return true;
+    return false;
 }
 
 /* A node was removed, but no active node has recorded that, and the voters that remain
@@ -440,12 +448,13 @@ static bool awaits_removed_voter(struct host *host)
         return false;
     }
     const struct ovnha_voters *voters = &host->helper->sync->record.voters;
-    size_t n_lost = 0;
+    size_t n_removed = 0;
 
     for (size_t i = 0; i < voters->n; i++) {
-        n_lost += has_lost_its_disk(&voters->voter[i]);
+        n_removed += was_removed(&voters->voter[i]);
     }
-    return n_lost > 0 && 2 * n_lost >= voters->n && has_reason(host, "awaits-nodes");
+    return n_removed > 0 && 2 * n_removed >= voters->n &&
+           has_reason(host, "awaits-nodes");
 }
 
 /* The administrator ends such a wait with accept-loss, which must lose nothing here. */

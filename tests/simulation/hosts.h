@@ -146,6 +146,7 @@ struct host {
     bool lacks_pacemaker;  /* only that is stopped; has_left_running applies */
     bool is_removed;       /* from the cluster; it cannot be switched on */
     unsigned n_renames;
+    char removed_id[OVNHA_UUID_SIZE]; /* its voter ID at its last removal */
     bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     ovnha_msec mounted_at;        /* when a volume replaced its state directory */

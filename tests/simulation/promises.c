@@ -325,6 +325,17 @@ static void watch_opening(const struct host *host)
     }
 }
 
+/* It has no say until it has stored the state. */
+static bool cannot_become_voter(const struct host *active, const struct host *host)
+{
+    if (!host->state_directory.errnum && !host->state_directory.is_stalled) {
+        return false;
+    }
+    const char *id = host->helper ? host->helper->membership->id : "";
+
+    return !ovnha_voters_have(&active->helper->sync->record.voters, host->name, id);
+}
+
 /* Most hosts know who takes writes, or are off: the others could be promoted without what
  * he has. */
 static void watch_knowledge(const struct host *active)
@@ -333,6 +344,7 @@ static void watch_knowledge(const struct host *active)
 
     for (size_t i = 0; i < n_hosts; i++) {
         n += hosts[i].managed.role != ROLE_STOPPED &&
+             !cannot_become_voter(active, &hosts[i]) &&
              kept[i].lineage == kept[active - hosts].lineage &&
              kept[i].generation < kept[active - hosts].generation;
     }

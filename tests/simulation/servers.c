@@ -513,6 +513,16 @@ MOCK(enum ovnha_result, ovnha_kill_server, const struct ovnha_context *context, 
     return OVNHA_OK;
 }
 
+MOCK(enum ovnha_result, ovnha_hung_disk_kill_servers, const struct ovnha_context *context,
+     struct ovnha_err *err)
+{
+    (void)context, (void)err;
+    for (size_t i = 0; i < DATABASES; i++) {
+        kill_server(here, i);
+    }
+    return OVNHA_OK;
+}
+
 void start_by_hand(struct host *host)
 {
     for (size_t i = 0; i < DATABASES; i++) {

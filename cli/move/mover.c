@@ -14,6 +14,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/histories.h"
 #include "cli/view/judge.h"
+#include "cli/view/takeover.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
 #include "libovnha/base/json_member.h"
@@ -271,6 +272,8 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
 
             /* The CIB gets a new generation's state seconds after the daemons. */
             (void)ovnha_cli_take_daemon_record(&now, judged);
+            /* A node that has given way is in sync, although it withholds its score. */
+            ovnha_cli_anticipate_scores(&now, judged);
             json_decref(judged);
             if (held) {
                 snprintf(why, 300,

@@ -163,4 +163,25 @@ unstandby_after "nb cannot replicate: Sample is missing"
 is "an outdated schema conflict is cleared" "$(<"$work/crm_resource")" "--cleanup --resource ovndb --node node1"
 unstandby_after "nb has died"
 is "another failure is kept" "$(<"$work/crm_resource")" ""
+
+start_move() { # ARGUMENT...
+	cp "$data/plain.crm_mon.xml" "$work/mon"
+	cib 2 '' node1 node2 >"$work/late"
+	start "$@"
+}
+
+cat >"$answers/status" <<'JSON'
+{"nodes": {"node3": {"databases": [{"service": {"state": "served"}}]},
+"node1": {"client-path": "lost", "gave-way": {"cause": "tcp:VIP:6641: no response", "expired": false}}}}
+JSON
+: >"$work/crm_attribute"
+start_move standby node3
+ends "[outage] standby fails if the role has returned" 2 "not served there on tcp:VIP:6641*has returned to node3"
+is "[outage] and leaves the node in service" "$(<"$work/crm_attribute")" ""
+
+echo '{}' >"$answers/status"
+echo '{"withheld": {"node2": true}}' >"$answers/judge"
+sed -i '/<node name="node2">/,/<\/node>/s/value="50"/value="-INFINITY"/' "$work/moved/mon"
+start_move switchover --timeout 60 node1
+ends "a replica that withholds its score after a trial is in sync" 0 "are in sync again"
 finish

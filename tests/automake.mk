@@ -192,6 +192,7 @@ unit_tests = \
 	tests/unit/test_watch \
 	tests/unit/test_weak_refs \
 	tests/unit/test_withdrawal \
+	tests/unit/test_withdrawal_causes \
 	tests/unit/test_worker \
 	tests/unit/test_xml
 # What says facts in words, for the policy cases and for unit tests.
@@ -425,7 +426,8 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/synchronous_stories.c \
 	tests/simulation/test_simulation.c \
 	tests/simulation/view.c \
-	tests/simulation/volume_stories.c
+	tests/simulation/volume_stories.c \
+	tests/simulation/withdrawal_stories.c
 # Every parser, with damaged texts.  The fuzzers also run under libFuzzer: tests/fuzz/README.md.
 fuzzers = \
 	tests/fuzz/test_fuzz \

@@ -7,6 +7,7 @@
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/role_decision.h"
 #include "libovnha/protocol/standing.h"
+#include "libovnha/protocol/withdrawal.h"
 
 /* The bottom floor: the state that every module reads, and the loop's timer. */
 
@@ -220,9 +221,10 @@ void ovnha_resident_refuse(struct ovnha_request **waiting, const char *why);
 
 void ovnha_sync_standing_event(struct resident *r, enum ovnha_standing_event event);
 /* Declares the record's entry for `attachment` invalid, also across a reboot. */
-void ovnha_sync_withdraw(struct resident *r, const char *attachment, const char *why);
+void ovnha_sync_withdraw(struct resident *r, const char *attachment,
+                         enum ovnha_withdrawal_cause cause);
 /* The same for the present entry. */
-void ovnha_resident_withdraw(struct resident *r, const char *why);
+void ovnha_resident_withdraw(struct resident *r, enum ovnha_withdrawal_cause cause);
 
 /* Any module can have a message sent; the messages module composes it. */
 

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "libovnha/base/flush_state.h"
+#include "libovnha/protocol/withdrawal.h"
 
 #define RUNTIME    false
 #define PERSISTENT true
@@ -60,7 +61,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_MACHINE] = {"machine", PERSISTENT, 0600, 0},
     [OVNHA_STATE_FILE_NOTES] = {"files.json", PERSISTENT, 0600, 0},
     [OVNHA_STATE_FINAL_STATE] = {"final.json", PERSISTENT, 0600, 1},
-    [OVNHA_STATE_WITHDRAWN] = {"withdrawn", PERSISTENT, 0600, 0},
+    [OVNHA_STATE_WITHDRAWN] = {"withdrawn", PERSISTENT, 0600, OVNHA_WITHDRAWAL_FORMAT},
     [OVNHA_STATE_DIVERGED] = {"diverged", PERSISTENT, 0600, 1},
     [OVNHA_STATE_DAMAGED] = {"damaged", PERSISTENT, 0600, 0},
     [OVNHA_STATE_SERVED] = {"served", PERSISTENT, 0600, 0},

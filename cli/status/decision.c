@@ -22,9 +22,15 @@ static bool differs_in_pacemaker(const struct ovnha_overview_node *node)
            strcmp(node->seen->score, node->decision.score_value) != 0;
 }
 
-static void print_reason(FILE *out, const struct ovnha_overview_row *row)
+/* A row that repeats the verdict's reason names its condition, too. */
+static void print_reason(FILE *out, const struct ovnha_overview_decision *decision,
+                         const struct ovnha_overview_row *row)
 {
-    fprintf(out, "%s [%s]\n", row->reason, row->name);
+    const char *condition =
+        strcmp(row->reason, decision->verdict.reason) == 0 ? decision->condition : "";
+
+    fprintf(out, "%s [%s%s%s]\n", row->reason, row->name, condition[0] ? ": " : "",
+            condition);
 }
 
 void ovnha_print_lowered_scores(FILE *out, const struct ovnha_overview *overview)
@@ -42,21 +48,22 @@ void ovnha_print_lowered_scores(FILE *out, const struct ovnha_overview *overview
         }
         fprintf(out, "%sscore        %s on %s: ", gap, node->decision.score_value,
                 node->name);
-        print_reason(out, &node->decision.score);
+        print_reason(out, &node->decision, &node->decision.score);
         if (differs_in_pacemaker(node)) {
             fprintf(out, "publication  Pacemaker has %s: ", node->seen->score);
-            print_reason(out, &node->decision.publication);
+            print_reason(out, &node->decision, &node->decision.publication);
         }
         gap = "";
     }
 }
 
-static void print_row(FILE *out, const char *table, const char *subject,
+static void print_row(FILE *out, const struct ovnha_overview_decision *decision,
+                      const char *table, const char *subject,
                       const struct ovnha_overview_row *row)
 {
     if (row->name[0]) {
         fprintf(out, "  %-11s %s%s", table, subject, subject[0] ? ": " : "");
-        print_reason(out, row);
+        print_reason(out, decision, row);
     }
 }
 
@@ -64,11 +71,14 @@ void ovnha_print_decision(FILE *out, const struct ovnha_overview_node *node)
 {
     const struct ovnha_overview_decision *decision = &node->decision;
 
-    if (node->standing[0]) {
+    if (node->standing_cause[0]) {
+        fprintf(out, "  %-11s %s [%s]\n", "standing", node->standing,
+                node->standing_cause);
+    } else if (node->standing[0]) {
         fprintf(out, "  %-11s %s\n", "standing", node->standing);
     }
-    print_row(out, "verdict", "", &decision->verdict);
-    print_row(out, "score", decision->score_value, &decision->score);
-    print_row(out, "publication", "", &decision->publication);
-    print_row(out, "response", decision->operation, &decision->response);
+    print_row(out, decision, "verdict", "", &decision->verdict);
+    print_row(out, decision, "score", decision->score_value, &decision->score);
+    print_row(out, decision, "publication", "", &decision->publication);
+    print_row(out, decision, "response", decision->operation, &decision->response);
 }

@@ -279,7 +279,8 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
     /* A node that has withdrawn or stopped awaits nobody, but needs the writes. */
     const bool needs_listed =
         o->n_awaited == 0 && !ovnha_has_candidate(o) &&
-        (code == OVNHA_REASON_MAY_LACK_WRITES || !(failure || find_running(o)));
+        (code == OVNHA_REASON_MAY_LACK_WRITES || code == OVNHA_REASON_DIVERGED ||
+         !(failure || find_running(o)));
 
     for (size_t i = 0; i < (needs_listed ? listed->n : o->n_awaited); i++) {
         const char *name = needs_listed ? listed->member[i].node : o->awaited[i];

@@ -148,6 +148,7 @@ struct ovnha_overview_row {
 
 struct ovnha_overview_decision {
     struct ovnha_overview_row verdict, score, publication, response;
+    char condition[OVNHA_OVERVIEW_WORD];   /* for promotion that does not hold, or "" */
     char score_value[OVNHA_OVERVIEW_WORD]; /* which Pacemaker may not have yet */
     char operation[OVNHA_OVERVIEW_WORD];   /* that got the response */
 };
@@ -198,6 +199,7 @@ struct ovnha_overview_node {
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
+    char standing_cause[OVNHA_OVERVIEW_WORD]; /* of its withdrawal, or "" */
     struct ovnha_overview_decision decision;
     struct ovnha_node_history history;
     /* Since when it has waited without progress, in s since 1970; 0: unknown. */

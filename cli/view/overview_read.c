@@ -416,6 +416,7 @@ static void take_decision(struct ovnha_overview_decision *decision, json_t *from
     take_row(&decision->score, json_object_get(from, "score"));
     take_row(&decision->publication, json_object_get(from, "publication"));
     take_row(&decision->response, json_object_get(from, "response"));
+    WORD(json_object_get(from, "verdict"), "condition", decision->condition);
     WORD(json_object_get(from, "score"), "value", decision->score_value);
     WORD(json_object_get(from, "response"), "operation", decision->operation);
 }
@@ -434,6 +435,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "reason", node->reason);
     node->reason_code = reason_code(from, node->reason);
     WORD(from, "standing", node->standing);
+    WORD(from, "standing-cause", node->standing_cause);
     WORD(from, "loss-objection", node->loss_objection);
     take_decision(&node->decision, json_object_get(from, "decision"));
     WORD(northd, "status", node->northd);

@@ -48,7 +48,7 @@ static struct imported *import_facts(const struct ovnha_candidacy_facts *from)
     }
     ovnha_compat_import(&to->shared, &from->shared);
     memcpy(to->former_active, from->former_active, sizeof to->former_active);
-    to->lived_through = from->lived_through;
+    to->standing = from->lived_through ? OVNHA_STANDING_CURRENT : OVNHA_STANDING_INTACT;
     to->lag_unsupported = true;
     memcpy(to->withdrawn, from->withdrawn, sizeof to->withdrawn);
     to->marks_known = from->marks_known;

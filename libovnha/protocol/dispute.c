@@ -281,7 +281,7 @@ static bool prevails(const struct ovnha_promotion_facts *facts, const struct sid
     if (own->serves) {
         return true;
     }
-    if (is_in_cib && !facts->lived_through) {
+    if (is_in_cib && !ovnha_standing_knows_newest(facts->standing)) {
         return false;
     }
     return own->kept_power && !find_side(facts, rival).kept_power;
@@ -377,7 +377,7 @@ static void weigh_shared(struct ovnha_promotion_facts *facts, const struct side 
 {
     struct ovnha_dispute *dispute = &facts->dispute;
     const bool is_discarded = dispute->shared == OVNHA_RELATION_SUPERSEDED;
-    const bool knows_better = own->serves || facts->lived_through;
+    const bool knows_better = own->serves || ovnha_standing_knows_newest(facts->standing);
 
     if (dispute->shared == OVNHA_RELATION_SAME) {
         return;
@@ -420,7 +420,8 @@ static void weigh_new_cluster(struct ovnha_promotion_facts *facts,
                               const struct ovnha_repl_state *own, const struct side *side)
 {
     const bool is_new = side->is_present && !ovnha_repl_exists(&facts->shared);
-    const bool knows_better = side->serves || facts->lived_through;
+    const bool knows_better =
+        side->serves || ovnha_standing_knows_newest(facts->standing);
 
     if (!is_new || knows_better) {
         return;
@@ -458,7 +459,7 @@ static bool is_exposed_by(const struct ovnha_promotion_facts *facts,
     const bool is_overruled = other->serves && other->relation == OVNHA_RELATION_CONFLICT;
 
     if (relation == OVNHA_RELATION_SUPERSEDES) {
-        return is_overruled && !facts->lived_through;
+        return is_overruled && !ovnha_standing_knows_newest(facts->standing);
     }
     return relation == OVNHA_RELATION_SAME && is_clone(facts, own, other->record);
 }

@@ -2,6 +2,7 @@
 /* Decides whether this node can be promoted. */
 #include "promotion.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,9 +16,40 @@ struct evaluation {
     const struct ovnha_promotion_facts *facts;
     const struct ovnha_repl_state *newest;
     const struct ovnha_voters *voters;
-    bool split;              /* `newest` conflicts with another record */
-    enum ovnha_reason *code; /* output: the code of the verdict's reason */
+    bool split;                              /* `newest` conflicts with another record */
+    struct ovnha_promotion_grounds *grounds; /* output */
 };
+
+const char *ovnha_promotion_condition_name(enum ovnha_promotion_condition condition)
+{
+    static const char *const names[OVNHA_N_PROMOTION_CONDITIONS] = {
+        [OVNHA_NEEDS_NOTHING] = "",
+        [OVNHA_NEEDS_QUORUM] = "quorum",
+        [OVNHA_NEEDS_VALID_STATE] = "valid-state",
+        [OVNHA_NEEDS_SITE_HISTORY] = "site-history",
+        [OVNHA_NEEDS_ONE_HISTORY] = "one-history",
+        [OVNHA_NEEDS_FIRST_START] = "first-start",
+        [OVNHA_NEEDS_NEWEST_STATE] = "newest-state",
+        [OVNHA_NEEDS_NOT_DIVERGED] = "not-diverged",
+        [OVNHA_NEEDS_READABLE] = "readable",
+        [OVNHA_NEEDS_IN_SYNC] = "in-sync",
+        [OVNHA_NEEDS_OWN_FILES] = "own-files",
+        [OVNHA_NEEDS_NOT_WITHDRAWN] = "not-withdrawn",
+        [OVNHA_NEEDS_MARKS] = "marks",
+        [OVNHA_NEEDS_FINAL_BARRIER] = "final-barrier",
+        [OVNHA_NEEDS_POWER] = "power",
+        [OVNHA_NEEDS_VOTERS] = "voters",
+    };
+
+    assert(condition < OVNHA_N_PROMOTION_CONDITIONS);
+    return names[condition];
+}
+
+/* Names the condition that the next conclusion is about. */
+static void blame(const struct evaluation *e, enum ovnha_promotion_condition condition)
+{
+    e->grounds->condition = condition;
+}
 
 OVNHA_PRINTF(5, 6)
 static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict,
@@ -26,7 +58,10 @@ static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict 
 {
     va_list args;
 
-    *e->code = code;
+    e->grounds->code = code;
+    if (candidacy == OVNHA_MAY) {
+        e->grounds->condition = OVNHA_NEEDS_NOTHING;
+    }
     verdict->candidacy = candidacy;
     va_start(args, format);
     vsnprintf(verdict->reason, sizeof verdict->reason, format, args);
@@ -222,13 +257,14 @@ static bool knows_newest(const struct evaluation *e,
     for (size_t i = 0; i < e->voters->n; i++) {
         votes += has_voted(e, e->voters->voter[i].node);
     }
-    return verdict->n_awaited == 0 || votes > e->voters->n / 2 || e->facts->lived_through;
+    return verdict->n_awaited == 0 || votes > e->voters->n / 2 ||
+           ovnha_standing_knows_newest(e->facts->standing);
 }
 
 /* A list of nodes in a reason.  Those that do not fit into `room` bytes are counted. */
 struct node_list {
     size_t room, n, n_omitted;
-    char text[sizeof(((struct ovnha_candidacy_verdict *)NULL)->reason)];
+    char text[OVNHA_REASON_SIZE];
 };
 
 #define OMITTED_SIZE sizeof " and 99 more"
@@ -505,13 +541,23 @@ static void check_rank(const struct evaluation *e,
              "is in sync with generation %.8s", e->newest->generation.uuid);
 }
 
+static bool has_listed_reporter(const struct evaluation *e)
+{
+    for (size_t i = 0; i < e->newest->in_sync.n; i++) {
+        if (has_voted(e, e->newest->in_sync.member[i].node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A node that is not in sync waits only while none of the in-sync nodes has reported. */
 static void check_outsider(const struct evaluation *e,
                            struct ovnha_candidacy_verdict *verdict)
 {
     verdict->n_awaited = 0;
     await_members(e, &e->newest->in_sync, verdict);
-    if (verdict->n_awaited < e->newest->in_sync.n) {
+    if (has_listed_reporter(e)) {
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC,
                  "is not in sync with generation %.8s", e->newest->generation.uuid);
     } else {
@@ -521,40 +567,93 @@ static void check_outsider(const struct evaluation *e,
     }
 }
 
-/* From "readable" to "power". */
+/* A withdrawal also applies to the lagging entry that replaces its token. */
+static bool has_withdrawn(const struct ovnha_promotion_facts *facts, const char *entry)
+{
+    if (entry[0] == OVNHA_LAG_TOKEN && !facts->lag_unsupported) {
+        return ovnha_lag_same_id(entry, facts->withdrawn);
+    }
+    return strcmp(entry, facts->withdrawn) == 0;
+}
+
+/* A divergence or a lag applies to any entry, because the revision that admitted this
+ * replica may be known only to other nodes. */
+static enum ovnha_withdrawal_cause
+find_withdrawal(const struct ovnha_promotion_facts *facts,
+                const struct ovnha_repl_state *newest)
+{
+    const struct ovnha_member *member = ovnha_members_find(&newest->in_sync, facts->self);
+
+    /* The last active node has no token, and its data defines the generation. */
+    if (member && !member->attachment[0]) {
+        return OVNHA_NOT_WITHDRAWN;
+    }
+    if (member && has_withdrawn(facts, member->attachment)) {
+        return facts->withdrawal_cause ? facts->withdrawal_cause
+                                       : OVNHA_WITHDRAWN_UNKNOWN;
+    }
+    if (facts->divergence[0]) {
+        return OVNHA_WITHDRAWN_DIVERGED;
+    }
+    return facts->standing == OVNHA_STANDING_BEHIND ? OVNHA_WITHDRAWN_MAX_LAG
+                                                    : OVNHA_NOT_WITHDRAWN;
+}
+
+/* Its remedy needs an active node, so one that is not listed names the missing ones
+ * first. */
+static bool is_diverged(const struct evaluation *e, const struct ovnha_member *member)
+{
+    if (!e->facts->divergence[0]) {
+        return false;
+    }
+    return member ? member->attachment[0] != '\0' : has_listed_reporter(e);
+}
+
+/* From "not-diverged" to "power". */
 static void check_databases(const struct evaluation *e,
                             struct ovnha_candidacy_verdict *verdict)
 {
     const struct ovnha_member *member =
         ovnha_members_find(&e->newest->in_sync, e->facts->self);
+    const enum ovnha_withdrawal_cause withdrawal = find_withdrawal(e->facts, e->newest);
 
-    if (!e->facts->marks_known) {
+    if (is_diverged(e, member)) {
+        blame(e, OVNHA_NEEDS_NOT_DIVERGED);
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DIVERGED, "%s",
+                 e->facts->divergence);
+    } else if (!e->facts->marks_known) {
+        blame(e, OVNHA_NEEDS_READABLE);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE,
                  "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (!member) {
+        blame(e, OVNHA_NEEDS_IN_SYNC);
         check_outsider(e, verdict);
     } else if (e->facts->replaced) {
+        blame(e, OVNHA_NEEDS_OWN_FILES);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_FILE_REPLACED,
                  "its database file was replaced: it must resync from an active node; if "
                  "there is none, see 'ovnha accept-loss'");
-    } else if (member->attachment[0] &&
-               strcmp(member->attachment, e->facts->withdrawn) == 0) {
+    } else if (withdrawal != OVNHA_NOT_WITHDRAWN) {
+        blame(e, OVNHA_NEEDS_NOT_WITHDRAWN);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES,
-                 "may lack writes that %s acknowledged: replication stopped or stalled "
-                 "before the replication state was updated",
-                 e->newest->active);
+                 "may lack writes that %s acknowledged: %s", e->newest->active,
+                 ovnha_withdrawal_explain(withdrawal));
     } else if (!has_markers(e->facts, e->newest)) {
+        blame(e, OVNHA_NEEDS_MARKS);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
                  "its databases lack the marker of generation %.8s",
                  e->newest->generation.uuid);
     } else if (!has_tokens(e->facts, member)) {
+        blame(e, OVNHA_NEEDS_MARKS);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
                  "its databases are older than when it was confirmed to be in sync");
     } else if (lacks_final_barrier(e, verdict)) {
+        blame(e, OVNHA_NEEDS_FINAL_BARRIER);
         conclude_waiting(e, verdict,
                          "which stopped with writes that this node lacks (was its disk "
                          "reverted to a snapshot?)");
     } else {
+        blame(e, OVNHA_NEEDS_POWER);
         check_rank(e, verdict);
     }
 }
@@ -637,7 +736,9 @@ static void check_first_start(const struct evaluation *e,
             await(verdict, node);
         }
     }
+    blame(e, OVNHA_NEEDS_FIRST_START);
     if (!e->facts->marks_known) {
+        blame(e, OVNHA_NEEDS_READABLE);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE,
                  "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (has_lost_marker(e->facts, e->newest)) {
@@ -695,11 +796,13 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
 
     memset(verdict, 0, sizeof *verdict);
     if (facts->quorate != OVNHA_YES) {
+        blame(e, OVNHA_NEEDS_QUORUM);
         conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_QUORUM,
                  facts->quorate == OVNHA_NO
                      ? "is waiting for quorum"
                      : "is waiting for the quorum state, which is unknown");
     } else if (find_unreadable(facts, facts->self)) {
+        blame(e, OVNHA_NEEDS_VALID_STATE);
         conclude(
             e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_INVALID,
             "its replication state file %s is invalid: rebuild the node with 'ovnha "
@@ -707,8 +810,10 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
             "stopped",
             find_unreadable(facts, facts->self));
     } else if (facts->dispute.outcome != OVNHA_DISPUTE_NONE) {
+        blame(e, OVNHA_NEEDS_SITE_HISTORY);
         explain_dispute(e, verdict);
     } else if (e->split) {
+        blame(e, OVNHA_NEEDS_ONE_HISTORY);
         conclude(
             e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN,
             "detected a split brain (the nodes' databases have conflicting histories): "
@@ -716,6 +821,7 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
     } else if (!e->newest->generation.uuid[0]) {
         check_first_start(e, verdict);
     } else if (!knows_newest(e, verdict)) {
+        blame(e, OVNHA_NEEDS_NEWEST_STATE);
         conclude_waiting(e, verdict, "which may have newer data");
     } else {
         check_databases(e, verdict);
@@ -766,6 +872,7 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
     if (verdict->candidacy == OVNHA_MUST_WAIT && !lacks_reports) {
         return;
     }
+    blame(e, OVNHA_NEEDS_VOTERS);
     verdict->preferred = false;
     verdict->n_awaited = 0;
     for (size_t i = 0; i < voters->n; i++) {
@@ -815,6 +922,7 @@ static void explain_conflict(const struct evaluation *e,
     without_voters.newest = &newest;
     evaluate(&without_voters, verdict);
     if (verdict->candidacy == OVNHA_MAY) {
+        blame(e, OVNHA_NEEDS_ONE_HISTORY);
         verdict->preferred = false;
         conclude(
             e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN,
@@ -838,10 +946,6 @@ static bool adjust_marks(const struct ovnha_repl_state *newest,
 
     if (!entry || !ovnha_entry_lags(entry)) {
         return false;
-    }
-    if (entry->attachment[0] == OVNHA_LAG_TOKEN &&
-        ovnha_lag_same_id(entry->attachment, facts->withdrawn)) {
-        ovnha_text_copy(facts->withdrawn, OVNHA_UUID_SIZE, entry->attachment);
     }
     for (size_t i = 0; i < facts->n_dbs; i++) {
         struct ovnha_copy_marks *marks = &facts->marks[i];
@@ -879,7 +983,7 @@ static void await_current_nodes(const struct evaluation *e,
     struct ovnha_repl_state current = *e->newest;
     struct evaluation without_lagging = *e;
     struct ovnha_candidacy_verdict other;
-    enum ovnha_reason other_code = OVNHA_REASON_NONE;
+    struct ovnha_promotion_grounds other_grounds = *e->grounds;
 
     for (size_t i = 0; i < e->newest->in_sync.n; i++) {
         if (ovnha_entry_lags(&e->newest->in_sync.member[i])) {
@@ -888,11 +992,11 @@ static void await_current_nodes(const struct evaluation *e,
     }
     if (current.revision != e->newest->revision) {
         without_lagging.newest = &current;
-        without_lagging.code = &other_code;
+        without_lagging.grounds = &other_grounds;
         evaluate(&without_lagging, &other);
         if (other.candidacy == OVNHA_MUST_WAIT) {
             *verdict = other;
-            *e->code = other_code;
+            *e->grounds = other_grounds;
         }
     }
 }
@@ -907,26 +1011,33 @@ static void list_configured(const struct ovnha_promotion_facts *facts,
     }
 }
 
-enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
-                                         struct ovnha_candidacy_verdict *verdict)
+struct ovnha_promotion_grounds
+ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
+                      struct ovnha_candidacy_verdict *verdict)
 {
     struct ovnha_promotion_facts adjusted = *facts;
     struct ovnha_repl_state newest;
     struct ovnha_voters configured;
-    enum ovnha_reason code = OVNHA_REASON_NONE;
-    struct evaluation e = {
-        .facts = &adjusted, .newest = &newest, .voters = &configured, .code = &code};
+    struct ovnha_promotion_grounds grounds = {.standing = facts->standing};
+    struct evaluation e = {.facts = &adjusted,
+                           .newest = &newest,
+                           .voters = &configured,
+                           .grounds = &grounds};
     bool is_behind = false;
 
     list_configured(facts, &configured);
     e.split = !ovnha_promotion_newest(facts, &newest);
+    grounds.withdrawal = find_withdrawal(facts, &newest);
+    if (grounds.withdrawal && facts->standing == OVNHA_STANDING_CURRENT) {
+        grounds.standing = OVNHA_STANDING_BEHIND;
+    }
     if (!facts->lag_unsupported) {
         is_behind = adjust_marks(&newest, &adjusted);
         rank_lagging_last(&newest, &adjusted);
     }
     if (e.split) {
         explain_conflict(&e, verdict);
-        return code;
+        return grounds;
     }
     if (newest.voters.n > 0) {
         decide_by_voters(&e, verdict);
@@ -939,7 +1050,13 @@ enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *fac
     }
     /* A replica that has reloaded every database has more data. */
     verdict->preferred = verdict->preferred && !is_behind;
-    return code;
+    return grounds;
+}
+
+enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
+                                         struct ovnha_candidacy_verdict *verdict)
+{
+    return ovnha_promotion_judge(facts, verdict).code;
 }
 
 bool ovnha_promotion_is_ruled_out(const struct ovnha_promotion_facts *facts)

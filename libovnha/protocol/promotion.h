@@ -8,9 +8,11 @@
 #include "lag.h"
 #include "reason.h"
 #include "repl_state.h"
+#include "standing.h"
+#include "withdrawal.h"
 
-/* Decides whether the data of this node allows its promotion.  role_decision.h lists the
- * conditions.
+/* Decides whether the data of this node allows its promotion.  role_decision.h describes
+ * the conditions.
  *
  * Every revision is stored by its author, which was in sync in the previous revision.
  * "newest-state" therefore holds if all nodes named in the newest known record have
@@ -18,6 +20,8 @@
  * settled only after a majority stores it, or if this node has been in sync and quorate
  * without interruption.  A report without a readable record does not count, because that
  * node may have lost the newest one. */
+
+#define OVNHA_REASON_SIZE sizeof(((struct ovnha_candidacy_verdict *)NULL)->reason)
 
 /* What a reachable node reports about itself. */
 struct ovnha_node_report {
@@ -60,10 +64,12 @@ struct ovnha_promotion_facts {
     bool is_synchronous; /* so a lagging node has every write that a gate released */
 
     /* This node. */
-    bool lived_through;              /* in sync and quorate without interruption */
+    enum ovnha_standing standing;
     bool complete;                   /* it provably has every write of its generation */
     bool lag_unsupported;            /* it decides like versions up to 0.2.0 (lag.h) */
     char withdrawn[OVNHA_UUID_SIZE]; /* an attachment that it has withdrawn, or "" */
+    enum ovnha_withdrawal_cause withdrawal_cause;
+    char divergence[OVNHA_REASON_SIZE]; /* "has diverged from ...", or "" */
     struct ovnha_attachments attachments;
     bool marks_known; /* its databases could be read */
     bool replaced;    /* a database file was replaced, for example from a backup */
@@ -75,7 +81,43 @@ struct ovnha_promotion_facts {
 const struct ovnha_node_report *
 ovnha_find_report(const struct ovnha_promotion_facts *facts, const char *node);
 
-/* Returns the code of verdict->reason. */
+/* In the order in which they are checked. */
+enum ovnha_promotion_condition {
+    OVNHA_NEEDS_NOTHING,
+    OVNHA_NEEDS_QUORUM,
+    OVNHA_NEEDS_VALID_STATE,
+    OVNHA_NEEDS_SITE_HISTORY,
+    OVNHA_NEEDS_ONE_HISTORY,
+    OVNHA_NEEDS_FIRST_START,
+    OVNHA_NEEDS_NEWEST_STATE,
+    OVNHA_NEEDS_NOT_DIVERGED,
+    OVNHA_NEEDS_READABLE,
+    OVNHA_NEEDS_IN_SYNC,
+    OVNHA_NEEDS_OWN_FILES,
+    OVNHA_NEEDS_NOT_WITHDRAWN,
+    OVNHA_NEEDS_MARKS,
+    OVNHA_NEEDS_FINAL_BARRIER,
+    OVNHA_NEEDS_POWER,
+    OVNHA_NEEDS_VOTERS,
+    OVNHA_N_PROMOTION_CONDITIONS
+};
+
+/* "" for OVNHA_NEEDS_NOTHING. */
+const char *ovnha_promotion_condition_name(enum ovnha_promotion_condition condition);
+
+/* What a verdict rests on. */
+struct ovnha_promotion_grounds {
+    enum ovnha_reason code;                   /* of its reason */
+    enum ovnha_promotion_condition condition; /* that does not hold */
+    enum ovnha_withdrawal_cause withdrawal;   /* of its entry in the newest record */
+    enum ovnha_standing standing;             /* never current after a withdrawal */
+};
+
+struct ovnha_promotion_grounds
+ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
+                      struct ovnha_candidacy_verdict *verdict);
+
+/* The same, but returns only the code. */
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                                          struct ovnha_candidacy_verdict *verdict);
 

@@ -106,13 +106,13 @@ static bool lags_behind_live_active(const struct ovnha_role_facts *f)
 
 /* clang-format off */
 
-/* `verdict` and `code` have the result of promotion.c so far. */
+/* `verdict` and `grounds` have the result of promotion.c so far. */
 static void decide_verdict(struct turn *t)
 {
     const struct ovnha_role_facts *f = t->facts;
     struct ovnha_candidacy_verdict *verdict = &t->out->verdict;
     const enum ovnha_candidacy data = verdict->candidacy;
-    const enum ovnha_reason code = t->out->code;
+    const enum ovnha_reason code = t->out->grounds.code;
     const bool is_listed = ovnha_members_find(&f->record->in_sync, f->replication->self);
     const struct row *row = first((const struct row[]){
         {"files-not-loaded", f->needs_restart, OVNHA_MAY_NOT,
@@ -142,6 +142,9 @@ static void decide_verdict(struct turn *t)
     });
 
     report(row, &t->out->row.verdict);
+    if (row->text != verdict->reason) {
+        t->out->grounds.condition = OVNHA_NEEDS_NOTHING;
+    }
     verdict->candidacy = (enum ovnha_candidacy)row->result;
     verdict->preferred &= row->result == OVNHA_MAY;
     if (row->result != OVNHA_MUST_WAIT) {
@@ -473,7 +476,7 @@ static void check_replication(struct turn *t, struct ovnha_promotion_facts *repl
         replication->report[i].ineligible =
             peer->is_ineligible || (peer->is_legacy && replication->reports_overdue);
     }
-    t->out->code = ovnha_promotion_decide(replication, &t->out->verdict);
+    t->out->grounds = ovnha_promotion_judge(replication, &t->out->verdict);
 }
 
 /* Only an estimate: the commit rule in duty.c also knows IDs and earlier voters. */

@@ -31,12 +31,12 @@
  *                  has different data (other-has-data, data-differs, state-lost).
  *   newest-state   All nodes in the newest known record have reported, or a majority of the
  *                  voters has, or this node has stayed listed and quorate (awaits-nodes).
+ *   not-diverged   No difference from the active server has been found (diverged).
  *   readable       The local databases can be read (databases-unreadable).
  *   in-sync        The record lists this node as in sync or as lagging (not-in-sync; or
  *                  awaits-nodes while none of the listed nodes has reported).
  *   own-files      No database file was replaced or reverted (file-replaced).
- *   not-withdrawn  It has not declared its entry invalid, as it does when it is cut off from a
- *                  serving node for max_lag (may-lack-writes).
+ *   not-withdrawn  None of the causes in withdrawal.h applies (may-lack-writes).
  *   marks          Each database has the generation ID and its token (databases-outdated).
  *   final-barrier  It has the barrier with which an in-sync node stopped (awaits-nodes).
  *   power          It has kept its power, or no in-sync Corosync member may have kept its own
@@ -214,7 +214,8 @@ struct ovnha_role_decision {
     enum ovnha_node_role role;
     enum ovnha_role sound_role; /* OVNHA_ROLE_UNKNOWN if the instance has a fault */
     struct ovnha_candidacy_verdict verdict;
-    enum ovnha_reason code; /* of the verdict's reason */
+    enum ovnha_reason code;                 /* of the verdict's reason */
+    struct ovnha_promotion_grounds grounds; /* names a condition only if that decided */
     struct ovnha_eligibility score;
     enum ovnha_publication publication;
     enum ovnha_response response;

@@ -22,7 +22,7 @@ enum ovnha_standing {
     OVNHA_STANDING_TORN,      /* it has kept its power, but a file had a torn end */
     OVNHA_STANDING_INTACT,    /* it has lost nothing, but may have been removed */
     OVNHA_STANDING_UNWATCHED, /* it was current when its last daemon ended */
-    OVNHA_STANDING_BEHIND,    /* it is listed, but may lack more than max_lag */
+    OVNHA_STANDING_BEHIND,    /* it is listed, but may lack writes (withdrawal.h) */
     OVNHA_STANDING_CURRENT,   /* it is listed, and would have heard of a removal */
     OVNHA_N_STANDINGS
 };

@@ -63,7 +63,7 @@ static const struct field self[] = {
 
 #define OF(kind, member) FIELD(ovnha_promotion_facts, kind, member)
 static const struct field replication[] = {
-    OF(NUMBER, quorate), OF(FLAG, lived_through), OF(FLAG, marks_known), OF(FLAG, replaced), END};
+    OF(NUMBER, quorate), OF(NUMBER, standing), OF(FLAG, marks_known), OF(FLAG, replaced), END};
 #undef OF
 
 #define OF(kind, member) FIELD(ovnha_published_score, kind, member)
@@ -260,7 +260,7 @@ void scene_init(struct scene *scene)
                   .is_unbroken = true},
         .replication = {.self = "node1",
                         .quorate = OVNHA_YES,
-                        .lived_through = true,
+                        .standing = OVNHA_STANDING_CURRENT,
                         .marks_known = true},
         .memory = {.generation = "g1", .generation_seen_at = 1},
         .order.is_ordered = true};

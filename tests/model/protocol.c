@@ -429,7 +429,8 @@ static void expand_reports(const struct reports *reports,
         }
     }
     expand(reports->shared, &facts->shared);
-    facts->lived_through = reports->lived_through;
+    facts->standing =
+        reports->lived_through ? OVNHA_STANDING_CURRENT : OVNHA_STANDING_INTACT;
 }
 
 static struct dispute resolve(const struct reports *reports)

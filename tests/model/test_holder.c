@@ -145,7 +145,7 @@ static struct result compute(state s, enum order kind)
         .quorate = OVNHA_YES,
         .n_reports = 1,
         .report = {{.id = "", .record = &record}},
-        .lived_through = true,
+        .standing = OVNHA_STANDING_CURRENT,
         .marks_known = true};
     const bool is_a = kind == MONITOR_A;
     const bool serves = s & (is_a ? A_SERVES : B_SERVES);

@@ -147,7 +147,8 @@ static bool is_promotable(const struct world *w, bool by_released_rule)
     expand_record(w, &full);
     facts.report[0].record = &full;
     strcpy(copy->report[0].node, "B");
-    copy->lived_through = copy->marks_known = true;
+    copy->standing = OVNHA_STANDING_CURRENT;
+    copy->marks_known = true;
     name(copy->withdrawn, 't', 0);
     if (w->withdrawn) {
         snprintf(copy->withdrawn, sizeof copy->withdrawn, "%s",

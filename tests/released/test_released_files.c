@@ -223,6 +223,7 @@ static void test_identity_and_withdrawal(void **state)
     ovnha_sync_load_withdrawal(r);
     assert_string_equal(r->sync->standing.withdrawn,
                         "ff4c955f-39df-4cb8-a30a-626d762484c7");
+    assert_int_equal(r->sync->standing.cause, OVNHA_WITHDRAWN_UNKNOWN);
 
     r->membership->configured.n = 1;
     strcpy(r->membership->configured.node[0].name, "node3");

@@ -176,6 +176,7 @@ struct host {
     bool has_other_files; /* than its helper has noted */
     bool has_newer_schema, has_unknown_schema;
     bool has_lost_worker;
+    bool logs_violation, has_silent_log;   /* one server, until its daemon notices that */
     void (*after_work)(struct host *host); /* runs before the daemon hears of a worker */
     bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */
     bool has_failed_sync;                                /* of its first database */

@@ -78,7 +78,8 @@ static bool is_attached(const struct host *replica)
     return !replica->is_stuck;
 }
 
-/* A stopped replica that has withdrawn cannot be promoted, whatever the record says. */
+/* A stopped replica that has withdrawn cannot be promoted, whatever the record says. This
+ * reads the file as the versions up to 1.3.0 do. */
 static bool has_withdrawn(const struct host *active, const struct host *host)
 {
     const struct ovnha_member *entry =
@@ -485,6 +486,24 @@ static void watch_recording(const struct host *host)
     }
 }
 
+/* "Why is this replica not promoted?" has one answer. */
+static void watch_verdict(const struct host *host)
+{
+    if (!host->helper) {
+        return;
+    }
+    const struct ovnha_role_decision *decision = ovnha_decision(host->helper);
+    const bool lacks_writes = decision->code == OVNHA_REASON_MAY_LACK_WRITES ||
+                              decision->code == OVNHA_REASON_DIVERGED;
+
+    if (lacks_writes && decision->grounds.standing == OVNHA_STANDING_CURRENT) {
+        fail_msg("%s is current, and %s", host->name, decision->verdict.reason);
+    }
+    if (decision->grounds.withdrawal && decision->verdict.candidacy == OVNHA_MAY) {
+        fail_msg("%s has withdrawn, and may be promoted", host->name);
+    }
+}
+
 static void watch_all(void)
 {
     size_t n_writable = 0;
@@ -498,6 +517,7 @@ static void watch_all(void)
         watch_restart(&hosts[i]);
         watch_operation(&hosts[i]);
         watch_recording(&hosts[i]);
+        watch_verdict(&hosts[i]);
         watch_northd(&hosts[i]);
     }
     if (n_writable <= 1 || is_split() || has_two_quorums()) {

@@ -793,17 +793,23 @@ MOCK(bool, ovnha_worker_end, const struct ovnha_worker *worker, int ms)
 enum ovnha_tristate ovnha_server_log_enable(const struct ovnha_context *context, size_t i,
                                             const char *module, const char *fields)
 {
+    const bool was_off = here->has_silent_log;
+
     (void)context, (void)i, (void)module, (void)fields;
-    return OVNHA_YES;
+    here->has_silent_log = false;
+    return was_off ? OVNHA_NO : OVNHA_YES;
 }
 
 bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t server,
                            struct ovnha_server_log *log,
                            char table[OVNHA_LOGGED_TABLE_SIZE])
 {
+    const bool has_violation = here->logs_violation;
+
     (void)context, (void)i, (void)server, (void)log;
-    table[0] = '\0';
-    return false;
+    here->logs_violation = false;
+    snprintf(table, OVNHA_LOGGED_TABLE_SIZE, "%s", has_violation ? "ACL" : "");
+    return has_violation;
 }
 
 uint64_t ovnha_file_stamp(const char *path)

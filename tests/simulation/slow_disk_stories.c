@@ -165,7 +165,7 @@ static void slow_disks_get_a_withdrawal_before_the_daemon_exits(void **state)
     others[0]->write_ms = 3000;
     here = others[0];
     ovnha_context_path(here->helper->context, OVNHA_STATE_WITHDRAWN, path);
-    ovnha_resident_withdraw(here->helper, "a test");
+    ovnha_resident_withdraw(here->helper, OVNHA_WITHDRAWN_DIVERGED);
     here = NULL;
     assert_int_equal(access(path, F_OK), -1);
     end_corosync(others[0]);
@@ -195,7 +195,7 @@ static void slow_disks_may_store_an_admission_after_a_divergence(void **state)
     power_off(active);
     here = replica;
     ovnha_divergence_note(here->helper, tables);
-    ovnha_resident_withdraw(here->helper, "a test");
+    ovnha_resident_withdraw(here->helper, OVNHA_WITHDRAWN_DIVERGED);
     here = NULL;
     json_decref(tables);
     pass(SETTLE_MS);

@@ -36,6 +36,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     dispute_stories;
 extern const struct stories return_stories;
 extern const struct stories durable_stories;
+extern const struct stories withdrawal_stories;
 
 void power_on_all(void);
 void power_off_all(void);

@@ -34,6 +34,7 @@ static const struct {
     {"return", &return_stories},
     {"evidence", &evidence_stories},
     {"survivor", &survivor_stories},
+    {"withdrawal", &withdrawal_stories},
     {"dispute", &dispute_stories},
     {"choice", &choice_tests},
 };

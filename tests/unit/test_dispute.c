@@ -196,7 +196,7 @@ static void a_foreign_cib_counts_until_its_voters_disprove_it(void **state)
     /* The volume of b may be unmounted. */
     memset(&kept[B], 0, sizeof kept[B]);
     assert_string_equal(decide(A), "awaits-nodes");
-    reports.lived_through = true;
+    reports.standing = OVNHA_STANDING_CURRENT;
     assert_string_equal(decide(A), "in-sync");
 }
 
@@ -352,7 +352,7 @@ static void a_node_of_another_history_is_no_voter(void **state)
     make_b_foreign();
     reports.shared = kept[A];
     reports.report[A].kept_power = true;
-    reports.lived_through = true;
+    reports.standing = OVNHA_STANDING_CURRENT;
     assert_string_equal(decide(A), "awaits-voters");
 }
 
@@ -364,7 +364,7 @@ static void a_node_with_a_new_id_is_no_voter(void **state)
     kept[B] = reports.shared = kept[A];
     ovnha_repl_join(&kept[A], "b", "token");
     reports.report[B].id = "new-b";
-    reports.lived_through = true;
+    reports.standing = OVNHA_STANDING_CURRENT;
     assert_string_equal(decide(A), "awaits-voters");
 }
 

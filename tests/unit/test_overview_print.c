@@ -187,6 +187,24 @@ static void test_a_lowered_score_has_its_reason(void **state)
     json_decref(json);
 }
 
+static void test_a_refusal_names_its_condition_and_cause(void **state)
+{
+    struct ovnha_overview_node *node;
+
+    (void)state;
+    look_at_rows("node2 no-score");
+    node = &overview->node[1];
+    node->decision.verdict = (struct ovnha_overview_row){"replication", "may lack writes"};
+    node->decision.score = (struct ovnha_overview_row){"not-promotable", "may lack writes"};
+    COPY(node->decision.condition, "not-withdrawn");
+    COPY(node->standing, "behind");
+    COPY(node->standing_cause, "late");
+    assert_has(print(false), "on node2: may lack writes [not-promotable: not-withdrawn]\n");
+    assert_has(print_all(), "  standing    behind [late]\n"
+                            "  verdict     may lack writes [replication: not-withdrawn]\n");
+    assert_has(printed, "  publication the score is unchanged [not-due]\n");
+}
+
 static void test_a_score_that_Pacemaker_lacks_has_its_publication(void **state)
 {
     (void)state;
@@ -896,6 +914,7 @@ int main(void)
         TEST(test_all_is_well),
         TEST(test_only_all_shows_the_rows_of_healthy_nodes),
         TEST(test_a_lowered_score_has_its_reason),
+        TEST(test_a_refusal_names_its_condition_and_cause),
         TEST(test_a_score_that_Pacemaker_lacks_has_its_publication),
         TEST(test_a_bad_night),
         TEST(test_what_Pacemaker_alone_knows),

@@ -184,8 +184,10 @@ static void test_deciding_rows_are_optional(void **state)
 {
     (void)state;
     take_report("{\"format\":1,\"resource\":\"ovndb\",\"judged\":{" JUDGED "},"
-                "\"nodes\":{\"node3\":{\"version\":\"1.2.0\"},\"node1\":{\"decision\":{"
-                "\"verdict\":{\"row\":\"promotable\",\"reason\":\"is in sync\"},"
+                "\"nodes\":{\"node3\":{\"version\":\"1.2.0\"},\"node1\":{"
+                "\"standing-cause\":\"late\",\"decision\":{"
+                "\"verdict\":{\"condition\":\"power\","
+                "\"row\":\"promotable\",\"reason\":\"is in sync\"},"
                 "\"score\":{\"row\":\"mistaken\",\"value\":\"-INFINITY\"},"
                 "\"publication\":{\"row\":\"due\"},"
                 "\"response\":{\"row\":\"stalled\",\"operation\":\"promote\"}}}}}");
@@ -193,6 +195,8 @@ static void test_deciding_rows_are_optional(void **state)
 
     assert_string_equal(decision->verdict.name, "promotable");
     assert_string_equal(decision->verdict.reason, "is in sync");
+    assert_string_equal(decision->condition, "power");
+    assert_string_equal(node("node1")->standing_cause, "late");
     assert_string_equal(decision->score.name, "mistaken");
     assert_string_equal(decision->score_value, "-INFINITY");
     assert_string_equal(decision->publication.name, "due");

@@ -154,7 +154,7 @@ static void fewer_than_half_are_not(void **state)
 {
     (void)state;
     report("b", "id-b");
-    facts.lived_through = true;
+    facts.standing = OVNHA_STANDING_CURRENT;
     ovnha_voters_put(&facts.off, "a", "id-a");
     expect(OVNHA_MUST_WAIT, "is waiting for voters: 1 of 3 is reachable and 2 are "
                             "required; missing: a (offline), c");

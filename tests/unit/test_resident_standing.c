@@ -48,6 +48,13 @@ static const struct ovnha_promotion_facts *judgement(void)
     return ovnha_sync_judgement(r);
 }
 
+static enum ovnha_withdrawal_cause judged_cause(void)
+{
+    struct ovnha_candidacy_verdict verdict;
+
+    return ovnha_promotion_judge(judgement(), &verdict).withdrawal;
+}
+
 static void read_token(const char *token)
 {
     ovnha_instance_attachment_began(r, token, "a");
@@ -70,10 +77,10 @@ static void a_booted_node_claims_nothing(void **state)
 {
     (void)state;
     become_current();
-    assert_true(judgement()->lived_through);
+    assert_true(ovnha_standing_knows_newest(judgement()->standing));
     reboot_host();
     assert_standing("unproven");
-    assert_false(judgement()->lived_through);
+    assert_false(ovnha_standing_knows_newest(judgement()->standing));
     assert_false(ovnha_find_report(judgement(), "b")->kept_power);
     assert_false(ovnha_find_report(judgement(), "b")->unbroken);
 }
@@ -94,7 +101,7 @@ static void an_entry_with_another_token_does_not_count(void **state)
     hear_state("a", &site, "{'serving':true}");
     read_token("new");
     assert_standing_after_a_turn("intact");
-    assert_false(judgement()->lived_through);
+    assert_false(ovnha_standing_knows_newest(judgement()->standing));
 }
 
 static void an_admission_counts_only_when_it_is_saved(void **state)
@@ -394,7 +401,7 @@ static void begin_gap(void)
     become_current();
     restart_daemon();
     assert_standing("unwatched");
-    assert_false(judgement()->lived_through);
+    assert_false(ovnha_standing_knows_newest(judgement()->standing));
 }
 
 /* The active node may have removed it under the earlier token. */
@@ -561,16 +568,16 @@ static void a_replica_is_not_promoted_while_it_is_behind(void **state)
     become_current();
     hear_heartbeat("a", "{'serves':true,'lag':{'b':4999}}");
     assert_standing_after_a_turn("current");
-    assert_string_equal(judgement()->withdrawn, "");
+    assert_int_equal(judged_cause(), OVNHA_NOT_WITHDRAWN);
     hear_heartbeat("a", "{'serves':true,'lag':{'b':5000}}");
     assert_standing_after_a_turn("behind");
-    assert_string_equal(judgement()->withdrawn, "tb");
+    assert_int_equal(judged_cause(), OVNHA_WITHDRAWN_MAX_LAG);
 
     hear_heartbeat("a", "{'serves':true}"); /* it has not measured */
     assert_standing_after_a_turn("behind");
     hear_heartbeat("a", "{'serves':true,'lag':{'b':0}}");
     assert_standing_after_a_turn("current");
-    assert_string_equal(judgement()->withdrawn, "");
+    assert_int_equal(judged_cause(), OVNHA_NOT_WITHDRAWN);
 }
 
 static void a_switchover_ends_the_lag(void **state)
@@ -658,8 +665,8 @@ static void a_withdrawal_survives_a_reboot(void **state)
 {
     (void)state;
     become_current();
-    ovnha_resident_withdraw(r, "it lags");
-    ovnha_sync_withdraw(r, "", "it has no entry");
+    ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_LATE);
+    ovnha_sync_withdraw(r, "", OVNHA_WITHDRAWN_STOPPED);
     reboot_host();
     assert_true(ovnha_sync_has_withdrawn(r));
     assert_string_equal(judgement()->withdrawn, "tb");
@@ -673,7 +680,7 @@ static void a_withdrawal_is_saved_when_the_disk_recovers(void **state)
     (void)state;
     become_current();
     host.disk = DISK_STALLS;
-    ovnha_resident_withdraw(r, "it lags");
+    ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_LATE);
     host.disk = DISK_FAILS;
     ovnha_resident_live_through(r);
     host.disk = DISK_WORKS;
@@ -879,10 +886,10 @@ static void a_diverged_replica_withdraws_from_the_newest_state(void **state)
     ovnha_repl_join(&site, "b", "new");
     hear_state("c", &site, "{}");
     has_diverged = true;
-    const struct ovnha_promotion_facts *facts = judgement();
+    const enum ovnha_withdrawal_cause cause = judged_cause();
 
     has_diverged = false;
-    assert_string_equal(facts->withdrawn, "new");
+    assert_int_equal(cause, OVNHA_WITHDRAWN_DIVERGED);
 }
 
 static void the_decision_knows_quorum_the_mode_and_the_nodes(void **state)

@@ -14,11 +14,10 @@ static struct ovnha_group group = {.self = OWN_ID};
 static const struct ovnha_invocation invocation;
 
 MOCK(void, ovnha_sync_withdraw, struct resident *r, const char *attachment,
-     const char *why)
+     enum ovnha_withdrawal_cause cause)
 {
     (void)r;
-    (void)why;
-    note("withdraws %s", attachment);
+    note("withdraws %s %s", attachment, ovnha_withdrawal_name(cause));
 }
 
 /* The attachment of replica b has ended, and one more heartbeat completes max_lag. */
@@ -84,20 +83,20 @@ static void assert_withdraws_after(struct resident *r, int n_heartbeats)
         assert_string_equal(story, "");
         hear_own_heartbeat(r);
     }
-    assert_string_equal(story, "withdraws t1");
+    assert_string_equal(story, "withdraws t1 disconnected");
 }
 
 static void a_heartbeat_counts_while_the_active_node_serves(void **state)
 {
     hear_own_heartbeat(*state);
-    assert_string_equal(story, "withdraws t1");
+    assert_string_equal(story, "withdraws t1 disconnected");
 }
 
 static void a_heartbeat_counts_after_the_active_daemon_has_exited(void **state)
 {
     ovnha_resident_lose(*state, ACTIVE_ID, true);
     hear_own_heartbeat(*state);
-    assert_string_equal(story, "withdraws t1");
+    assert_string_equal(story, "withdraws t1 disconnected");
 }
 
 /* The quorum service still lists the active node. */
@@ -115,7 +114,7 @@ static void a_heartbeat_counts_again_when_the_active_node_returns(void **state)
     ovnha_resident_lose(r, ACTIVE_ID, false);
     ovnha_liveness_heard(&r->peers->peer[0].knowledge, false);
     hear_own_heartbeat(r);
-    assert_string_equal(story, "withdraws t1");
+    assert_string_equal(story, "withdraws t1 disconnected");
 }
 
 /* During a restart in place, the other server may acknowledge writes. */
@@ -216,7 +215,7 @@ static void a_replica_that_is_called_late_withdraws(void **state)
     hear_active_node(r, json_object(), json_pack("{s:s}", "b", "t0"));
     assert_string_equal(story, "");
     hear_active_node(r, json_object(), json_pack("{s:s}", "b", "t1"));
-    assert_string_equal(story, "withdraws t1");
+    assert_string_equal(story, "withdraws t1 late");
     assert_string_equal(ovnha_instance_attachment(r), "");
 }
 

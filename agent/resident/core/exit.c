@@ -87,9 +87,7 @@ static void withdraw_if_unrecorded(struct resident *r)
     if ((is_being_struck_out(r) && active->beat.serves) ||
         (ovnha_instance_condition(r) == OVNHA_COPY_STOPPED &&
          ovnha_decision(r)->holder_untracked_at)) {
-        ovnha_resident_withdraw(
-            r, "this replica was stopped, but the active node still lists it as "
-               "in sync");
+        ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_STOPPED);
     }
 }
 

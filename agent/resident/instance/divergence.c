@@ -88,7 +88,7 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
 {
     /* The last sample can be of the session before the one that was compared. */
     const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
-    char why[OVNHA_ERR_SIZE];
+    char why[OVNHA_REASON_SIZE];
 
     if (!ovnha_instance_has_diverged(r)) {
         r->instance->divergence.databases = json_object();
@@ -100,7 +100,7 @@ static void add_finding(struct resident *r, size_t i, json_t *tables, bool logge
     save(r);
     r->instance->divergence.reloaded[i] = false;
     r->instance->divergence.compaction_requested[i] = false;
-    (void)ovnha_divergence_explain(r, why);
+    ovnha_divergence_explain(r, why);
     qb_log(LOG_ERR, "this replica %s", why);
 }
 
@@ -181,9 +181,8 @@ void ovnha_divergence_read_logs(struct resident *r)
         }
         r->instance->log_check[i].has_failed &= is_replica;
         if (is_replica && (has_violation || was_silent)) {
-            ovnha_resident_withdraw(
-                r, has_violation ? "its server has logged a consistency violation"
-                                 : "its server's log may lack a consistency violation");
+            ovnha_resident_withdraw(r, has_violation ? OVNHA_WITHDRAWN_VIOLATION
+                                                     : OVNHA_WITHDRAWN_LOG_GAP);
             if (!is_logged(r, i) || r->instance->divergence.reloaded[i]) {
                 delay_reload(&r->instance->log_check[i]);
             }
@@ -299,12 +298,17 @@ json_t *ovnha_divergence_to_json(const struct resident *r)
     return r->instance->divergence.databases;
 }
 
-bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE])
+void ovnha_divergence_explain(const struct resident *r, char text[OVNHA_REASON_SIZE])
 {
     enum { TABLES_MAX = 3 }; /* of each database; `ovnha verify` names all */
-    char tables[OVNHA_ERR_SIZE / 2] = "";
+    enum { WORDS_SIZE = 96 };
+    char tables[OVNHA_REASON_SIZE] = "";
     bool reloads = true;
 
+    text[0] = '\0';
+    if (!ovnha_instance_has_diverged(r)) {
+        return;
+    }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         const json_t *names = json_object_get(finding_of(r, i), "tables");
 
@@ -321,9 +325,11 @@ bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE
                      name && t < TABLES_MAX ? name : "...");
         }
     }
-    snprintf(text, OVNHA_ERR_SIZE,
-             "has diverged from the active server (%s): %srun 'ovnha reinit %.100s'",
-             tables, reloads ? "if it does not reload by itself, " : "",
-             r->instance->facts.self);
-    return ovnha_instance_has_diverged(r);
+    /* The tables are cut, so that the command remains. */
+    const char *self = r->instance->facts.self;
+    const int room = (int)(OVNHA_REASON_SIZE - WORDS_SIZE - strnlen(self, 100));
+
+    snprintf(text, OVNHA_REASON_SIZE,
+             "has diverged from the active server (%.*s): %srun 'ovnha reinit %.100s'",
+             room, tables, reloads ? "if it does not reload by itself, " : "", self);
 }

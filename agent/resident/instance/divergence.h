@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_INSTANCE_DIVERGENCE_H
 
 #include "agent/resident/resident.h"
+#include "libovnha/protocol/promotion.h"
 
 /* Keeps a replica that differs from the active server, according to `ovnha verify` or to
  * its server's log, out of the in-sync set until it has reloaded the affected databases.
@@ -30,7 +31,7 @@ bool ovnha_divergence_excludes(const struct resident *r);
 /* {DB: {"tables": [...], "preserved": PATH, ...}}, borrowed; NULL without a finding. */
 json_t *ovnha_divergence_to_json(const struct resident *r);
 
-/* "has diverged from ...", for status; false without a finding. */
-bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE]);
+/* "has diverged from ...", or "" without a finding. */
+void ovnha_divergence_explain(const struct resident *r, char text[OVNHA_REASON_SIZE]);
 
 #endif

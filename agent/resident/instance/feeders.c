@@ -280,7 +280,7 @@ static void supervise(struct resident_feeder *feeder)
                          ovnha_deadline_passed(feeder->act_at, ovnha_now());
 
     if (strcmp(ovnha_feeder_text(feeder, "failure"), "mismatch") == 0) {
-        ovnha_resident_withdraw(r, "this replica did not write what its feeder sent");
+        ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_FEEDER_MISMATCH);
     }
     if (!has_source) {
         if (may_act) {

@@ -185,33 +185,30 @@ static void check_absent_active(struct resident *r)
     ovnha_view_refresh(r);
 }
 
-/* The replica counts on from the lag that the active reported last.  Gates acknowledge
- * nothing without a replica that the record lists, even while no daemon runs. */
 static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active = ovnha_peers_active(r);
-    const ovnha_msec untracked_at = ovnha_decision(r)->holder_untracked_at;
-    /* The group reports a lost node before it delivers this node's next heartbeat.  The
-     * quorum service's report can be read after both. */
-    const bool is_member = active &&
-                           ovnha_resident_is_cluster_member(r, active->nodeid) &&
-                           active->knowledge.evidence != OVNHA_EVIDENCE_UNREACHABLE;
-    const bool is_tracked = is_member && (active->beat.serves || active->beat.measures);
-    const bool active_is_serving =
-        !(active && active->beat.gated) && (is_tracked || untracked_at);
-    /* A probe of the active node shows nothing about the time after it began. */
-    const ovnha_msec unproven = is_tracked ? 0 : ovnha_now() - untracked_at;
+    struct ovnha_withdrawal *withdrawal = &r->peers->beat.withdrawal;
+    struct ovnha_own_beat_facts facts = {
+        .now = ovnha_now(),
+        .beat_ms = BEAT_MS,
+        .max_lag_ms = ovnha_resident_stall_limit(r),
+        .in_sync = &ovnha_sync_record(r)->in_sync,
+        .self = ovnha_instance_node(r),
+        .attachment = ovnha_instance_attachment(r),
+        .untracked_at = ovnha_decision(r)->holder_untracked_at};
 
-    ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
-                           ovnha_instance_node(r), ovnha_instance_attachment(r),
-                           active_is_serving);
-    if (active_is_serving &&
-        (active ? active->beat.lag_ms : 0) - unproven >=
-            ovnha_resident_stall_limit(r) -
-                (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
-        ovnha_sync_withdraw(r, r->peers->beat.withdrawal.attachment,
-                            "replication has stopped, but the active node still lists "
-                            "this replica as in sync");
+    if (active) {
+        /* The group reports a lost node before it delivers this node's next heartbeat.
+         * The quorum service's report can be read after both. */
+        facts.is_member = ovnha_resident_is_cluster_member(r, active->nodeid) &&
+                          active->knowledge.evidence != OVNHA_EVIDENCE_UNREACHABLE;
+        facts.serves = active->beat.serves || active->beat.measures;
+        facts.is_gated = active->beat.gated;
+        facts.lag_ms = active->beat.lag_ms;
+    }
+    if (ovnha_withdrawal_is_due(withdrawal, &facts)) {
+        ovnha_sync_withdraw(r, withdrawal->attachment, OVNHA_WITHDRAWN_DISCONNECTED);
     }
 }
 
@@ -410,8 +407,8 @@ static void take_lateness(struct resident *r, json_t *late)
         /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
         ovnha_sync_withdraw(
             r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
-            "this replica lags too far behind the active node");
-        end_attachment(r, "this replica lags too far behind the active node");
+            OVNHA_WITHDRAWN_LATE);
+        end_attachment(r, ovnha_withdrawal_explain(OVNHA_WITHDRAWN_LATE));
     }
 }
 

@@ -300,7 +300,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"history", ovnha_reporting_own_history(r)},
         {"loss-objection", ovnha_resident_describe_loss_objection(r)},
         {"waits", ovnha_reporting_waits(r)},
-        {"standing", json_string(ovnha_standing_name(ovnha_sync_standing(r)))},
+        {"standing", json_string(ovnha_standing_name(decision->grounds.standing))},
+        {"standing-cause", json_string(ovnha_withdrawal_name(decision->grounds.withdrawal))},
         {"decision", ovnha_reporting_deciding_rows(r)},
         {"score", score->is_known ? json_integer(score->score) : NULL},
         {NULL, NULL}});
@@ -313,11 +314,6 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                               ovnha_reason_name(decision->code), "unverified",
                               !ovnha_resident_is_serving(r) &&
                                   ovnha_promotion_is_unverified(ovnha_sync_judgement(r))));
-    }
-    if (ovnha_divergence_explain(r, trouble)) {
-        json_object_set_new(answer, "reason", json_string(trouble));
-        json_object_set_new(answer, "reason-code",
-                            json_string(ovnha_reason_name(OVNHA_REASON_DIVERGED)));
     }
     if (r->context->invocation->proxied) {
         json_object_set_new(answer, "container", ovnha_container_to_json(r->context));

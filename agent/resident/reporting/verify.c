@@ -207,7 +207,7 @@ static bool exclude(struct resident *r, const json_t *step)
     }
     ovnha_divergence_note(
         r, json_object_get(json_object_get(step, "tables"), ovnha_instance_node(r)));
-    ovnha_resident_withdraw(r, "this replica's content differs from the active server's");
+    ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_DIVERGED);
     ovnha_resident_wake(r);
     return true;
 }

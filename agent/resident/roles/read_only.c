@@ -93,8 +93,7 @@ void ovnha_resident_stop_without_corosync(struct resident *r)
     if (!ovnha_resident_may_write(r)) {
         ovnha_decision_make(r, NULL);
         if (ovnha_decision(r)->outlasts_daemon) {
-            ovnha_resident_withdraw(r, "the cluster has stopped here, but the unmanaged "
-                                       "active node may still accept writes");
+            ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_CLUSTER_STOPPED);
         }
         qb_loop_stop(r->loop);
     } else if (ovnha_view_is_unmanaged(r)) {

@@ -31,7 +31,7 @@ struct resident_store {
 
 struct resident_withdrawal_file {
     struct ovnha_io_job job;
-    char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */
+    char written[OVNHA_WITHDRAWAL_TEXT_SIZE]; /* by the last job, which may still run */
     bool has_failed;
 };
 
@@ -40,6 +40,7 @@ struct resident_withdrawal_file {
 struct resident_standing {
     /* On disk: the entry of the record under which this node must not be promoted. */
     char withdrawn[OVNHA_UUID_SIZE];
+    enum ovnha_withdrawal_cause cause;
 
     /* In the runtime directory, until the host loses power. */
     enum ovnha_standing state;

@@ -99,7 +99,7 @@ void ovnha_sync_gather_reports(const struct resident *r,
     name_nodes(r, facts);
     add_reports(r, facts);
     facts->shared = *ovnha_sync_shared(r);
-    facts->lived_through = ovnha_standing_knows_newest(ovnha_sync_standing(r));
+    facts->standing = ovnha_sync_standing(r);
 }
 
 static bool is_complete(const struct resident *r)
@@ -132,24 +132,13 @@ void ovnha_sync_update_judgement(struct resident *r)
                     ovnha_view_former_active(r));
     ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn,
                     r->sync->standing.withdrawn);
+    facts->withdrawal_cause = r->sync->standing.cause;
+    ovnha_divergence_explain(r, facts->divergence);
     facts->is_synchronous = r->context->params.synchronous;
     facts->marks_known = ovnha_instance_marks_known(r);
     facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
     facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
     memcpy(facts->marks, ovnha_instance_marks(r), sizeof facts->marks);
-
-    /* The revision that admitted a diverged replica may be known only to other nodes. */
-    struct ovnha_repl_state newest;
-    const bool lacks_writes =
-        ovnha_instance_has_diverged(r) || ovnha_sync_standing(r) == OVNHA_STANDING_BEHIND;
-
-    if (lacks_writes && ovnha_promotion_newest(facts, &newest)) {
-        const struct ovnha_member *own = ovnha_members_find(&newest.in_sync, facts->self);
-
-        if (own) {
-            ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, own->attachment);
-        }
-    }
 }
 
 void ovnha_sync_check_completeness(struct resident *r)

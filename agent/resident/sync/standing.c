@@ -47,23 +47,25 @@ void ovnha_sync_note_stop(struct resident *r)
 }
 
 /* What the databases lack, they also lack after a reboot, so this goes to the disk. */
-void ovnha_sync_withdraw(struct resident *r, const char *attachment, const char *why)
+void ovnha_sync_withdraw(struct resident *r, const char *attachment,
+                         enum ovnha_withdrawal_cause cause)
 {
     char *withdrawn = r->sync->standing.withdrawn;
 
     if (!attachment[0] || strcmp(withdrawn, attachment) == 0) {
         return;
     }
-    qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
+    qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, ovnha_withdrawal_explain(cause));
     ovnha_text_copy(withdrawn, OVNHA_UUID_SIZE, attachment);
+    r->sync->standing.cause = cause;
     ovnha_sync_save_withdrawal(r, OVNHA_STATE_BRIEFLY_MS);
 }
 
-void ovnha_resident_withdraw(struct resident *r, const char *why)
+void ovnha_resident_withdraw(struct resident *r, enum ovnha_withdrawal_cause cause)
 {
     const struct ovnha_member *entry = ovnha_sync_own_entry(r);
 
-    ovnha_sync_withdraw(r, entry ? entry->attachment : "", why);
+    ovnha_sync_withdraw(r, entry ? entry->attachment : "", cause);
 }
 
 static bool has_same_server(const struct resident *r)

@@ -16,15 +16,16 @@
 void ovnha_sync_load_withdrawal(struct resident *r)
 {
     struct resident_standing *standing = &r->sync->standing;
-    char path[OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE], text[OVNHA_WITHDRAWAL_TEXT_SIZE];
     struct ovnha_err err;
 
     ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
-    if (ovnha_text_file_read(path, standing->withdrawn, OVNHA_UUID_SIZE, &err) !=
-        OVNHA_OK) {
+    if (ovnha_text_file_read(path, text, sizeof text, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
-    ovnha_text_copy(standing->file.written, OVNHA_UUID_SIZE, standing->withdrawn);
+    standing->cause = ovnha_withdrawal_parse(text, standing->withdrawn);
+    /* A file of another format stays as it is until the next withdrawal. */
+    ovnha_withdrawal_format(standing->withdrawn, standing->cause, standing->file.written);
 }
 
 static int write_file(const void *aux)
@@ -61,13 +62,14 @@ static bool continue_write(struct resident *r, int wait_ms)
 void ovnha_sync_save_withdrawal(struct resident *r, int wait_ms)
 {
     struct resident_withdrawal_file *file = &r->sync->standing.file;
-    const char *withdrawn = r->sync->standing.withdrawn;
+    char text[OVNHA_WITHDRAWAL_TEXT_SIZE];
 
     if (ovnha_io_job_runs(&file->job) && !continue_write(r, wait_ms)) {
         return;
     }
-    if (file->has_failed || strcmp(file->written, withdrawn) != 0) {
-        ovnha_text_copy(file->written, sizeof file->written, withdrawn);
+    ovnha_withdrawal_format(r->sync->standing.withdrawn, r->sync->standing.cause, text);
+    if (file->has_failed || strcmp(file->written, text) != 0) {
+        ovnha_text_copy(file->written, sizeof file->written, text);
         (void)continue_write(r, wait_ms);
     }
 }

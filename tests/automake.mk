@@ -512,6 +512,7 @@ script_tests = \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
+	tests/integration/test_leftovers.sh \
 	tests/integration/test_feeder.sh \
 	tests/integration/test_feeder_clients.sh \
 	tests/integration/test_feeder_relay.sh \

@@ -6,9 +6,9 @@
 
 #include <ovnha/role.h>
 
-#include "cli/move/move.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_preference.h"
+#include "cli/view/own_constraint.h"
 
 /* The active strikes out who has left the cluster, within seconds; where nobody serves,
  * nobody does, and a record is waited for that no host has any more.  Which nodes there
@@ -77,11 +77,12 @@ void ovnha_check_preferences(const struct ovnha_doctor_facts *facts,
 void ovnha_check_cut_off_move(const struct ovnha_doctor_facts *facts,
                               struct ovnha_findings *findings)
 {
-    const struct ovnha_cli_location *move = ovnha_cli_move_of(facts->cluster);
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
 
-    if (move) {
-        ovnha_find_move(findings, OVNHA_WARNING, move);
+    for (size_t i = 0; i < cluster->n_own_locations; i++) {
+        ovnha_find_own_constraint(findings, OVNHA_WARNING, &cluster->own_location[i]);
     }
+    ovnha_find_reinit_requests(findings, cluster);
 }
 
 void ovnha_check_migration_threshold(const struct ovnha_doctor_facts *facts,

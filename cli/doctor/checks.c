@@ -93,9 +93,8 @@ const struct ovnha_check ovnha_checks[] = {
      "role.",
      CLUSTER, ovnha_check_preferences},
     {"cut-off-move",
-     "A switchover constraint (ovnha-move-...) exists. The switchover is still "
-     "running, or the host that ran the command was lost. The constraint expires "
-     "automatically.",
+     "A temporary constraint of a switchover, restart or reinit exists. The command is "
+     "still running, or its host was lost.",
      CLUSTER, ovnha_check_cut_off_move},
     {"migration-threshold",
      "Failures count towards migration-threshold and never expire.", CLUSTER,

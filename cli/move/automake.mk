@@ -27,6 +27,8 @@ cli_ovnha_SOURCES += \
 	cli/move/not_ready.c \
 	cli/move/not_ready.h \
 	cli/move/reinit.c \
+	cli/move/removal.c \
+	cli/move/removal.h \
 	cli/move/restart.c \
 	cli/move/restart_turn.c \
 	cli/move/restart_turn.h \

@@ -10,16 +10,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
 #include "cli/base/progress.h"
-#include "libovnha/base/earlier.h"
 #include "libovnha/base/subprocess.h"
 #include "libovnha/base/wall_clock.h"
+#include "removal.h"
 
-#define TRY_MS   (10L * 1000)
-#define AGAIN_MS 1000
 #define LAST_MS  (10L * 1000)
 #define GUARD_MS (150L * 1000)
 
@@ -63,30 +60,6 @@ void ovnha_cli_expiry(struct ovnha_cli_work *work,
     ovnha_stamp_utc((there > here ? there : here) + lifetime, until);
 }
 
-/* Cannot be interrupted.  A constraint that does not exist counts as removed. */
-static bool remove_constraint(const char *id, const char *rule, ovnha_msec deadline,
-                              struct ovnha_err *err)
-{
-    char xpath[OVNHA_CLI_MOVE_XPATH_SIZE];
-    const char *const argv[] = {"cibadmin", "--delete", "--xpath", xpath, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
-    struct ovnha_spawn_result result;
-
-    ovnha_cli_move_xpath(id, rule, xpath);
-    for (;;) {
-        const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), TRY_MS);
-
-        if (ovnha_spawn_run(&spawn, &result, ovnha_deadline_earlier(soon, deadline),
-                            err) == OVNHA_OK) {
-            return true;
-        }
-        if (ovnha_now() + AGAIN_MS >= deadline) {
-            return false;
-        }
-        poll(NULL, 0, AGAIN_MS);
-    }
-}
-
 /* The guard outlives the command, its terminal and the reader of its output. */
 static int guard(int fd, void *aux)
 {
@@ -101,15 +74,15 @@ static int guard(int fd, void *aux)
         return 0;
     }
     /* The cibadmin of a command that was killed may create the constraint only now. */
-    const ovnha_msec created_by = ovnha_deadline_after(ovnha_now(), TRY_MS);
+    const ovnha_msec created_by = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_REMOVAL_MS);
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), GUARD_MS);
 
-    while (remove_constraint(constraint->ids.constraint, constraint->ids.rule, deadline,
-                             NULL)) {
+    while (ovnha_cli_remove_constraint(constraint->ids.constraint, constraint->ids.rule,
+                                       deadline, NULL)) {
         if (ovnha_deadline_passed(created_by, ovnha_now())) {
             return 0;
         }
-        poll(NULL, 0, AGAIN_MS);
+        poll(NULL, 0, OVNHA_CLI_REMOVAL_PAUSE_MS);
     }
     return 1;
 }
@@ -141,27 +114,6 @@ static void end_guard(const struct ovnha_cli_constraint *constraint, bool remove
     close(constraint->fd);
 }
 
-static bool remove_expired(struct ovnha_cli_work *work,
-                           const struct ovnha_cli_cluster *cluster, const char *kind)
-{
-    const struct ovnha_cli_location *other = ovnha_cli_constraint_of(cluster, kind);
-    struct ovnha_err err = {""};
-
-    if (!other || !other->inactive) {
-        return true;
-    }
-    work->changed = true;
-    if (!remove_constraint(other->id, other->rule, ovnha_cli_work_limit(work).deadline,
-                           &err)) {
-        ovnha_cli_complain(work, "not done: cannot remove the expired constraint %s: %s",
-                           other->id, err.text);
-        return false;
-    }
-    ovnha_cli_tell(work, "removed the expired constraint %s of an earlier %s", other->id,
-                   strcmp(kind, OVNHA_CLI_TO_MOVE) == 0 ? "switchover" : kind);
-    return true;
-}
-
 bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
                                 const struct ovnha_cli_cluster *cluster, const char *kind,
                                 struct ovnha_cli_constraint *constraint)
@@ -176,7 +128,11 @@ bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
                                  "used in a constraint ID");
         return false;
     }
-    if (!remove_expired(work, cluster, kind)) {
+    /* The constraint of a switchover is also inactive while its target has no score. */
+    const struct ovnha_cli_location *earlier = ovnha_cli_constraint_of(cluster, kind);
+
+    if (earlier && earlier->inactive && !ovnha_cli_remove_earlier(work, earlier)) {
+        ovnha_cli_complain(work, "not done: constraint %s is in the way", earlier->id);
         return false;
     }
     if (!start_guard(constraint)) {
@@ -212,8 +168,8 @@ static bool is_gone(const struct ovnha_cli_work *work,
     struct ovnha_cli_cluster now = {0};
     bool gone = ovnha_cli_glance_at_last(work, &now);
 
-    for (size_t i = 0; gone && i < now.n_locations; i++) {
-        gone = strcmp(now.location[i].rule, ids->rule) != 0;
+    for (size_t i = 0; gone && i < now.n_own_locations; i++) {
+        gone = strcmp(now.own_location[i].rule, ids->rule) != 0;
     }
     ovnha_cli_cluster_free(&now);
     return gone;
@@ -227,8 +183,8 @@ bool ovnha_cli_constraint_end(struct ovnha_cli_work *work,
 
     ovnha_activity_step("Removing constraint %s", ids->constraint);
     const bool removed =
-        remove_constraint(ids->constraint, ids->rule,
-                          ovnha_deadline_after(ovnha_now(), LAST_MS), &err) ||
+        ovnha_cli_remove_constraint(ids->constraint, ids->rule,
+                                    ovnha_deadline_after(ovnha_now(), LAST_MS), &err) ||
         is_gone(work, ids);
 
     if (!removed) {

@@ -10,7 +10,8 @@
 
 /* A temporary location constraint that does not outlive the command.  The command removes
  * it, also after an interruption.  If the command is killed, a guard process does.  If
- * the host is lost, the constraint's rule expires, and the next command removes it. */
+ * the host is lost, the constraint's rule expires.  The next command removes it, even
+ * before that if it can tell that no command needs it (cli/view/own_constraint.h). */
 
 /* A constraint that would do harm after the loss of this host has a lease: it expires
  * soon, unless the command renews it. */
@@ -28,7 +29,7 @@ void ovnha_cli_expiry(struct ovnha_cli_work *work,
                       const struct ovnha_cli_cluster *cluster, ovnha_msec lifetime,
                       char until[OVNHA_STAMP_SIZE]);
 
-/* Chooses the IDs for a constraint of `kind` (move.h), removes an expired one of that
+/* Chooses the IDs for a constraint of `kind` (move.h), removes an inactive one of that
  * kind, and starts the guard.  Returns false after reporting an error; otherwise
  * ovnha_cli_constraint_end() must follow. */
 bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,

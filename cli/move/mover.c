@@ -15,6 +15,7 @@
 #include "cli/view/histories.h"
 #include "cli/view/judge.h"
 #include "cli/view/takeover.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
 #include "libovnha/base/json_member.h"
@@ -407,7 +408,7 @@ static void refuse_for(struct ovnha_cli_work *work, const struct ovnha_cli_locat
 {
     struct ovnha_findings found = {0};
 
-    ovnha_find_move(&found, OVNHA_CRITICAL, move);
+    ovnha_find_own_constraint(&found, OVNHA_CRITICAL, move);
     ovnha_cli_complain(work, "not done: %s", found.finding[0].text);
 }
 

@@ -9,6 +9,7 @@
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/overview.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/survival.h"
 #include "cli/view/takeover.h"
 #include "move.h"
@@ -27,7 +28,7 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
 
     /* Two at once would each take the other's constraint for a reason to give up. */
     if (other && !other->inactive) {
-        ovnha_find_move(f, OVNHA_CRITICAL, other);
+        ovnha_find_own_constraint(f, OVNHA_CRITICAL, other);
     }
     if (cluster->quorate) {
         ovnha_say(f, OVNHA_FINE, "the cluster has quorum");

@@ -9,6 +9,7 @@
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "cli/view/takeover.h"
 
@@ -66,9 +67,17 @@ static void check_bans(const struct ovnha_cli_cluster *cluster,
 {
     for (size_t i = 0; i < cluster->n_bans; i++) {
         const struct ovnha_cli_ban *ban = &cluster->ban[i];
+        const struct ovnha_cli_location *own =
+            ovnha_cli_own_location(cluster, ban->constraint);
 
-        if (strcmp(ban->node, node->name) == 0 &&
-            ovnha_cli_is_named(resource, ban->resource)) {
+        if (strcmp(ban->node, node->name) != 0 ||
+            !ovnha_cli_is_named(resource, ban->resource)) {
+            continue;
+        }
+        if (own) {
+            ovnha_find_own_constraint(f, own->inactive ? OVNHA_WARNING : OVNHA_CRITICAL,
+                                      own);
+        } else {
             ovnha_find_ban(f, ban->never ? OVNHA_CRITICAL : OVNHA_WARNING, ban,
                            resource->id);
         }

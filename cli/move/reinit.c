@@ -17,6 +17,7 @@
 #include "cli/base/verify_session.h"
 #include "cli/status/histories.h"
 #include "cli/view/bundle.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/reinit_check.h"
 #include "cleanup.h"
 #include "constraint.h"
@@ -382,7 +383,7 @@ static int reinitialize(struct ovnha_cli_work *work,
             work, "the cluster has no node '%s': 'crm_mon -1' lists the nodes", name);
     }
     reinit.node = node->name;
-    snprintf(reinit.ban, NAME_SIZE, "ovnha-reinit-%s-%s", resource, node->name);
+    snprintf(reinit.ban, NAME_SIZE, OVNHA_CLI_REINIT_BAN, resource, node->name);
     snprintf(reinit.request, NAME_SIZE, "ovnha-%s-" OVNHA_REINIT_REQUEST, resource);
     snprintf(reinit.result, NAME_SIZE, "ovnha-%s-" OVNHA_REINIT_RESULT, resource);
     json_object_set_new(work->json, "node", json_string(node->name));

@@ -9,6 +9,7 @@
 #include "cli/view/judge.h"
 #include "cli/view/judge_preference.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "move.h"
 #include "preflight.h"
@@ -165,16 +166,6 @@ static void check_active(const struct ovnha_cli_cluster *cluster, const char *ac
     }
 }
 
-void ovnha_restart_find_other(struct ovnha_findings *f,
-                              const struct ovnha_cli_location *ban)
-{
-    ovnha_say(f, OVNHA_CRITICAL,
-              "another restart is in progress or was interrupted: constraint %s "
-              "expires at %s",
-              ban->id, ban->expires);
-    ovnha_advise(f, "wait for that restart, or until that time, and try again");
-}
-
 bool ovnha_restart_can_stop(const struct ovnha_restart_queue *queue,
                             const struct ovnha_cli_cluster *cluster,
                             struct ovnha_findings *f)
@@ -184,7 +175,7 @@ bool ovnha_restart_can_stop(const struct ovnha_restart_queue *queue,
     bool can_stop = !other || other->inactive;
 
     if (!can_stop) {
-        ovnha_restart_find_other(f, other);
+        ovnha_find_own_constraint(f, OVNHA_CRITICAL, other);
     }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];

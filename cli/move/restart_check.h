@@ -65,8 +65,4 @@ size_t ovnha_restart_awaited(const struct ovnha_restart_queue *queue,
                              const struct ovnha_cli_cluster *stopped, const char *node,
                              const char *awaited[OVNHA_NODES_MAX]);
 
-/* Reports the `ban` of another command. */
-void ovnha_restart_find_other(struct ovnha_findings *findings,
-                              const struct ovnha_cli_location *ban);
-
 #endif

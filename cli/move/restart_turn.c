@@ -14,6 +14,7 @@
 
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "cli/view/takeover.h"
 #include "cleanup.h"
@@ -149,7 +150,7 @@ static bool report_other_ban(struct ovnha_cli_work *work,
             : NULL;
 
     if (other && strcmp(other->rule, ids->rule) != 0) {
-        ovnha_restart_find_other(&found, other);
+        ovnha_find_own_constraint(&found, OVNHA_CRITICAL, other);
         ovnha_cli_complain(work, "not finished: %s; %s", found.finding[0].text,
                            found.finding[0].advice);
     }

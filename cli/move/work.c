@@ -19,10 +19,12 @@
 #include "cli/base/progress.h"
 #include "move.h"
 #include "cli/view/hold_search.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "cli/view/survival.h"
 #include "cli/view/takeover.h"
 #include "not_ready.h"
+#include "removal.h"
 
 #define WORK_MS (180 * 1000)
 #define TOOL_MS (30 * 1000)
@@ -119,6 +121,60 @@ static bool await_boot(struct ovnha_cli_work *work)
     return true;
 }
 
+bool ovnha_cli_remove_earlier(struct ovnha_cli_work *work,
+                           const struct ovnha_cli_location *own)
+{
+    const bool has_expired = own->state == OVNHA_OWN_EXPIRED;
+    const char *adjective = has_expired ? "expired" : "abandoned";
+    struct ovnha_err err = {""};
+
+    work->changed = true;
+    if (!ovnha_cli_remove_constraint(own->id, own->rule, ovnha_cli_work_limit(work).deadline,
+                           &err)) {
+        ovnha_cli_tell(work, "cannot remove the %s constraint %s: %s", adjective, own->id,
+                       err.text);
+        return false;
+    }
+    ovnha_cli_tell(work, "removed the %s constraint %s of an earlier %s", adjective,
+                   own->id, own->command);
+    return true;
+}
+
+/* Returns true if `cluster` is outdated now. */
+static bool remove_leftovers(struct ovnha_cli_work *work,
+                                const struct ovnha_cli_cluster *cluster)
+{
+    bool has_removed = false;
+
+    for (size_t i = 0; i < cluster->n_own_locations && cluster->quorate; i++) {
+        const struct ovnha_cli_location *own = &cluster->own_location[i];
+
+        if (!ovnha_cli_is_leftover(own)) {
+            continue;
+        }
+        if (work->cli->dry_run) {
+            ovnha_cli_tell(work, "would remove the constraint %s of an earlier %s",
+                           own->id, own->command);
+        } else {
+            has_removed |= ovnha_cli_remove_earlier(work, own);
+        }
+    }
+    return has_removed;
+}
+
+static bool look_without_leftovers(struct ovnha_cli_work *work,
+                                   struct ovnha_cli_cluster *cluster)
+{
+    if (!ovnha_cli_look_when_idle(work, cluster)) {
+        return false;
+    }
+    if (!remove_leftovers(work, cluster)) {
+        return true;
+    }
+    ovnha_cli_cluster_free(cluster);
+    return ovnha_cli_look_when_idle(work, cluster);
+}
+
 static int work_on(const struct ovnha_cli *cli, ovnha_cli_change *change, bool awaits_boot)
 {
     static const char *const results[] = {[EXIT_OK] = "done",
@@ -143,7 +199,7 @@ static int work_on(const struct ovnha_cli *cli, ovnha_cli_change *change, bool a
     const bool has_joined = !awaits_boot || await_boot(&work);
 
     ovnha_activity_step("Waiting for Pacemaker to become idle");
-    if (has_joined && ovnha_cli_look_when_idle(&work, &cluster)) {
+    if (has_joined && look_without_leftovers(&work, &cluster)) {
         code = change(&work, &cluster, cli->n_operands ? cli->operand[0] : NULL);
     }
     ovnha_cli_cluster_free(&cluster);

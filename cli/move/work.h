@@ -91,4 +91,9 @@ enum ovnha_result ovnha_cli_pacemaker(struct ovnha_cli_work *work,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
 int ovnha_cli_tell_pacemaker(struct ovnha_cli_work *work, const char *const *argv);
 
+/* Removes the constraint of an earlier command, and reports the result.  Each command
+ * begins with that for the leftovers (cli/view/own_constraint.h). */
+bool ovnha_cli_remove_earlier(struct ovnha_cli_work *work,
+                              const struct ovnha_cli_location *own);
+
 #endif

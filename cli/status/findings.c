@@ -13,6 +13,7 @@
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_readiness.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "cli/view/restore_mark.h"
 #include "cli/view/survival.h"
@@ -648,6 +649,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_unfinished_rollout(f, &o->cluster);
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
+    ovnha_find_unfinished_commands(f, &o->cluster);
     ovnha_advise_on_outages(o, f);
     ovnha_check_advice(o, f);
     put_worst_first(f);

@@ -59,6 +59,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/move_constraint.h \
 	cli/view/overview.h \
 	cli/view/overview_read.c \
+	cli/view/own_constraint.c \
+	cli/view/own_constraint.h \
 	cli/view/pending.c \
 	cli/view/pending.h \
 	cli/view/reinit_check.c \

@@ -93,7 +93,8 @@ struct ovnha_cli_holder {
     } kind;
     const char *id;    /* of the constraint or the resource */
     const char *name;  /* of the meta attribute, or of the node */
-    const char *value; /* of the meta attribute, that would not hold */
+    const char *value; /* of the meta attribute, that would not hold; for a constraint,
+                        * the command of ovnha that has created it, or "" */
 };
 
 /* What the scheduler would make of a switchover to a node (hold_search.h). */
@@ -158,6 +159,14 @@ struct ovnha_cli_failure {
     const char *guest;   /* the guest node on which the instance failed, or NULL */
 };
 
+/* Of a constraint that a command of ovnha has created (own_constraint.h). */
+enum ovnha_cli_own_state {
+    OVNHA_OWN_IN_USE,    /* as far as this node can tell */
+    OVNHA_OWN_ABANDONED, /* its command has ended, or has failed */
+    OVNHA_OWN_EXPIRED,
+    OVNHA_OWN_PERMANENT, /* an administrator has given its ID to one without an end */
+};
+
 /* A location constraint of the databases or one of its rules, for one node.  The first
  * entry of a rule has the node that it names with "#uname eq NODE", or "".  Further entries
  * follow for the other nodes to which the rule applies now. */
@@ -167,6 +176,10 @@ struct ovnha_cli_location {
     const char *role, *score; /* the role is "" for all roles */
     const char *expires;      /* the end of its lifetime, as written */
     bool inactive;            /* it does not apply now, as when it has expired */
+
+    /* Only in `own_location`, where an abandoned constraint counts as inactive. */
+    const char *command;
+    enum ovnha_cli_own_state state;
 };
 
 /* A pair of resources; of a resource set every such pair. */
@@ -227,6 +240,8 @@ struct ovnha_cli_cluster {
     struct ovnha_cli_colocation *colocation;
     struct ovnha_cli_order *order;
     struct ovnha_cli_ban *ban;
+    size_t n_own_locations;
+    struct ovnha_cli_location *own_location; /* one entry for each constraint */
     size_t n_rejections;
     struct ovnha_cli_rejection *rejection;
 

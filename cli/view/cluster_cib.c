@@ -8,6 +8,7 @@
 
 #include "agent/cib/constraints.h"
 #include "cluster_parts.h"
+#include "own_constraint.h"
 
 static const struct ovnha_config *config_of(const struct ovnha_cli_cluster *cluster)
 {
@@ -198,6 +199,9 @@ static void add_location(const struct ovnha_location *location, void *aux)
         .inactive = named[0] || location->n_scores == 0,
     };
 
+    if (ovnha_cli_own_command(cluster->db, entry.id)) {
+        return;
+    }
     *OVNHA_CLI_ADD(cluster->location, cluster->n_locations) = entry;
     entry.inactive = false;
     for (size_t i = 0; i < location->n_scores; i++) {

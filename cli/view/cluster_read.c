@@ -13,6 +13,7 @@
 #include "agent/cib/guard_config.h"
 #include "agent/cib/managed.h"
 #include "cluster_parts.h"
+#include "own_constraint.h"
 #include "fencing.h"
 #include "relay.h"
 
@@ -111,6 +112,7 @@ static void read_chosen(struct ovnha_cli_cluster *cluster)
     ovnha_cli_read_fencing_gaps(cluster);
     mark_followers(cluster);
     mark_unmanaged(cluster);
+    ovnha_cli_read_own_locations(cluster);
     snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);
     (void)ovnha_cli_take_record(cluster, ovnha_cli_cluster_property(cluster, name, ""));
 }
@@ -244,6 +246,7 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     free(cluster->resource);
     free(cluster->failure);
     free(cluster->location);
+    free(cluster->own_location);
     free(cluster->colocation);
     free(cluster->order);
     free(cluster->ban);

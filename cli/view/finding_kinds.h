@@ -125,6 +125,7 @@ enum ovnha_finding_trait {
     X(NOT_DURABLE, "not-durable", 0)                                                     \
     X(GATE_NOT_READY, "gate-not-ready", 0)                                               \
     X(UNFINISHED_RESTORE, "unfinished-restore", OVNHA_ONCE_PER_CLUSTER)                  \
+    X(UNFINISHED_COMMAND, "unfinished-command", 0)                                       \
     X(UNFINISHED_CHANGE, "unfinished-change", 0)
 
 enum ovnha_finding_kind {

@@ -9,6 +9,7 @@
 
 #include "agent/cib/constraints.h"
 #include "cluster_parts.h"
+#include "own_constraint.h"
 #include "vip.h"
 
 struct list {
@@ -66,8 +67,10 @@ static void add_location(const struct ovnha_location *location, void *aux)
         }
     }
     if (best > target) {
-        add(list, OVNHA_HOLDER_CONSTRAINT, ovnha_xml_get(location->constraint, "id"), "",
-            "");
+        const char *id = ovnha_xml_get(location->constraint, "id");
+        const struct ovnha_cli_location *own = ovnha_cli_own_location(list->cluster, id);
+
+        add(list, OVNHA_HOLDER_CONSTRAINT, id, "", own ? own->command : "");
     }
 }
 

@@ -671,18 +671,3 @@ void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severit
                      location->node);
     }
 }
-
-void ovnha_find_move(struct ovnha_findings *f, enum ovnha_severity severity,
-                     const struct ovnha_cli_location *move)
-{
-    ovnha_say(
-        f, severity,
-        "another switchover, to %s, is in progress or was interrupted: constraint %s "
-        "expires at %s",
-        move->node, move->id, move->expires);
-    /* The commands say themselves when not to type them: programs get nothing else. */
-    ovnha_advise(f, "wait for that switchover, or remove its constraint");
-    ovnha_by_pcs(f, "pcs constraint delete %s (unless a switchover is running)",
-                 move->id);
-    ovnha_by_crm(f, "crm configure delete %s (unless a switchover is running)", move->id);
-}

@@ -124,9 +124,6 @@ void ovnha_find_preference(struct ovnha_findings *findings, enum ovnha_severity 
                            const struct ovnha_cli_location *location,
                            const char *resource);
 bool ovnha_is_left_behind(const char *constraint);
-/* That of a move of our own (cli/move/move.h). */
-void ovnha_find_move(struct ovnha_findings *findings, enum ovnha_severity severity,
-                     const struct ovnha_cli_location *move);
 
 /* For a failure with `is_degraded`. */
 void ovnha_find_degraded(struct ovnha_findings *f, enum ovnha_finding_kind kind,

@@ -36,6 +36,11 @@ static void by_lifting(struct ovnha_findings *f, const struct ovnha_cli_holder *
 
     switch (holder->kind) {
     case OVNHA_HOLDER_CONSTRAINT:
+        if (holder->value && holder->value[0]) {
+            ovnha_advise(f, "wait for the %s that has created the constraint",
+                         holder->value);
+            break;
+        }
         ovnha_by_remedy(
             f, ovnha_is_left_behind(id) ? "" : "change the constraint, or delete it",
             OVNHA_DELETE_CONSTRAINT, id);

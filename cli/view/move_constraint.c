@@ -13,10 +13,10 @@ static bool is_plain(const char *text)
     return text[0] && !strpbrk(text, "<>&'\" \t\n");
 }
 
-static bool make_id(const struct ovnha_cli_cluster *cluster, const char *kind,
-                    char id[OVNHA_CLI_MOVE_ID_SIZE])
+bool ovnha_cli_constraint_id(const struct ovnha_cli_resource *primitive, const char *kind,
+                             char id[OVNHA_CLI_MOVE_ID_SIZE])
 {
-    const char *resource = ovnha_cli_top_of(cluster->db);
+    const char *resource = ovnha_cli_top_of(primitive);
 
     return is_plain(resource) && snprintf(id, OVNHA_CLI_MOVE_ID_SIZE, "ovnha-%s-%s", kind,
                                           resource) < OVNHA_CLI_MOVE_ID_SIZE;
@@ -25,9 +25,20 @@ static bool make_id(const struct ovnha_cli_cluster *cluster, const char *kind,
 bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
                               const char *who, struct ovnha_cli_move_ids *ids)
 {
-    return make_id(cluster, kind, ids->constraint) && is_plain(who) &&
+    return ovnha_cli_constraint_id(cluster->db, kind, ids->constraint) && is_plain(who) &&
            snprintf(ids->rule, sizeof ids->rule, "%s-by-%s", ids->constraint, who) <
                (int)sizeof ids->rule;
+}
+
+const struct ovnha_cli_location *
+ovnha_cli_own_location(const struct ovnha_cli_cluster *cluster, const char *id)
+{
+    for (size_t i = 0; i < cluster->n_own_locations; i++) {
+        if (strcmp(cluster->own_location[i].id, id) == 0) {
+            return &cluster->own_location[i];
+        }
+    }
+    return NULL;
 }
 
 const struct ovnha_cli_location *
@@ -35,12 +46,9 @@ ovnha_cli_constraint_of(const struct ovnha_cli_cluster *cluster, const char *kin
 {
     char id[OVNHA_CLI_MOVE_ID_SIZE];
 
-    for (size_t i = 0; i < cluster->n_locations && make_id(cluster, kind, id); i++) {
-        if (strcmp(cluster->location[i].id, id) == 0) {
-            return &cluster->location[i];
-        }
-    }
-    return NULL;
+    return ovnha_cli_constraint_id(cluster->db, kind, id)
+               ? ovnha_cli_own_location(cluster, id)
+               : NULL;
 }
 
 const struct ovnha_cli_location *

@@ -22,7 +22,9 @@ struct ovnha_cli_move_ids {
 #define OVNHA_CLI_TO_MOVE    "move"
 #define OVNHA_CLI_TO_RESTART "restart"
 
-/* Returns false if a name is not valid in an ID. */
+/* Both return false if a name is not valid in an ID. */
+bool ovnha_cli_constraint_id(const struct ovnha_cli_resource *primitive, const char *kind,
+                             char id[OVNHA_CLI_MOVE_ID_SIZE]);
 bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
                               const char *who, struct ovnha_cli_move_ids *ids);
 
@@ -46,6 +48,10 @@ void ovnha_cli_move_xpath(const char *constraint, const char *rule,
 bool ovnha_cli_stop_xml(const struct ovnha_cli_cluster *cluster, const char *id,
                         const char *rule, const char *node, const char *until,
                         char xml[OVNHA_CLI_MOVE_XML_SIZE]);
+
+/* Returns NULL unless ovnha has created the constraint with this ID. */
+const struct ovnha_cli_location *
+ovnha_cli_own_location(const struct ovnha_cli_cluster *cluster, const char *id);
 
 /* The constraint of `kind`, which may have expired, or NULL. */
 const struct ovnha_cli_location *

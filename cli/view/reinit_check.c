@@ -7,6 +7,7 @@
 #include "judge.h"
 #include "judge_synchronous.h"
 #include "move_constraint.h"
+#include "own_constraint.h"
 
 static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *node)
 {
@@ -65,7 +66,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
     }
     (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
     if (move && !move->inactive) {
-        ovnha_find_move(f, OVNHA_CRITICAL, move);
+        ovnha_find_own_constraint(f, OVNHA_CRITICAL, move);
     }
     if (is_only_replica(cluster, node->name)) {
         ovnha_say(f, OVNHA_WARNING,

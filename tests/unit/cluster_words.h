@@ -25,6 +25,7 @@
 #include <ovnha/text.h>
 
 #include "cli/view/cluster.h"
+#include "cli/view/own_constraint.h"
 #include "libovnha/protocol/repl_state.h"
 
 #define WORDS_MAX 16
@@ -35,7 +36,7 @@ struct world {
     struct ovnha_cli_resource resource[WORDS_MAX];
     const char *on[WORDS_MAX];
     struct ovnha_cli_ban ban[WORDS_MAX];
-    struct ovnha_cli_location location[WORDS_MAX];
+    struct ovnha_cli_location location[WORDS_MAX], own_location[WORDS_MAX];
     struct ovnha_cli_failure failure[WORDS_MAX];
     struct ovnha_cli_pair meta, watchdog;
 };
@@ -52,6 +53,7 @@ static void world_begin(struct world *w)
                                             .resource = w->resource,
                                             .failure = w->failure,
                                             .location = w->location,
+                                            .own_location = w->own_location,
                                             .ban = w->ban,
                                             .db = w->resource};
     w->watchdog = (struct ovnha_cli_pair){"stonith-watchdog-timeout", "10"};
@@ -170,7 +172,10 @@ static const char *world_time(char *text)
 
 static void world_location(struct world *w, char *const word[], size_t n)
 {
-    struct ovnha_cli_location *location = &w->location[w->cluster.n_locations++];
+    const char *command = ovnha_cli_own_command(w->cluster.db, word[1]);
+    struct ovnha_cli_location *location =
+        command ? &w->own_location[w->cluster.n_own_locations++]
+                : &w->location[w->cluster.n_locations++];
 
     *location = (struct ovnha_cli_location){.id = word[1],
                                             .rule = "",
@@ -178,12 +183,14 @@ static void world_location(struct world *w, char *const word[], size_t n)
                                             .node = word[2],
                                             .score = word[3],
                                             .role = "",
-                                            .expires = ""};
+                                            .expires = "",
+                                            .command = command};
     for (size_t i = 4; i < n; i++) {
         if (strncmp(word[i], "until=", 6) == 0) {
             location->expires = world_time(word[i] + 6);
         } else if (strcmp(word[i], "expired") == 0) {
             location->inactive = true;
+            location->state = OVNHA_OWN_EXPIRED;
         } else {
             location->role = word[i];
         }

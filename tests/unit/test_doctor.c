@@ -266,7 +266,7 @@ static const struct configuration {
      "role=\"Promoted\"><rule id=\"ovnha-move-ovndb-clone-by-node1-7\" "
      "score=\"INFINITY\" boolean-op=\"and\"><expression id=\"e\" attribute=\"#uname\" "
      "operation=\"eq\" value=\"node2\"/><date_expression id=\"d\" operation=\"lt\" "
-     "end=\"2026-11-21 16:58:40Z\"/></rule></rsc_location>",
+     "end=\"2126-11-21 16:58:40Z\"/></rule></rsc_location>",
      "warning cut-off-move; ",
      "pcs constraint delete ovnha-move-ovndb-clone (unless a switchover is running)",
      "crm configure delete ovnha-move-ovndb-clone (unless a switchover is running)"},

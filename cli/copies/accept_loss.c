@@ -195,9 +195,10 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
     free(reply);
     ovnha_overview_free(overview);
     printf("\nThis command makes the databases of THIS node authoritative. Changes\n"
-           "that exist only on other nodes will be lost. If a missing node can be\n"
-           "recovered, wait for it instead. If the databases are on a volume that\n"
-           "is not mounted, mount it instead. To continue:\n"
+           "that exist only on other nodes will be lost, including changes to\n"
+           "Pacemaker's configuration. If a missing node can be recovered, wait for\n"
+           "it instead. If the databases are on a volume that is not mounted, mount\n"
+           "it instead. To continue:\n"
            "    ovnha accept-loss --yes\n");
     return code == EXIT_UNKNOWN ? code : EXIT_WARNING;
 }

@@ -342,8 +342,15 @@ static const char *find_unseen_voter(const struct ovnha_promotion_facts *facts)
     return 2 * n_unseen >= voters->n ? unseen : NULL;
 }
 
+static bool is_unread(const struct ovnha_promotion_facts *facts, const char *node)
+{
+    const struct ovnha_node_report *report = ovnha_find_report(facts, node);
+
+    return !report || report->unreadable[0];
+}
+
 /* A foreign machine that is its own only voter would overrule the CIB by its own report.
- * It takes a second node, if the cluster has one.  Prefers a node without a report. */
+ * It takes a second node, if the cluster has one.  Prefers one whose state is unknown. */
 static const char *find_missing_witness(const struct ovnha_promotion_facts *facts)
 {
     const char *missing = NULL;
@@ -357,7 +364,7 @@ static const char *find_missing_witness(const struct ovnha_promotion_facts *fact
         if (!may_hold_unseen_state(facts, node)) {
             return NULL;
         }
-        if (!missing || !ovnha_find_report(facts, node)) {
+        if (!missing || is_unread(facts, node)) {
             missing = node;
         }
     }
@@ -401,7 +408,8 @@ static bool has_unrelated_data(const struct ovnha_node_report *report,
 {
     const bool has_only_data = report->populated && !ovnha_repl_exists(report->record);
 
-    return has_only_data && !ovnha_history_has_generation(state, report->marker);
+    return has_only_data &&
+           !ovnha_history_continues(state, report->marker, report->last_barrier);
 }
 
 static const char *find_node_with_generation(const struct ovnha_promotion_facts *facts)
@@ -441,7 +449,7 @@ static void weigh_new_cluster(struct ovnha_promotion_facts *facts,
         }
     }
     const char *witness = find_missing_witness(facts);
-    const bool lacks_witness = witness && !ovnha_find_report(facts, witness);
+    const bool lacks_witness = witness && is_unread(facts, witness);
 
     if (lacks_witness && facts->dispute.outcome == OVNHA_DISPUTE_NONE) {
         conclude(&facts->dispute, OVNHA_DISPUTE_UNCONFIRMED, witness,

@@ -15,7 +15,7 @@ enum ovnha_dispute_outcome {
     OVNHA_DISPUTE_LOST,        /* `node` serves another history, or supersedes this one */
     OVNHA_DISPUTE_UNDECIDED,   /* `node` has another history, which may be the site's */
     OVNHA_DISPUTE_IN_CIB,      /* the CIB has another history, which `node` may have */
-    OVNHA_DISPUTE_UNCONFIRMED, /* the CIB has no state, and `node` has not reported */
+    OVNHA_DISPUTE_UNCONFIRMED, /* the CIB has no state, and that of `node` is unknown */
 };
 
 struct ovnha_dispute {

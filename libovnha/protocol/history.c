@@ -221,12 +221,14 @@ static bool abbreviates(const char *short_uuid, const char *uuid)
     return strncmp(short_uuid, uuid, OVNHA_SHORT_UUID_SIZE - 1) == 0;
 }
 
-bool ovnha_history_has_generation(const struct ovnha_repl_state *state,
-                                  const char *generation)
+bool ovnha_history_continues(const struct ovnha_repl_state *state, const char *generation,
+                             const char *barrier)
 {
     for (size_t i = 0; i < state->history.n_ancestors; i++) {
-        if (abbreviates(state->history.ancestor[i].generation, generation)) {
-            return true;
+        const struct ovnha_ancestor *ancestor = &state->history.ancestor[i];
+
+        if (abbreviates(ancestor->generation, generation)) {
+            return !barrier[0] || abbreviates(ancestor->barrier, barrier);
         }
     }
     return strcmp(state->generation.uuid, generation) == 0 ||

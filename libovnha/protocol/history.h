@@ -79,9 +79,9 @@ const char *ovnha_history_id(const struct ovnha_repl_state *state);
 void ovnha_history_continue(struct ovnha_repl_state *state);
 void ovnha_history_add_ancestor(struct ovnha_repl_state *state, const char *barrier);
 
-/* Whether `generation` is that of `state`, its first one, or one of its ancestors. */
-bool ovnha_history_has_generation(const struct ovnha_repl_state *state,
-                                  const char *generation);
+/* Whether `state` continues databases with these marks.  `barrier` may be "". */
+bool ovnha_history_continues(const struct ovnha_repl_state *state, const char *generation,
+                             const char *barrier);
 
 /* Whether both name a different generation under the same number.  `later` has the higher
  * number.  That does not show which of them is the site's. */

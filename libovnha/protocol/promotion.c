@@ -771,7 +771,7 @@ static void explain_dispute(const struct evaluation *e,
                          "because the CIB names another history than this node's");
     } else if (dispute->outcome == OVNHA_DISPUTE_UNCONFIRMED) {
         await(verdict, dispute->node);
-        conclude_waiting(e, verdict, "because the CIB has no replication state");
+        conclude_waiting(e, verdict, "because the CIB has no valid replication state");
     } else if (dispute->relation == OVNHA_RELATION_SUPERSEDES) {
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC,
                  "is not in sync with %.100s, whose history supersedes its own",

@@ -32,6 +32,7 @@ struct ovnha_node_report {
     bool populated;                         /* before the first record: it has data */
     char content[OVNHA_CONTENT_SIZE];       /* a digest of that data */
     char marker[OVNHA_UUID_SIZE];           /* the generation in that data, or "" */
+    char last_barrier[OVNHA_UUID_SIZE];     /* in that data, or "" */
     bool unbroken;   /* its host has not lost power since it was last in sync */
     bool kept_power; /* likewise, but a file may be torn, as by a crash during a write */
     bool candidate;  /* it can be promoted, and is not banned */

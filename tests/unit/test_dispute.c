@@ -452,6 +452,23 @@ static void a_new_cluster_recognizes_the_data_of_its_history(void **state)
     kept[B].history.ancestor[0] = (struct ovnha_ancestor){.generation = "01234567"};
     kept[B].history.n_ancestors = 1;
     assert_string_equal(decide(B), "in-sync");
+
+    /* b was cloned before that generation ended. */
+    ovnha_text_copy(reports.report[A].last_barrier, OVNHA_UUID_SIZE, "89abcdef-0123");
+    assert_string_equal(decide(B), "histories-differ");
+
+    ovnha_text_copy(kept[B].history.ancestor[0].barrier, OVNHA_SHORT_UUID_SIZE,
+                    "89abcdef");
+    assert_string_equal(decide(B), "in-sync");
+}
+
+static void a_new_cluster_waits_for_a_node_with_an_invalid_state(void **state)
+{
+    (void)state;
+    rebuild_with_foreign_b();
+    memset(&kept[A], 0, sizeof kept[A]);
+    ovnha_text_copy(reports.report[A].unreadable, OVNHA_UNREADABLE_SIZE, "record.json");
+    assert_string_equal(decide(B), "awaits-nodes");
 }
 
 static void a_new_cluster_waits_for_a_second_node(void **state)
@@ -492,6 +509,7 @@ int main(void)
         TEST(a_node_without_a_state_belongs_to_the_served_history),
         TEST(a_new_cluster_does_not_overwrite_data_without_a_state),
         TEST(a_new_cluster_recognizes_the_data_of_its_history),
+        TEST(a_new_cluster_waits_for_a_node_with_an_invalid_state),
         TEST(a_new_cluster_waits_for_a_second_node),
     };
 

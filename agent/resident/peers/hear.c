@@ -44,6 +44,7 @@ static void take_in(struct resident_peer *peer, json_t *message,
     TEXT(peer->report.unreadable, "unreadable");
     TEXT(peer->report.content, "content");
     TEXT(peer->report.marker, "marker");
+    TEXT(peer->report.last_barrier, "barrier-seen");
     peer->stopped = FLAG("stopped");
     peer->looked = FLAG("looked");
     peer->offered = FLAG("offered");

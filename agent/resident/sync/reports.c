@@ -45,6 +45,7 @@ static void add_own_report(const struct resident *r, struct ovnha_promotion_fact
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
     ovnha_text_copy(own.marker, sizeof own.marker, ovnha_instance_marks(r)[0].generation);
+    ovnha_text_copy(own.last_barrier, OVNHA_UUID_SIZE, ovnha_instance_barrier_seen(r));
     ovnha_text_copy(own.final_barrier, OVNHA_UUID_SIZE, ovnha_final_state_barrier(r));
     ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
     if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||

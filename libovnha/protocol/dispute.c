@@ -427,7 +427,8 @@ static const char *find_node_with_generation(const struct ovnha_promotion_facts 
 static void weigh_new_cluster(struct ovnha_promotion_facts *facts,
                               const struct ovnha_repl_state *own, const struct side *side)
 {
-    const bool is_new = side->is_present && !ovnha_repl_exists(&facts->shared);
+    const bool is_cib_empty = !facts->is_cib_unread && !ovnha_repl_exists(&facts->shared);
+    const bool is_new = side->is_present && is_cib_empty;
     const bool knows_better =
         side->serves || ovnha_standing_knows_newest(facts->standing);
 

@@ -54,6 +54,7 @@ struct ovnha_promotion_facts {
     size_t n_reports; /* including this node's own */
     struct ovnha_node_report report[OVNHA_NODES_MAX];
     struct ovnha_repl_state shared;      /* from the CIB */
+    bool is_cib_unread;                  /* so no attempt can be recorded yet */
     struct ovnha_voters off;             /* nodes that are known to be off */
     struct ovnha_voters online;          /* Corosync members, with or without a report */
     char former_active[OVNHA_NODE_SIZE]; /* from OVN_REPL_INFO, or "" */

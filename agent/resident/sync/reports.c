@@ -100,6 +100,7 @@ void ovnha_sync_gather_reports(const struct resident *r,
     name_nodes(r, facts);
     add_reports(r, facts);
     facts->shared = *ovnha_sync_shared(r);
+    facts->is_cib_unread = !ovnha_view(r)->read_at;
     facts->standing = ovnha_sync_standing(r);
 }
 

@@ -16,10 +16,15 @@ bool is_blocked(const struct host *host)
     return host->awaits_runtime_directory && host->runtime_directory.is_stalled;
 }
 
+bool can_store_state(const struct host *host)
+{
+    return !host->state_directory.errnum && !host->state_directory.is_stalled;
+}
+
 bool has_directory_fault(const struct host *host)
 {
-    return host->state_directory.errnum || host->state_directory.is_stalled ||
-           host->runtime_directory.errnum || host->runtime_directory.is_stalled;
+    return !can_store_state(host) || host->runtime_directory.errnum ||
+           host->runtime_directory.is_stalled;
 }
 
 static bool is_below(const char *path, const char *name)

@@ -58,6 +58,7 @@ bool is_blocked(const struct host *host);
 void disturb_directory(struct host *host);
 void restore_directories(struct host *host);
 bool has_directory_fault(const struct host *host);
+bool can_store_state(const struct host *host);
 
 /* Pacemaker's timeouts are not simulated, so a blocked operation must end before them. */
 #define RUNTIME_STALL_MAX_S 25

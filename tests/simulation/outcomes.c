@@ -206,6 +206,18 @@ static bool is_promotable(const struct host *host)
                                       host->failing_step || has_directory_fault(host)));
 }
 
+/* No revision can be committed then, so no node may be promoted (protocol.md, Voters).
+ * Exactly half is no excuse: the others can go on once those nodes are fenced. */
+static bool most_cannot_vote(void)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        n += !can_store_state(&hosts[i]);
+    }
+    return 2 * n > n_hosts;
+}
+
 static void note_candidates(struct run_record *run)
 {
     run->able = NULL;
@@ -213,7 +225,7 @@ static void note_candidates(struct run_record *run)
     for (size_t i = 0; i < n_hosts; i++) {
         const struct host *host = &hosts[i];
 
-        if (is_promotable(host)) {
+        if (is_promotable(host) && (accepts_writes(host) || !most_cannot_vote())) {
             run->has_candidate = true;
             if (!((clients.staying | clients.arriving) & ~sound_ports(host))) {
                 run->able = host;

@@ -87,6 +87,22 @@ static bool had_reason(const struct run_record *run, int second)
     return false;
 }
 
+/* Each node is tried once for a port that fails for an unknown reason (doc/concepts.md).
+ * No daemon can see that the fault of a replica has ended since its trial. */
+static bool has_tried_all(const struct run_record *run, int second)
+{
+    unsigned tried = 0;
+
+    for (int s = second; s >= 0 && run->moment[s].failing; s--) {
+        const struct moment *then = &run->moment[s];
+
+        if (then->has_hidden_fault) {
+            tried |= 1U << (then->active - hosts);
+        }
+    }
+    return tried == (1U << n_hosts) - 1;
+}
+
 /* Returns why `property` need not hold at `second`, or NULL. */
 static const char *find_exception(enum property property, const struct sequence *sequence,
                                   const struct run_record *run, int second)
@@ -110,6 +126,9 @@ static const char *find_exception(enum property property, const struct sequence 
         }
         if (is_unexplained && now->unreached & now->connected) {
             return "a move would cut the clients of a failing port";
+        }
+        if (is_unexplained && has_tried_all(run, second)) {
+            return "each node has failed its trial in this outage";
         }
         if (is_unexplained && now->has_hung_relay) {
             return "a relay that hangs cannot be told from a busy one";

@@ -329,7 +329,7 @@ static void watch_opening(const struct host *host)
 /* It has no say until it has stored the state. */
 static bool cannot_become_voter(const struct host *active, const struct host *host)
 {
-    if (!active->helper || can_store_state(host)) {
+    if (can_store_state(host) || !active->helper) {
         return false;
     }
     const char *id = host->helper ? host->helper->membership->id : "";

@@ -250,6 +250,7 @@ static void replay(const char *directory)
     FILE *file = fopen(path, "re");
 
     assert_non_null(file);
+    r->viewer->view.read_at = 0; /* the snapshots do not include the CIB */
     while (fgets(line, sizeof line, file)) {
         if (line[0] != '#') {
             replay_line(line);

@@ -8,6 +8,9 @@
 
 #include <ovnha/text.h>
 
+#include "lag.h"
+#include "promotion.h"
+
 #define ENTRY_LENGTH (OVNHA_UUID_SIZE - 1)
 
 /* clang-format off */
@@ -33,6 +36,8 @@ static const struct {
         "this replica did not write what its feeder sent"},
     [OVNHA_WITHDRAWN_DIVERGED] = {"diverged",
         "this replica's content differs from the active server's"},
+    [OVNHA_WITHDRAWN_OUTDATED] = {"outdated",
+        "this replica's last write is more than max_lag older than that node's"},
     [OVNHA_WITHDRAWN_MAX_LAG] = {"max-lag",
         "this replica's lag has reached max_lag, including any time without its daemon"},
 };
@@ -121,4 +126,39 @@ bool ovnha_withdrawal_is_due(struct ovnha_withdrawal *withdrawal,
 
     /* The lag comes from another node, so nothing is added to it that could overflow. */
     return facts->lag_ms >= facts->max_lag_ms - counted + unproven;
+}
+
+/* A promotion writes its marker, so a later attempt spoils the date. */
+static bool dates_generation(const struct ovnha_node_report *active,
+                             const struct ovnha_repl_state *record)
+{
+    if (active->serves || active->record->attempt_node[0]) {
+        return false;
+    }
+    return strcmp(active->record->generation.uuid, record->generation.uuid) == 0;
+}
+
+bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
+                                  ovnha_msec max_lag_ms)
+{
+    const struct ovnha_node_report *own = ovnha_find_report(facts, facts->self);
+    const bool counts_its_lag =
+        ovnha_standing_stored(facts->standing) & OVNHA_CLAIM_LISTING;
+
+    if (facts->is_synchronous || counts_its_lag) {
+        return false;
+    }
+    if (!own || !own->written_at_ms) {
+        return false;
+    }
+    const struct ovnha_repl_state *record = own->record;
+    const struct ovnha_node_report *active = ovnha_find_report(facts, record->active);
+    const bool is_last_replica =
+        record->voters.n == 2 && ovnha_repl_is_current(record, facts->self);
+
+    if (!is_last_replica || !active) {
+        return false;
+    }
+    return dates_generation(active, record) &&
+           active->written_at_ms > own->written_at_ms + max_lag_ms;
 }

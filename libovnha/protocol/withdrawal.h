@@ -27,6 +27,7 @@ enum ovnha_withdrawal_cause {
     OVNHA_WITHDRAWN_LOG_GAP,
     OVNHA_WITHDRAWN_FEEDER_MISMATCH,
     OVNHA_WITHDRAWN_DIVERGED,
+    OVNHA_WITHDRAWN_OUTDATED,
 
     OVNHA_WITHDRAWN_MAX_LAG, /* only while the standing is OVNHA_STANDING_BEHIND */
     OVNHA_N_WITHDRAWAL_CAUSES
@@ -91,5 +92,20 @@ bool ovnha_withdrawal_is_due(struct ovnha_withdrawal *withdrawal,
 void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal,
                             const struct ovnha_members *in_sync, const char *self,
                             const char *attachment, bool active_is_serving);
+
+/*
+ * OVNHA_WITHDRAWN_OUTDATED.
+ *
+ * The active node cannot remove the other of two voters while that has no daemon, and
+ * without a daemon the replica counts no lag.  It then needs the active node's report to
+ * be promoted, and that report dates the last write.
+ */
+
+struct ovnha_promotion_facts;
+
+/* Whether this replica's last write is more than `max_lag_ms` older than that of the last
+ * active node.  A wrong clock can only leave the role to that node. */
+bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
+                                  ovnha_msec max_lag_ms);
 
 #endif

@@ -622,10 +622,36 @@ static void lag_unusable_replica_does_not_hide_the_awaited_node(void **state)
     }
 }
 
+/* The active node cannot remove it, so it is still listed as in sync. */
+static void lag_without_a_daemon_does_not_outrank_the_active_node(void **state)
+{
+    (void)state;
+    for (int reboots = 0; reboots < 2; reboots++) {
+        struct host *replicas[2], *former = start_two(replicas), *replica = replicas[0];
+
+        kill_helper(replica);
+        replica->managed.is_left_alone = replica->is_stuck = true;
+        pass(SETTLE_MS);
+        assert_true(is_in_sync(former, replica));
+        power_off(former);
+        replica->managed.is_left_alone = replica->is_stuck = false;
+        if (reboots) {
+            power_off(replica);
+            power_on(replica);
+        }
+        pass(SETTLE_MS);
+        assert_false(somebody_serves());
+        power_on(former);
+        assert_all_is_well();
+        assert_int_equal(age_of_loss(the_active(), ovnha_now() + 1), 0);
+    }
+}
+
 #define WITH_PARAMETERS(name)                                                            \
     cmocka_unit_test_setup_teardown(name, set_up, unset_parameters)
 
 static const struct CMUnitTest stories[] = {
+    STORY(lag_without_a_daemon_does_not_outrank_the_active_node),
     STORY(lag_host_loss_after_a_restart_fails_over),
     STORY(lag_also_with_two_hosts),
     STORY(lag_but_not_beyond_max_lag),

@@ -415,6 +415,17 @@ static bool replicas_may_stay(const struct host *active)
     return true;
 }
 
+/* The other of two voters cannot be removed while it has no daemon.  Its next daemon
+ * either counts that time as lag, or needs this node's report and then withdraws:
+ * lag_without_a_daemon_does_not_outrank_the_active_node. */
+static bool has_only_a_replica_without_daemon(const struct host *active)
+{
+    if (synchronous_mode != ASYNCHRONOUS || n_hosts != 2) {
+        return false;
+    }
+    return !hosts[active == &hosts[0]].helper;
+}
+
 /* An unmanaged node serves without quorum unless it knows of a managed replica.  One
  * whose Pacemaker stopped while all nodes were unmanaged cannot learn that this has
  * ended. doc/development/events.md promises nothing for a node whose cluster does not
@@ -444,11 +455,11 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
-        recorded_at = is_recorded(host) || is_holding(host) ||
-                              has_only_stalled_southbounds(host) ||
-                              replicas_may_stay(host)
-                          ? now
-                          : recorded_at;
+        recorded_at =
+            is_recorded(host) || is_holding(host) || has_only_stalled_southbounds(host) ||
+                    has_only_a_replica_without_daemon(host) || replicas_may_stay(host)
+                ? now
+                : recorded_at;
         watch_knowledge(host);
         (*n_writable)++;
     }

@@ -100,6 +100,51 @@ static void each_cause_reaches_the_verdict_and_the_standing(void **state)
     }
 }
 
+#define WRITTEN_AT_MS 1000000
+#define LIMIT_MS      5000
+
+/* Of two voters, b has had no daemon, and a has returned with later writes. */
+static int set_up_outdated(void **state)
+{
+    set_up(state);
+    ovnha_voters_remove(&record.voters, "c");
+    facts.standing = OVNHA_STANDING_INTACT;
+    facts.report[0].written_at_ms = WRITTEN_AT_MS;
+    facts.report[1] = (struct ovnha_node_report){
+        "a", "id-a", &record, .written_at_ms = WRITTEN_AT_MS + LIMIT_MS + 1};
+    assert_true(ovnha_withdrawal_is_outdated(&facts, LIMIT_MS));
+    return 0;
+}
+
+static void assert_is_not_outdated(void **state)
+{
+    assert_false(ovnha_withdrawal_is_outdated(&facts, LIMIT_MS));
+    set_up_outdated(state);
+}
+
+static void only_an_unwatched_last_replica_is_outdated(void **state)
+{
+    set_up_outdated(state);
+    facts.report[1].written_at_ms--;
+    assert_is_not_outdated(state);
+    facts.report[0].written_at_ms = 0;
+    assert_is_not_outdated(state);
+    facts.report[1].serves = true;
+    assert_is_not_outdated(state);
+    facts.n_reports = 1;
+    assert_is_not_outdated(state);
+    facts.is_synchronous = true;
+    assert_is_not_outdated(state);
+    facts.standing = OVNHA_STANDING_CURRENT;
+    assert_is_not_outdated(state);
+    ovnha_repl_attempt(&record, "a", "g2");
+    assert_is_not_outdated(state);
+    ovnha_repl_lag(&record, "b");
+    assert_is_not_outdated(state);
+    ovnha_voters_put(&record.voters, "c", "id-c");
+    assert_is_not_outdated(state);
+}
+
 static void a_withdrawal_ends_with_its_entry(void **state)
 {
     (void)state;
@@ -317,6 +362,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(each_cause_has_its_own_name_and_sentence),
         TEST(each_cause_reaches_the_verdict_and_the_standing),
+        TEST(only_an_unwatched_last_replica_is_outdated),
         TEST(a_withdrawal_ends_with_its_entry),
         TEST(a_withdrawal_applies_to_the_lagging_entry),
         TEST(a_withdrawal_raises_no_standing),

@@ -132,11 +132,14 @@ void ovnha_sync_update_judgement(struct resident *r)
     facts->attachments = *ovnha_instance_attachments(r);
     ovnha_text_copy(facts->former_active, sizeof facts->former_active,
                     ovnha_view_former_active(r));
+    facts->is_synchronous = r->context->params.synchronous;
+    if (ovnha_withdrawal_is_outdated(facts, ovnha_resident_stall_limit(r))) {
+        ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_OUTDATED);
+    }
     ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn,
                     r->sync->standing.withdrawn);
     facts->withdrawal_cause = r->sync->standing.cause;
     ovnha_divergence_explain(r, facts->divergence);
-    facts->is_synchronous = r->context->params.synchronous;
     facts->marks_known = ovnha_instance_marks_known(r);
     facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
     facts->n_dbs = ovnha_instance_settings(r)->n_dbs;

@@ -282,9 +282,8 @@ void ovnha_by_restoring_survival(struct ovnha_findings *f,
                                  const struct ovnha_survival *survival)
 {
     if (survival->data[0]) {
-        ovnha_advise(
-            f,
-            "make a replica eligible for promotion, then check it: ovnha switchover --dry-run");
+        ovnha_advise(f, "make a replica eligible for promotion; for the state of each "
+                        "node: ovnha status --all");
     } else if (survival->voters[0]) {
         by_restoring_voters(f, cluster);
     } else if (survival->quorum[0]) {

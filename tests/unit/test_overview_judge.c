@@ -466,8 +466,8 @@ static void test_advice_fits_what_prevents_a_failover(void **state)
     found_first("in-sync node1 node2; node2 banned",
                 "no failover is possible if node1 fails: constraint ban-1 bans ovndb "
                 "from being promoted on node2",
-                "make a replica eligible for promotion, then check it: ovnha switchover "
-                "--dry-run");
+                "make a replica eligible for promotion; for the state of each node: "
+                "ovnha status --all");
 }
 
 static void test_singular_and_plural(void **state)

@@ -409,6 +409,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/orders.c \
 	tests/simulation/outcomes.c \
 	tests/simulation/pacemaker.c \
+	tests/simulation/pairs.c \
 	tests/simulation/person_stories.c \
 	tests/simulation/person_stories.h \
 	tests/simulation/power_stories.c \
@@ -427,6 +428,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/test_simulation.c \
 	tests/simulation/view.c \
 	tests/simulation/volume_stories.c \
+	tests/simulation/vote_stories.c \
 	tests/simulation/withdrawal_stories.c
 # Every parser, with damaged texts.  The fuzzers also run under libFuzzer: tests/fuzz/README.md.
 fuzzers = \
@@ -630,6 +632,9 @@ tests_lib_sync_marks_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /n
 noinst_LTLIBRARIES += tests/lib/wall_clock.la
 tests_lib_wall_clock_la_SOURCES = tests/lib/wall_clock.c
 tests_lib_wall_clock_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /nowhere
+noinst_LTLIBRARIES += tests/lib/hung_flush.la
+tests_lib_hung_flush_la_SOURCES = tests/lib/hung_flush.c
+tests_lib_hung_flush_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /nowhere
 
 EXTRA_DIST += $(script_tests) \
 	tests/README.md \

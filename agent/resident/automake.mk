@@ -146,6 +146,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/storage/private.h \
 	agent/resident/storage/scrub.c \
 	agent/resident/storage/scrub.h \
+	agent/resident/storage/state_disk.c \
 	agent/resident/storage/storage.c \
 	agent/resident/sync.h \
 	agent/resident/sync/failed_promotion.c \

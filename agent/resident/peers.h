@@ -42,6 +42,8 @@ struct resident_peer_beat {
     bool holds_role;      /* it serves, or ovnha_pacemaker_holds_role() */
     bool is_unmanaged, has_rival; /* as in membership.h */
     bool stays_away;              /* it cannot replicate, or cannot be promoted */
+    bool asks_for_proofs;         /* it is about to give way */
+    bool lacks_proof;             /* it reports that it has none (storage.h) */
     int64_t waiting_gate;         /* that lacks this node's session, or 0 */
     ovnha_msec waiting_since;
     uint64_t claim;           /* its ovnha_pacemaker_claim() */

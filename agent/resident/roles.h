@@ -86,11 +86,9 @@ void ovnha_resident_resume(struct resident *r);
 
 /* Making the servers read-only without Pacemaker. */
 
-enum ovnha_result ovnha_resident_stop_serving(struct resident *r, const char *why,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
-/* The same, but logs a failure. */
-void ovnha_resident_turn_read_only(struct resident *r, const char *why);
-void ovnha_resident_yield_to_successor(struct resident *r);
+/* Call right after the decision of each turn.  Returns true if the service has ended or
+ * may end within moments, so that the next turn should come soon. */
+bool ovnha_resident_keep_service(struct resident *r);
 void ovnha_resident_lose_corosync(struct resident *r);
 /* Replaces the normal turn.  Stops the loop once the servers are read-only. */
 void ovnha_resident_stop_without_corosync(struct resident *r);

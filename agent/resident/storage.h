@@ -24,6 +24,13 @@ const char *ovnha_storage_damage_ban(const struct resident *r);
 const char *ovnha_storage_write_trouble(const struct resident *r, size_t i);
 /* How the file system of the replication state has failed, or "". */
 const char *ovnha_storage_state_failure(const struct resident *r);
+/* That the disk of the replication state is hung, or "". */
+const char *ovnha_storage_state_hang(const struct resident *r);
+/* The same for any disk. */
+const char *ovnha_storage_hung_disk(const struct resident *r);
+/* Whether a proof is requested, and a write and a flush in the state directory that began
+ * after the request have succeeded. */
+bool ovnha_storage_has_proof(const struct resident *r);
 /* The flush state of database `i` as of the last turn. */
 const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i);
 /* The same, as the flushing child reports it now. */
@@ -55,6 +62,11 @@ const char *ovnha_storage_file_problem(const struct resident *r, size_t i);
 const char *ovnha_storage_mismatch(const struct resident *r, size_t i);
 
 /* Events. */
+
+/* Call on every turn; `is_asked` while a proof is requested.  It never waits. */
+void ovnha_storage_watch_state_disk(struct resident *r, bool is_asked);
+/* If the state directory is hung, makes a stop fail until it responds again. */
+void ovnha_storage_request_fencing(struct resident *r);
 
 /* Compares the servers' open files with the files at their paths. */
 void ovnha_storage_check_open_files(struct resident *r);

@@ -27,6 +27,8 @@ const char *ovnha_sync_unreadable(const struct resident *r);
 bool ovnha_sync_is_unsaved(const struct resident *r);
 /* Whether this node can store the record. */
 bool ovnha_resident_can_vote(const struct resident *r);
+/* What is known of that, and whether another node is waiting for it. */
+struct ovnha_vote_facts ovnha_sync_vote_facts(const struct resident *r);
 /* Why a database or the record cannot be written, or "". */
 const char *ovnha_resident_write_trouble(const struct resident *r);
 /* The facts on which the last verdict was based. */
@@ -129,6 +131,11 @@ void ovnha_sync_check_completeness(struct resident *r);
 
 /* Performs at most one.  Returns true if the next turn should come soon. */
 bool ovnha_resident_keep_up(struct resident *r);
+/* Adds for how long the duties have failed. */
+void ovnha_sync_add_service_facts(const struct resident *r,
+                                  struct ovnha_serving_facts *facts);
+/* The servers are being made read-only, so those times begin again. */
+void ovnha_sync_service_ended(struct resident *r);
 /* In synchronous mode, passes the record and its voters' reports on to the gates. */
 void ovnha_resident_update_gates(struct resident *r);
 /* Rewrites a generation marker that was removed manually. */

@@ -21,6 +21,9 @@ void ovnha_synchronous_stop(struct resident *r);
 enum ovnha_gate_coverage ovnha_synchronous_coverage(const struct resident *r, size_t p);
 /* Whether a gate is being started or stopped outside a plan, so that no job may begin. */
 bool ovnha_synchronous_is_busy(const struct resident *r);
+/* Adds the failures of a gate and of a flush. */
+void ovnha_synchronous_add_service_facts(const struct resident *r,
+                                         struct ovnha_serving_facts *facts);
 /* Whether a gate has just failed and is not running again yet. */
 bool ovnha_synchronous_is_recovering(const struct resident *r);
 /* Whether this node gave up its role because of a gate, and no node has served since. */

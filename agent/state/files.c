@@ -37,6 +37,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_NORTHD_REQUESTED] = {"northd-requested", RUNTIME, 0644, 0},
     [OVNHA_STATE_SYNCHRONOUS] = {"synchronous", RUNTIME, 0644, 0},
     [OVNHA_STATE_GATE_FAILED] = {"gate-failed", RUNTIME, 0644, 0},
+    [OVNHA_STATE_NEEDS_FENCING] = {"needs-fencing", RUNTIME, 0644, 0},
     [OVNHA_STATE_GATE_DIRECTORY] = {"DB-gate", RUNTIME, S_IFDIR | 0700, 0},
     [OVNHA_STATE_GATE_CONTROL] = {"DB-gate.ctl", RUNTIME, S_IFSOCK | 0600, 0},
     [OVNHA_STATE_GATE_PID] = {"DB-gate.pid", RUNTIME, 0644, 0},

@@ -78,6 +78,7 @@ void ovnha_print_decision(FILE *out, const struct ovnha_overview_node *node)
         fprintf(out, "  %-11s %s\n", "standing", node->standing);
     }
     print_row(out, decision, "verdict", "", &decision->verdict);
+    print_row(out, decision, "service", "", &decision->service);
     print_row(out, decision, "score", decision->score_value, &decision->score);
     print_row(out, decision, "publication", "", &decision->publication);
     print_row(out, decision, "response", decision->operation, &decision->response);

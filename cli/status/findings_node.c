@@ -243,6 +243,12 @@ static void find_mismatch(const struct ovnha_overview *o, const char *node,
                  is_all ? "" : " --node ", is_all ? "" : node);
 }
 
+static void advise_on_hung_disk(const char *node, struct ovnha_findings *f)
+{
+    ovnha_advise(f, "on %s, find the disk's error with dmesg; %s", node,
+                 OVNHA_SEE("Hung or slow disk"));
+}
+
 static void judge_server(const struct ovnha_overview *o,
                          const struct ovnha_overview_node *host,
                          const struct ovnha_overview_db *db, enum duty duty,
@@ -267,6 +273,8 @@ static void judge_server(const struct ovnha_overview *o,
         if (db->has_failed_disk) {
             ovnha_advise(f, "on %s, find the disk's error with dmesg; %s", node,
                          OVNHA_SEE("Failed file system"));
+        } else if (db->has_hung_disk) {
+            advise_on_hung_disk(node, f);
         } else {
             ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
                          OVNHA_SHELL(database_directory(o, node).text));
@@ -275,9 +283,13 @@ static void judge_server(const struct ovnha_overview *o,
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE, node,
                            "the %s database file on %s has a problem: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "check the system log and the disk of %s: df -h %s; %s", node,
-                     OVNHA_SHELL(database_directory(o, node).text),
-                     OVNHA_SEE("Hung or slow disk"));
+        if (db->has_hung_disk) {
+            advise_on_hung_disk(node, f);
+        } else {
+            ovnha_advise(f, "check the system log and the disk of %s: df -h %s; %s", node,
+                         OVNHA_SHELL(database_directory(o, node).text),
+                         OVNHA_SEE("Hung or slow disk"));
+        }
     }
 }
 

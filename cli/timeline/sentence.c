@@ -58,7 +58,7 @@ struct deed {
 
 /* "upkeep: DUTY: RESULT"; libovnha/protocol/duty.h has the duties. */
 static const struct deed duties[] = {
-    {"stop-serving %s", "stopped", "stop", "serving without quorum"},
+    {"stop-serving %s", "stopped", "stop", "serving without quorum"}, /* before 1.4.0 */
     {"leave %s", "marked", "mark", "$0 as out of sync"},
     {"write-token %s", "began", "begin", "to test whether $0 has all the data"},
     {"join %s", "marked", "mark", "$0 as in sync"},

@@ -112,6 +112,7 @@ struct ovnha_overview_db {
     int64_t unflushed_ms; /* the age of the oldest data that is not on disk */
     int64_t flushes, flushing_ms, flush_stalled_ms; /* of a durable database */
     bool has_failed_disk; /* it is unwritable, and needs a repair */
+    bool has_hung_disk;
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
     struct ovnha_overview_package package;
@@ -147,7 +148,7 @@ struct ovnha_overview_row {
 };
 
 struct ovnha_overview_decision {
-    struct ovnha_overview_row verdict, score, publication, response;
+    struct ovnha_overview_row verdict, service, score, publication, response;
     char condition[OVNHA_OVERVIEW_WORD];   /* for promotion that does not hold, or "" */
     char score_value[OVNHA_OVERVIEW_WORD]; /* which Pacemaker may not have yet */
     char operation[OVNHA_OVERVIEW_WORD];   /* that got the response */

@@ -305,6 +305,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(file, "mismatch", db->mismatch);
     db->unwritable = json_is_false(json_object_get(file, "writable"));
     db->has_failed_disk = flag(file, "failed");
+    db->has_hung_disk = flag(file, "hung");
     WORD(json_object_get(from, "service"), "state", db->service.state);
     WORD(json_object_get(from, "service"), "address", db->service.address);
     WORD(json_object_get(from, "service"), "error", db->service.error);
@@ -413,6 +414,7 @@ static void take_row(struct ovnha_overview_row *row, json_t *from)
 static void take_decision(struct ovnha_overview_decision *decision, json_t *from)
 {
     take_row(&decision->verdict, json_object_get(from, "verdict"));
+    take_row(&decision->service, json_object_get(from, "service"));
     take_row(&decision->score, json_object_get(from, "score"));
     take_row(&decision->publication, json_object_get(from, "publication"));
     take_row(&decision->response, json_object_get(from, "response"));

@@ -492,9 +492,6 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     const struct ovnha_partner *partner;
     const struct ovnha_member *lost;
 
-    if (facts->may_write && facts->quorate == OVNHA_NO && !facts->serve_without_quorum) {
-        return duty(OVNHA_DUTY_STOP_SERVING, "", "");
-    }
     partner = find(facts, is_provisional);
     if (partner && facts->quorate == OVNHA_YES &&
         (facts->serving || facts->silent || facts->has_acknowledged)) {
@@ -612,7 +609,6 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
         fresh->voters.n = fresh->before.n = 0;
         break;
     case OVNHA_DUTY_NOTHING:
-    case OVNHA_DUTY_STOP_SERVING:
     case OVNHA_DUTY_WRITE_TOKEN:
         return false;
     }
@@ -624,7 +620,6 @@ const char *ovnha_duty_to_str(enum ovnha_duty_kind kind)
 {
     static const char *const names[] = {
         [OVNHA_DUTY_NOTHING] = "nothing",
-        [OVNHA_DUTY_STOP_SERVING] = "stop-serving",
         [OVNHA_DUTY_LEAVE] = "leave",
         [OVNHA_DUTY_WRITE_TOKEN] = "write-token",
         [OVNHA_DUTY_JOIN] = "join",

@@ -52,10 +52,8 @@ struct ovnha_duty_facts {
     char id[OVNHA_UUID_SIZE];
     bool serving;          /* this node serves the record's generation */
     bool silent;           /* it was serving, but one server does not respond */
-    bool may_write;        /* it is promoted, and a server may be writable */
     bool has_acknowledged; /* without a gate, although its promotion is incomplete */
     enum ovnha_tristate quorate;
-    bool serve_without_quorum; /* no-quorum-policy=freeze, or unmanaged */
     bool synchronous;          /* a database is synchronous */
     bool strict;               /* ... and its clients wait until a replica is in sync */
     enum ovnha_gate_coverage coverage[OVNHA_NODES_MAX]; /* of each partner, if so */
@@ -69,7 +67,6 @@ struct ovnha_duty_facts {
 
 enum ovnha_duty_kind {
     OVNHA_DUTY_NOTHING,
-    OVNHA_DUTY_STOP_SERVING,   /* become read-only: quorum is lost */
     OVNHA_DUTY_LEAVE,          /* remove `node` from the in-sync set */
     OVNHA_DUTY_WRITE_TOKEN,    /* write the token of `node` to every database */
     OVNHA_DUTY_JOIN,           /* add `node` to the in-sync set */

@@ -14,6 +14,9 @@
  * ignored is not repeated sooner. */
 #define HOLDER_STAYS_MS 300000
 
+/* For a current view after a loss of quorum, because the policy may have just changed. */
+#define POLICY_MS 300
+
 #define NEVER OVNHA_SCORE_NEVER
 
 /* One decision in progress. */
@@ -26,6 +29,13 @@ struct turn {
     const char *voter;       /* without which it has no majority, or NULL */
     const char *successor;   /* to which it gives way, or NULL */
     bool is_active;          /* its servers are, or may be behind their silence */
+    bool is_vacant;          /* no node was promoted after it had given way */
+
+    /* The votes for another node's promotion. */
+    bool is_needed; /* the other nodes are no majority without this one */
+    bool can_leave; /* ... but they suffice once it is off */
+    bool must_go;   /* no client can write here, whichever node would do better */
+    bool is_in_way; /* it does not serve, and a node that could is waiting for it */
 };
 
 /* The last row of a table always applies.  The manual and the tests refer to a row by its
@@ -97,6 +107,12 @@ static bool lags_behind_live_active(const struct ovnha_role_facts *f)
            active->measures;
 }
 
+/* Whoever has configured the cluster like this accepts the risk. */
+static bool serves_without_quorum(const struct ovnha_role_facts *f)
+{
+    return f->service.freezes || (f->is_unmanaged && !f->service.has_rival);
+}
+
 /*
  * The tables.
  */
@@ -157,6 +173,72 @@ static void decide_verdict(struct turn *t)
     t->out->code = row->code;
 }
 
+/* The rows that end the service come first.  The others keep a node from giving way to a
+ * successor that could not be promoted.  `takeover` is as if the node were free to go. */
+static void decide_service(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_serving_facts *s = &f->service;
+    const bool may_write = t->out->role >= OVNHA_NODE_WRITABLE;
+    const bool serves = t->out->role >= OVNHA_NODE_SILENT;
+    const bool was_promoted = f->node.assigned == OVNHA_ROLE_ACTIVE;
+    const bool lacks_quorum = may_write && s->lacks_quorum && !serves_without_quorum(f);
+    const bool awaits_policy = f->awaits_view && f->now < s->membership_changed_at + POLICY_MS;
+    const bool is_abandoned = s->abandoned_ms >= OVNHA_UNRECORDED_MS && !s->voter_is_storing &&
+                              f->now >= t->memory->exempt_at + OVNHA_UNRECORDED_MS;
+    const bool would_go = serves && t->successor;
+    const struct row *row = first((const struct row[]){
+        /* Nothing would tell this node when the others continue without it. */
+        {"corosync-lost", s->lacks_corosync && may_write && !f->is_unmanaged, OVNHA_SERVING_STOPS,
+         .text = "corosync is gone"},
+        {"outside-cluster", s->lacks_corosync, OVNHA_SERVING_CONTINUES,
+         .text = "is unmanaged or read-only, and stays so without Corosync"},
+        /* Until Pacemaker demotes it, clients would write what is going to be discarded. */
+        {"superseded", s->has_active_server && f->record->active[0] && !f->node.is_recorded,
+         OVNHA_SERVING_STOPS, .text = "another node has been promoted since this one was"},
+        {"quorum-lost", lacks_quorum && !awaits_policy, OVNHA_SERVING_PAUSES,
+         .text = "quorum is lost"},
+        /* The others are more, and could be promoted without what is acknowledged here. */
+        {"voters-lost", serves && is_abandoned, OVNHA_SERVING_STOPS, "%s", .subject = s->shortfall},
+        /* That replica could be promoted without what is acknowledged here. */
+        {"removal-unrecorded", may_write && s->unrecorded_ms >= OVNHA_UNRECORDED_MS &&
+                               !f->is_unmanaged, OVNHA_SERVING_STOPS,
+         .text = "cannot remove a disconnected replica from the in-sync set"},
+        {"flush-failed", may_write && s->has_failed_flush, OVNHA_SERVING_STOPS,
+         .text = "the databases could not be synced to disk, and synchronous_strict is set"},
+        {"gate-lost", s->failed_gate, OVNHA_SERVING_STOPS, "%s", .subject = s->failed_gate},
+        {"awaits-policy", lacks_quorum, OVNHA_SERVING_WAITS,
+         .text = "has lost quorum, and is reading no-quorum-policy"},
+        /* Its start fails, so the instance stays stopped and counts as off. */
+        {"leaves-failed", f->vote.disk == OVNHA_STATE_DISK_FAILED &&
+                          (was_promoted ? would_go && t->can_leave : f->record->voters.n == 2),
+         OVNHA_SERVING_LEAVES, .text = "must be stopped, because it cannot store its vote"},
+        /* Its start may succeed, and the vote would then be needed again. */
+        {"leaves-hung", f->vote.disk == OVNHA_STATE_DISK_HUNG && t->can_leave && !f->is_unmanaged &&
+                        ((would_go && t->must_go) || t->is_in_way),
+         OVNHA_SERVING_LEAVES, .text = "must be fenced, because it cannot store its vote"},
+        {"cannot-vote", would_go && t->is_needed && f->vote.disk != OVNHA_STATE_DISK_WORKS,
+         OVNHA_SERVING_STAYS, "it cannot store the vote that %s needs for a promotion",
+         .subject = t->successor},
+        {"vote-unproven", would_go && t->is_needed && t->out->asks_for_proofs && !f->vote.has_proof,
+         OVNHA_SERVING_STAYS, "it is testing whether it can store the vote that %s needs",
+         .subject = t->successor},
+        {"left-vacant", t->is_vacant && t->successor, OVNHA_SERVING_STAYS,
+         .text = "no other node was promoted when this node last gave way"},
+        {"read-only", !may_write && t->memory->stop_reason[0], OVNHA_SERVING_CONTINUES,
+         "has become read-only: %s", .subject = t->memory->stop_reason},
+        {"not-active", !may_write, OVNHA_SERVING_CONTINUES, .text = "is not active"},
+        {"gives-way", t->successor, OVNHA_SERVING_CONTINUES, "gives way to %s",
+         .subject = t->successor},
+        {"no-successor", t->out->takeover.motive, OVNHA_SERVING_CONTINUES,
+         .text = "would give way, but no other node can take over"},
+        {"serves", true, OVNHA_SERVING_CONTINUES, .text = "has no reason to stop or to give way"},
+    });
+
+    t->out->service = (enum ovnha_serving)row->result;
+    report(row, &t->out->row.service);
+}
+
 /* `cause` is the impediment that lowers the score most (rules/takeover.c).  Those that
  * would leave the role to another node count only if that node can take over. */
 static void decide_score(struct turn *t)
@@ -174,6 +256,7 @@ static void decide_score(struct turn *t)
          .text = "its servers are in an inconsistent or unknown state"},
         {"not-promotable", !t->is_active && verdict->candidacy != OVNHA_MAY, NEVER,
          .text = verdict->reason},
+        {"disk-hung", !t->is_active && f->hung_disk, NEVER, "%s", .subject = f->hung_disk},
         {"promoted-max", is_replica_score(score) && t->out->holder == OVNHA_HOLDER_STAYS &&
                          f->promotes_several, NEVER,
          "leaves the role to %s, because promoted-max is not 1", .subject = f->record->active},
@@ -284,6 +367,8 @@ static void decide_response(struct turn *t, const struct ovnha_order_facts *orde
          .text = "runs, because it is a probe or does not come from Pacemaker"},
         {"outdated-score", promotes && is_replica && !is_candidate, OVNHA_RESPONSE_SKIP,
          .text = "is skipped, because Pacemaker has acted on an outdated score"},
+        {"hung-replica", promotes && is_replica && f->hung_disk, OVNHA_RESPONSE_SKIP,
+         "is skipped: %s", .subject = f->hung_disk},
         {"holder-ignores", is_contested && order->is_overdue, OVNHA_RESPONSE_SKIP,
          "is skipped, because %s has not given up the role in time", .subject = f->record->active},
         {"holder-silent", is_contested && !d->holder_serves, OVNHA_RESPONSE_WAIT,
@@ -555,23 +640,25 @@ static void rank_for_others(struct turn *t,
     const bool matters =
         f->node.condition == OVNHA_COPY_BACKUP && !peer_serves(f, false) &&
         (f->is_unbroken || f->has_kept_power || has_lagging_entry(f->record));
+    const bool is_barred = f->is_barred || f->hung_disk;
     const bool is_ruled_out = verdict == OVNHA_MAY_NOT ||
                               (matters && is_lagging && verdict == OVNHA_MUST_WAIT &&
                                ovnha_promotion_is_ruled_out(replication));
 
     t->memory->is_candidate =
-        matters && verdict == OVNHA_MAY && !f->is_barred && !is_lagging;
+        matters && verdict == OVNHA_MAY && !is_barred && !is_lagging;
     t->memory->is_ineligible =
         matters && replication->marks_known &&
         ((is_ruled_out && !f->needs_restart) ||
-         (verdict == OVNHA_MAY && f->is_barred && !f->is_synchronous));
+         (verdict == OVNHA_MAY && is_barred && !f->is_synchronous));
 }
 
 /*
  * Giving way.
  */
 
-/* A node that has the role keeps it until the scheduler has confirmed its successor. */
+/* A node that has the role keeps it until the scheduler has confirmed its successor, and
+ * the successor has proven that it can store its promotion. */
 static void add_peers(struct turn *t, bool has_role, struct ovnha_takeover_facts *contest)
 {
     const struct ovnha_role_facts *f = t->facts;
@@ -583,50 +670,117 @@ static void add_peers(struct turn *t, bool has_role, struct ovnha_takeover_facts
         contest->peer[p].impediments |=
             peer->in_cib | (has_role && peer->has_forecast ? peer->in_forecast : 0);
     }
+    if (!has_role) {
+        return;
+    }
     const int hoped_for = ovnha_takeover_decide(contest).successor;
 
-    if (has_role && hoped_for != OVNHA_NO_PEER && !f->peer[hoped_for].has_forecast) {
+    t->out->asks_for_proofs = hoped_for != OVNHA_NO_PEER;
+    if (hoped_for != OVNHA_NO_PEER && !f->peer[hoped_for].has_forecast) {
         t->out->asks_about = hoped_for;
     }
     for (size_t p = 0; p < f->n_peers; p++) {
-        contest->peer[p].impediments |= ovnha_impediment_if(
-            has_role && !f->peer[p].has_forecast, OVNHA_LACKS_ADDRESS);
+        contest->peer[p].impediments |=
+            ovnha_impediment_if(!f->peer[p].has_forecast, OVNHA_LACKS_ADDRESS) |
+            ovnha_impediment_if(t->out->asks_for_proofs && f->peer[p].lacks_proof,
+                                OVNHA_LACKS_PROOF);
+    }
+}
+
+static void find_successor(struct turn *t, struct ovnha_takeover_facts *contest)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    struct ovnha_takeover *result = &t->out->takeover;
+    const bool serves = t->out->role >= OVNHA_NODE_SILENT;
+    const bool has_given_up =
+        strcmp(t->memory->given_up, f->record->generation.uuid) == 0;
+    const struct ovnha_vacancy_facts vacancy = {.attempt = ovnha_repl_counter(f->record),
+                                                .has_role = serves || f->awaits_handover,
+                                                .peer_serves = peer_serves(f, false)};
+
+    add_peers(t, serves && !has_given_up, contest);
+    *result = ovnha_takeover_decide(contest);
+    t->is_vacant = ovnha_vacancy_observe(&t->memory->vacancy, &vacancy, result, f->now);
+    for (size_t p = 0; p < f->n_peers && result->motive; p++) {
+        t->out->obstacles[p] =
+            ovnha_takeover_obstacles(result->motive, &f->self, &contest->peer[p]);
+    }
+    t->successor =
+        result->successor == OVNHA_NO_PEER ? NULL : f->peer[result->successor].name;
+}
+
+static bool has_promotable_peer(const struct ovnha_role_facts *f)
+{
+    for (size_t p = 0; p < f->n_peers; p++) {
+        struct ovnha_contender peer = f->peer[p].contender;
+
+        peer.impediments |= f->peer[p].in_cib;
+        if (!ovnha_takeover_obstacles(OVNHA_IS_ABSENT, &f->self, &peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A failing port is no reason to go at all costs.  The successor may fail it too, or more
+ * of them, and the role could not return to a fenced node. */
+static void weigh_own_vote(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    const struct ovnha_voters *voters = &f->record->voters;
+    const unsigned fatal =
+        OVNHA_FAILED_PROMOTION | OVNHA_FAILED_GATE | OVNHA_LACKS_CARRIER;
+    const bool is_unsucceeded = f->node.is_recorded && !peer_serves(f, false);
+    size_t others = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const struct ovnha_peer_facts *peer = find_peer(f, voters->voter[i].node);
+
+        others += peer->is_present && peer->can_vote;
+    }
+    t->is_needed = voters->n > 0 && 2 * others <= voters->n;
+    t->can_leave = voters->n > 0 && 2 * others == voters->n;
+    t->must_go = f->cannot_write || f->self.impediments & fatal;
+    t->is_in_way = t->out->role < OVNHA_NODE_SILENT &&
+                   (f->vote.is_owed || is_unsucceeded) && has_promotable_peer(f);
+}
+
+static void judge_service(struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+    struct ovnha_role_memory *memory = t->memory;
+
+    if (serves_without_quorum(f) || f->service.ignores_quorum) {
+        memory->exempt_at = f->now;
+    }
+    if (f->node.assigned != OVNHA_ROLE_ACTIVE || t->out->role == OVNHA_NODE_SERVING) {
+        memory->stop_reason[0] = '\0';
+    }
+    weigh_own_vote(t);
+    decide_service(t);
+    if (t->out->service == OVNHA_SERVING_STOPS ||
+        t->out->service == OVNHA_SERVING_PAUSES) {
+        ovnha_text_copy(memory->stop_reason, sizeof memory->stop_reason,
+                        t->out->row.service.reason);
     }
 }
 
 /* Once the node gives way, Pacemaker stops the virtual IP and demotes it.  A score that
  * returned in the meantime would have it promoted again. */
-static void find_successor(struct turn *t, int score)
+static void give_way(struct turn *t, struct ovnha_takeover_facts *contest)
 {
     const struct ovnha_role_facts *f = t->facts;
-    struct ovnha_role_memory *memory = t->memory;
+    const enum ovnha_serving service = t->out->service;
     struct ovnha_takeover *result = &t->out->takeover;
-    const char *generation = f->record->generation.uuid;
-    const bool serves = t->out->role >= OVNHA_NODE_SILENT;
-    const struct ovnha_vacancy_facts vacancy = {.attempt = ovnha_repl_counter(f->record),
-                                                .has_role = serves || f->awaits_handover,
-                                                .peer_serves = peer_serves(f, false)};
-    struct ovnha_takeover_facts contest = {score, .self = f->self, .n_peers = f->n_peers};
 
-    add_peers(t, serves && strcmp(memory->given_up, generation) != 0, &contest);
-    *result = ovnha_takeover_decide(&contest);
-    t->out->blocks_successor =
-        serves && f->is_needed_as_voter && result->successor != OVNHA_NO_PEER;
-    contest.must_stay =
-        ovnha_vacancy_observe(&memory->vacancy, &vacancy, result, f->now) ||
-        (serves && f->is_needed_as_voter);
-    *result = ovnha_takeover_decide(&contest);
-    for (size_t p = 0; p < f->n_peers && result->motive; p++) {
-        t->out->obstacles[p] =
-            ovnha_takeover_obstacles(result->motive, &f->self, &contest.peer[p]);
-    }
-    t->successor =
-        result->successor == OVNHA_NO_PEER ? NULL : f->peer[result->successor].name;
+    contest->keeps_role =
+        service == OVNHA_SERVING_STAYS || service == OVNHA_SERVING_WAITS;
+    *result = ovnha_takeover_decide(contest);
     if (!is_in_transit(f) &&
         (t->is_active || (f->node.condition == OVNHA_COPY_BACKUP &&
                           result->cause != OVNHA_FAILED_PROMOTION))) {
-        ovnha_text_copy(memory->given_up, sizeof memory->given_up,
-                        result->score == NEVER ? generation : "");
+        ovnha_text_copy(t->memory->given_up, sizeof t->memory->given_up,
+                        result->score == NEVER ? f->record->generation.uuid : "");
     }
 }
 
@@ -635,13 +789,19 @@ static void weigh_impediments(struct turn *t, bool is_promotable)
     const struct ovnha_role_facts *f = t->facts;
     const int replica_score =
         t->out->verdict.preferred ? OVNHA_SCORE_PREFERRED : OVNHA_SCORE_FOLLOWING;
+    struct ovnha_takeover_facts contest = {t->is_active ? OVNHA_SCORE_ACTIVE
+                                                        : replica_score,
+                                           .self = f->self, .n_peers = f->n_peers};
 
     t->out->takeover = (struct ovnha_takeover){replica_score, .successor = OVNHA_NO_PEER};
     t->out->asks_about = OVNHA_NO_PEER;
     if (t->is_active || is_promotable) {
-        find_successor(t, t->is_active ? OVNHA_SCORE_ACTIVE : replica_score);
+        find_successor(t, &contest);
+        judge_service(t);
+        give_way(t, &contest);
     } else {
         t->memory->vacancy.since = 0;
+        judge_service(t);
     }
     t->out->is_withheld = t->out->takeover.cause == OVNHA_FAILED_CLIENTS;
     t->out->has_given_way = t->memory->given_up[0] &&

@@ -10,10 +10,11 @@
 #include "promotion.h"
 
 /* clang-format off */
-/* The one decision about this node's role.  The tables in role_decision.c answer four
+/* The one decision about this node's role.  The tables in role_decision.c answer five
  * questions, each with the first row that applies:
  *
  *   verdict      Does the data allow a promotion?
+ *   service      May the active node keep serving, and may it give way?
  *   score        Should Pacemaker choose this node?  It takes the highest score, and never
  *                -INFINITY.  Bans, standby and maintenance are Pacemaker's own matter.
  *   publication  Is that score sent to Pacemaker now?
@@ -71,6 +72,8 @@ struct ovnha_peer_facts {
     bool is_present;
     bool is_off;           /* or its instance is stopped, so that it casts no vote */
     bool serves, measures; /* it serves; it reports the lag of this node */
+    bool can_vote;         /* it knows of no fault of its state directory */
+    bool lacks_proof;      /* its version gives proofs, but has none for the request */
     bool has_reported;     /* its record or its databases */
     bool is_candidate, is_ineligible; /* from its ovnha_role_memory */
     bool is_legacy;                   /* its version does not report `is_ineligible` */
@@ -111,6 +114,39 @@ struct ovnha_order_facts {
     bool awaits_view;      /* the CIB has not been read since the operation arrived */
 };
 
+/* How long the active node may acknowledge writes under a record that is not in force.
+ * Longer than the CIB takes to find a new DC, which is no reason to stop serving. */
+#define OVNHA_UNRECORDED_MS 10000
+
+/* What can end the service of the active node. */
+struct ovnha_serving_facts {
+    bool lacks_corosync, lacks_quorum;
+    bool freezes, ignores_quorum; /* no-quorum-policy */
+    bool has_rival;               /* it is unmanaged, but an in-sync replica is not */
+    ovnha_msec membership_changed_at;
+    bool has_active_server;  /* known only if the record names another node */
+    int abandoned_ms;        /* for which too few voters have stored the record */
+    bool voter_is_storing;   /* it makes progress on a slow disk */
+    int unrecorded_ms;       /* for which the removal of a replica has failed */
+    bool has_failed_flush;   /* in strict mode, before the last replica is removed */
+    const char *shortfall;   /* the numbers of voters, as text */
+    const char *failed_gate; /* why a gate is not restarted any more, or NULL */
+};
+
+enum ovnha_state_disk {
+    OVNHA_STATE_DISK_WORKS,
+    OVNHA_STATE_DISK_UNSAVED, /* the last write of the record has failed */
+    OVNHA_STATE_DISK_HUNG,
+    OVNHA_STATE_DISK_FAILED, /* its file system needs a repair */
+};
+
+/* Whether this node can store the vote for another node's promotion. */
+struct ovnha_vote_facts {
+    enum ovnha_state_disk disk;
+    bool has_proof; /* a write and a flush have succeeded since the request began */
+    bool is_owed;   /* another node's promotion waits for it */
+};
+
 struct ovnha_published_score {
     int score;
     bool is_known;   /* it was written, and nothing has suggested its loss since */
@@ -148,13 +184,16 @@ struct ovnha_role_facts {
     bool awaits_quorum;   /* it was active, and is read-only until quorum returns */
     bool awaits_handover; /* of a switchover between any two nodes */
     bool awaits_check;    /* the first check of its readiness to serve */
-    bool is_needed_as_voter; /* it cannot vote, and the others are too few without it */
+    bool cannot_write;    /* to a database */
     bool is_unbroken, has_kept_power; /* as in struct ovnha_node_report */
     bool has_completed;               /* a switchover gave it all of this generation */
     bool needs_restart;               /* its servers have not loaded the present files */
     struct ovnha_contender self;
+    struct ovnha_serving_facts service;
+    struct ovnha_vote_facts vote;
 
-    /* Texts for the reasons, or NULL.  The first two are also conditions. */
+    /* Texts for the reasons, or NULL.  The first three are also conditions. */
+    const char *hung_disk;      /* of the databases or of the replication state */
     const char *damage;         /* on which a server was started */
     const char *rewritten_file; /* by ovsdb-tool, and not verified since */
     const char *write_trouble, *interface, *gate_obstacle, *hindrance;
@@ -169,6 +208,8 @@ struct ovnha_role_memory {
     ovnha_msec generation_seen_at;
     struct ovnha_vacancy vacancy;
     char given_up[OVNHA_UUID_SIZE]; /* the generation in which this node gives way */
+    ovnha_msec exempt_at;           /* when it last needed no voters to serve */
+    char stop_reason[256];          /* until it has stopped being the active node */
 
     char holder[OVNHA_NODE_SIZE];
     bool holder_is_unmanaged; /* so it may stay writable without Corosync */
@@ -187,6 +228,15 @@ enum ovnha_holder {
     OVNHA_HOLDER_GONE,   /* it was demoted, stopped or lost, or it hangs */
     OVNHA_HOLDER_YIELDS, /* it hands over to a node that claims the role */
     OVNHA_HOLDER_STAYS,  /* Pacemaker cannot demote it */
+};
+
+enum ovnha_serving {
+    OVNHA_SERVING_CONTINUES, /* and the node gives way if it has a successor */
+    OVNHA_SERVING_STAYS,     /* it continues, and the node does not give way */
+    OVNHA_SERVING_WAITS,     /* the same, but the decision is repeated within moments */
+    OVNHA_SERVING_STOPS,     /* the servers become read-only at once */
+    OVNHA_SERVING_PAUSES,    /* the same, until quorum returns */
+    OVNHA_SERVING_LEAVES,    /* operations fail, so that Pacemaker stops or fences it */
 };
 
 enum ovnha_publication {
@@ -216,11 +266,12 @@ struct ovnha_role_decision {
     struct ovnha_candidacy_verdict verdict;
     enum ovnha_reason code;                 /* of the verdict's reason */
     struct ovnha_promotion_grounds grounds; /* names a condition only if that decided */
+    enum ovnha_serving service;
     struct ovnha_eligibility score;
     enum ovnha_publication publication;
     enum ovnha_response response;
     struct {
-        struct ovnha_deciding_row verdict, score, publication;
+        struct ovnha_deciding_row verdict, service, score, publication;
         struct ovnha_deciding_row response; /* its name is NULL without an order */
     } row;
 
@@ -239,7 +290,7 @@ struct ovnha_role_decision {
     bool is_impeded[OVNHA_NODES_MAX]; /* it could not take over after this node's loss */
     bool has_given_way;               /* in this generation */
     bool is_withheld;                 /* only its trial keeps it from having a score */
-    bool blocks_successor;            /* there is one, but it needs this node's vote */
+    bool asks_for_proofs;             /* that this node and its peers can store a vote */
 };
 
 /* Pure: it changes only `memory` and `decision`. */

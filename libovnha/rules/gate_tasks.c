@@ -14,7 +14,7 @@ enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts
      * copy that is known to be complete.  An unmanaged resource cannot fail over to it.
      */
     if (facts->has_failed || ovnha_deadline_passed(facts->since + FLUSH_MS, facts->now)) {
-        return facts->strict && facts->is_managed ? OVNHA_FLUSH_TURN_READ_ONLY
+        return facts->strict && facts->is_managed ? OVNHA_FLUSH_KEEP_REPLICA
                                                   : OVNHA_FLUSH_REMOVE_UNFLUSHED;
     }
     return !facts->is_running && facts->all_gates_hold ? OVNHA_FLUSH_START

@@ -21,7 +21,7 @@ enum ovnha_flush_action {
     OVNHA_FLUSH_START,
     OVNHA_FLUSH_REMOVE,
     OVNHA_FLUSH_REMOVE_UNFLUSHED,
-    OVNHA_FLUSH_TURN_READ_ONLY,
+    OVNHA_FLUSH_KEEP_REPLICA, /* the flush has failed, and no client can be released */
 };
 
 enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts);

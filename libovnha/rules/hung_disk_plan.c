@@ -43,6 +43,14 @@ static void plan_monitor(const struct ovnha_job_facts *job, struct ovnha_plan *p
                    OVNHA_DISK_IS_HUNG, job->disk.path);
 }
 
+static void fail_for_fencing(const struct ovnha_job_facts *job, struct ovnha_plan *plan)
+{
+    ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED,
+                   OVNHA_DISK_IS_HUNG
+                   "; no other node can be promoted until this one is fenced",
+                   job->disk.path);
+}
+
 /* A killed server acknowledges nothing more, even if it cannot exit yet.  For the
  * replicas, this is a crash.  If they need this node's vote, only fencing helps. */
 static void plan_demote(const struct ovnha_job_facts *job, struct ovnha_job_plan *plan)
@@ -52,14 +60,12 @@ static void plan_demote(const struct ovnha_job_facts *job, struct ovnha_job_plan
     plan_publish(&plan->base, OVNHA_SCORE_NEVER);
     plan_remember(&plan->base, OVNHA_ROLE_BACKUP, "");
     if (job->disk.blocks_promotion) {
-        ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED,
-                       OVNHA_DISK_IS_HUNG
-                       "; no other node can be promoted until this one is fenced",
-                       job->disk.path);
+        fail_for_fencing(job, &plan->base);
     }
 }
 
-/* The steps run only if the servers have exited. */
+/* The steps run only if the servers have exited.  After a successful stop, Pacemaker
+ * would start the instance again, and the next promotion would wait for its vote. */
 static void plan_stop(const struct ovnha_job_facts *job, struct ovnha_job_plan *plan)
 {
     struct ovnha_facts killed = job->base;
@@ -71,7 +77,11 @@ static void plan_stop(const struct ovnha_job_facts *job, struct ovnha_job_plan *
     ovnha_job_add(plan, OVNHA_PREPARE_STOP_GATES);
     ovnha_job_add(plan, OVNHA_PREPARE_KILL_SERVERS);
     ovnha_job_add(plan, OVNHA_PREPARE_AWAIT_EXIT);
-    ovnha_decide_steps(&killed, &plan->base);
+    if (job->disk.blocks_promotion) {
+        fail_for_fencing(job, &plan->base);
+    } else {
+        ovnha_decide_steps(&killed, &plan->base);
+    }
 }
 
 static void plan_slow(const struct ovnha_job_facts *job, struct ovnha_plan *plan)

@@ -79,7 +79,7 @@ struct ovnha_disk_facts {
     char path[OVNHA_DISK_PATH_SIZE]; /* a file or directory on that disk */
     int errnum;                      /* with which a failed one refuses writes */
     bool can_vote; /* ... although the replication state can be stored */
-    /* For a demote: the other nodes may need a vote that this one cannot store. */
+    /* For a demote or a stop: the other nodes may need a vote that cannot be stored. */
     bool blocks_promotion;
 };
 

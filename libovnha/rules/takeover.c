@@ -70,6 +70,7 @@ static const struct row {
     {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,        "may hold an expired TLS certificate"},
     {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,        "cannot be reached on its replication ports"},
     {OVNHA_LACKS_SCORE,      NONE,      0,                  0,        "has no promotion score"},
+    {OVNHA_LACKS_PROOF,      NONE,      0,                  0,        "has not proven that its disk works"},
     {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,        "would lack the virtual IP"},
     {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,        "might lack the virtual IP"},
 };
@@ -131,7 +132,7 @@ struct ovnha_takeover ovnha_takeover_decide(const struct ovnha_takeover_facts *f
 
         if (row->effect == GIVES_WAY && result.successor == OVNHA_NO_PEER) {
             result.successor = find_successor(facts, row->code);
-            applies = result.successor != OVNHA_NO_PEER && !facts->must_stay;
+            applies = result.successor != OVNHA_NO_PEER && !facts->keeps_role;
             if (!result.motive || result.successor != OVNHA_NO_PEER) {
                 result.motive = row->code;
             }

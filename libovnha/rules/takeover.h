@@ -47,6 +47,7 @@ enum ovnha_impediment {
     OVNHA_DOUBTS_TLS = 1 << 20,      /* its servers may hold an expired certificate */
     OVNHA_BLOCKS_REPLICAS = 1 << 21, /* so the role could not return from it */
     OVNHA_LACKS_PATH = 1 << 22,      /* to the clients, which it used to have */
+    OVNHA_LACKS_PROOF = 1 << 27,     /* that it can store its promotion */
 
     /* What happened when it had the role. */
     OVNHA_FAILED_PROMOTION = 1 << 23,
@@ -62,8 +63,8 @@ struct ovnha_contender {
 };
 
 struct ovnha_takeover_facts {
-    int score;      /* that the protocol gives this node */
-    bool must_stay; /* giving way would leave the role vacant */
+    int score;       /* that the protocol gives this node */
+    bool keeps_role; /* the service table does not let it give way */
     struct ovnha_contender self;
     size_t n_peers;
     struct ovnha_contender peer[OVNHA_NODES_MAX];
@@ -75,7 +76,7 @@ struct ovnha_takeover {
     int score;
     enum ovnha_impediment cause; /* of a lowered score, or 0 */
     /* The most serious impediment for which this node would give way, or 0; and the index
-     * of the peer to which it would.  Neither depends on `must_stay`. */
+     * of the peer to which it would.  Neither depends on `keeps_role`. */
     enum ovnha_impediment motive;
     int successor;
 };

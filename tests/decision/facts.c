@@ -29,11 +29,23 @@ static const struct field general[] = {
     FACT(FLAG, is_barred), FACT(FLAG, is_synchronous), FACT(FLAG, is_only_busy),
     FACT(FLAG, may_be_busy_active), FACT(FLAG, hides_roles), FACT(FLAG, is_promoting),
     FACT(FLAG, is_recovering), FACT(FLAG, is_stopping), FACT(FLAG, awaits_quorum),
-    FACT(FLAG, awaits_handover), FACT(FLAG, awaits_check), FACT(FLAG, is_needed_as_voter),
+    FACT(FLAG, awaits_handover), FACT(FLAG, awaits_check), FACT(FLAG, cannot_write),
     FACT(FLAG, is_unbroken), FACT(FLAG, has_kept_power), FACT(FLAG, has_completed),
     FACT(FLAG, needs_restart), FACT(TEXT, damage), FACT(TEXT, rewritten_file),
     FACT(TEXT, write_trouble), FACT(TEXT, interface), FACT(TEXT, gate_obstacle),
-    FACT(TEXT, hindrance), FACT(FLAG, promotes_several), END};
+    FACT(TEXT, hindrance), FACT(FLAG, promotes_several), FACT(TEXT, hung_disk), END};
+
+#define OF(kind, member) FIELD(ovnha_serving_facts, kind, member)
+static const struct field service[] = {
+    OF(FLAG, lacks_corosync), OF(FLAG, lacks_quorum), OF(FLAG, freezes),
+    OF(FLAG, ignores_quorum), OF(FLAG, has_rival), OF(FLAG, has_active_server),
+    OF(NUMBER, abandoned_ms), OF(FLAG, voter_is_storing), OF(NUMBER, unrecorded_ms),
+    OF(FLAG, has_failed_flush), OF(TEXT, shortfall), OF(TEXT, failed_gate), END};
+#undef OF
+
+#define OF(kind, member) FIELD(ovnha_vote_facts, kind, member)
+static const struct field vote[] = {OF(NUMBER, disk), OF(FLAG, has_proof), OF(FLAG, is_owed), END};
+#undef OF
 
 #define OF(kind, member) FIELD(ovnha_node_facts, kind, member)
 static const struct field node[] = {
@@ -55,7 +67,8 @@ static const struct field peer[] = {
     OF(FLAG, is_present), OF(FLAG, serves), OF(FLAG, measures), OF(FLAG, has_reported),
     OF(FLAG, is_candidate), OF(FLAG, is_ineligible), OF(FLAG, is_legacy), OF(BITS, in_cib),
     OF(FLAG, has_forecast), OF(BITS, in_forecast), OF(BITS, contender.impediments),
-    OF(NUMBER, contender.failed_turn), OF(FLAG, is_off), END};
+    OF(NUMBER, contender.failed_turn), OF(FLAG, is_off), OF(FLAG, can_vote),
+    OF(FLAG, lacks_proof), END};
 #undef OF
 
 static const struct field self[] = {
@@ -93,7 +106,9 @@ static const struct {
     VALUE(OVNHA_, LACKS_ADDRESS), VALUE(OVNHA_, FAILED_PROMOTION), VALUE(OVNHA_, IS_UNWRITABLE),
     VALUE(OVNHA_, FAILED_GATE), VALUE(OVNHA_, LACKS_CARRIER), VALUE(OVNHA_, FAILED_CLIENTS),
     VALUE(OVNHA_, LACKS_GATE), VALUE(OVNHA_, IS_OUTDATED), VALUE(OVNHA_, RELAY_LOADS),
-    VALUE(OVNHA_, IS_UPGRADED), VALUE(OVNHA_, IS_NOT_READY), VALUE(OVNHA_, LACKS_PATH)};
+    VALUE(OVNHA_, IS_UPGRADED), VALUE(OVNHA_, IS_NOT_READY), VALUE(OVNHA_, LACKS_PATH),
+    VALUE(OVNHA_STATE_DISK_, WORKS), VALUE(OVNHA_STATE_DISK_, UNSAVED),
+    VALUE(OVNHA_STATE_DISK_, HUNG), VALUE(OVNHA_STATE_DISK_, FAILED)};
 /* clang-format on */
 
 static const char *const names[] = {"node1", "node2", "node3"};
@@ -195,6 +210,8 @@ static bool apply_word(struct scene *scene, const char *key, char *word)
     } lines[] = {{"facts", general, facts},
                  {"node", node, &facts->node},
                  {"self", self, &facts->self},
+                 {"service", service, &facts->service},
+                 {"vote", vote, &facts->vote},
                  {"holder", holder, &facts->holder},
                  {"node2", peer, &facts->peer[0]},
                  {"node3", peer, &facts->peer[1]},
@@ -244,6 +261,7 @@ void scene_init(struct scene *scene)
 {
     *scene = (struct scene){
         .facts = {.now = 1000000,
+                  .service.membership_changed_at = 1000000,
                   .record = &scene->record,
                   .replication = &scene->replication,
                   .recovery_ms = 30000,
@@ -271,8 +289,9 @@ void scene_init(struct scene *scene)
         ovnha_voters_put(&scene->replication.online, names[i], "");
     }
     for (size_t p = 0; p < scene->facts.n_peers; p++) {
-        scene->facts.peer[p] = (struct ovnha_peer_facts){
-            names[p + 1], .is_present = true, .serves = p == 0, .has_reported = true};
+        scene->facts.peer[p] =
+            (struct ovnha_peer_facts){names[p + 1], .is_present = true, .serves = p == 0,
+                                      .can_vote = true, .has_reported = true};
     }
 }
 

@@ -60,10 +60,9 @@ static void print_answer(FILE *out, const struct scene *scene, bool has_order,
                                          [OVNHA_ACTIVE_SERVING] = "serving"};
     char score[16];
 
-    fprintf(out, "  role: %s%s%s%s; holder: %s, %s%s%s\n", roles[d->role],
+    fprintf(out, "  role: %s%s%s; holder: %s, %s%s%s\n", roles[d->role],
             scene->memory.is_candidate ? ", candidate" : "",
-            scene->memory.is_ineligible ? ", ineligible" : "",
-            d->blocks_successor ? ", blocks its successor" : "", holders[d->holder],
+            scene->memory.is_ineligible ? ", ineligible" : "", holders[d->holder],
             states[d->active_state], d->probes_holder ? ", probed" : "",
             d->outlasts_daemon ? ", outlasts this daemon" : "");
     fprintf(out, "  verdict: %s, %s", ovnha_candidacy_to_str(d->verdict.candidacy),
@@ -84,6 +83,17 @@ static void print_answer(FILE *out, const struct scene *scene, bool has_order,
     if (has_order) {
         fprintf(out, "  response: %s\n", responses[d->response]);
     }
+}
+
+static void print_service(FILE *out, const struct ovnha_role_decision *d)
+{
+    static const char *const services[] = {"continues", "stays",  "waits",
+                                           "stops",     "pauses", "leaves"};
+    char score[16];
+
+    ovnha_score_format(d->score.score, score);
+    fprintf(out, "  %s with score %s%s: %s\n", services[d->service], score,
+            d->asks_for_proofs ? ", asks for proofs" : "", d->row.service.reason);
 }
 
 static void print_row(FILE *out, const char *table, const struct ovnha_deciding_row *row)
@@ -108,8 +118,12 @@ static void run_line(FILE *out, struct scene *scene, char *line)
 
         scene_decide(scene, &decision);
         print_answer(out, scene, has_order, &decision);
+    } else if (strcmp(key, "serve") == 0) {
+        scene_decide(scene, &decision);
+        print_service(out, &decision);
     } else if (strcmp(key, "rows") == 0) {
         print_row(out, "verdict", &decision.row.verdict);
+        print_row(out, "service", &decision.row.service);
         print_row(out, "score", &decision.row.score);
         print_row(out, "publication", &decision.row.publication);
         print_row(out, "response", &decision.row.response);
@@ -249,7 +263,7 @@ int main(int argc, char *argv[])
     for (const struct row *row = rows; row < rows + n_rows; row++) {
         report(is_in_manual(text, row->name), row->name, "the manual describes the row");
     }
-    report(n_tables == 4, "tables", "the cases reach the last row of each");
+    report(n_tables == 5, "tables", "the cases reach the last row of each");
     globfree(&cases);
     printf("1..%u\n", n_tests);
     return n_failed ? EXIT_FAILURE : EXIT_SUCCESS;

@@ -104,7 +104,7 @@ static void update_quorum(const struct config *config, struct world *world, unsi
         if (host->daemon != DEAD) {
             change_standing(host, OVNHA_ON_QUORUM_LOST);
         }
-        host->stale = host->role == ACTIVE;
+        host->stale = host->role == ACTIVE && protocol_stops_serving(false, true);
     } else if (host->stale) {
         make_backup(host);
     }

@@ -574,6 +574,38 @@ static void expand_role_facts(const struct ovnha_promotion_facts *replication,
     }
 }
 
+static bool decide_service(bool is_quorate, bool is_recorded)
+{
+    static struct ovnha_repl_state record = {.active = "active"};
+    static const struct ovnha_promotion_facts replication = {
+        .n_reports = 1, .report = {{.id = "", .record = &record}}};
+    static struct ovnha_role_facts facts;
+    static struct ovnha_role_decision decision;
+    struct ovnha_role_memory memory = {0};
+
+    facts = (struct ovnha_role_facts){
+        .now = 1,
+        .record = &record,
+        .replication = &replication,
+        .node = {OVNHA_COPY_ACTIVE, OVNHA_ROLE_ACTIVE, .may_write = true,
+                 .is_recorded = is_recorded},
+        .service = {.lacks_quorum = !is_quorate, .has_active_server = true}};
+    ovnha_role_decide(&facts, &memory, &decision);
+    return decision.service == OVNHA_SERVING_STOPS ||
+           decision.service == OVNHA_SERVING_PAUSES;
+}
+
+bool protocol_stops_serving(bool is_quorate, bool is_recorded)
+{
+    static bool is_known[2][2], stops[2][2];
+
+    if (!is_known[is_quorate][is_recorded]) {
+        stops[is_quorate][is_recorded] = decide_service(is_quorate, is_recorded);
+        is_known[is_quorate][is_recorded] = true;
+    }
+    return stops[is_quorate][is_recorded];
+}
+
 static unsigned find_line(const struct reports *reports, unsigned generation)
 {
     for (unsigned h = 0; h < HOSTS_MAX; h++) {
@@ -664,7 +696,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
 
     name_host(facts->self, query->self);
     name_id(facts->id, query->self, query->id[query->self]);
-    facts->serving = facts->may_write = true;
+    facts->serving = true;
     facts->quorate = query->is_quorate ? OVNHA_YES : OVNHA_NO;
     facts->synchronous = query->synchronous;
     facts->strict = query->strict;
@@ -706,7 +738,6 @@ static enum duty_kind shrink_kind(enum ovnha_duty_kind kind)
     case OVNHA_DUTY_FORGET_MEMBERS:
         return DUTY_FORMAT_1;
     case OVNHA_DUTY_NOTHING:
-    case OVNHA_DUTY_STOP_SERVING:
         break;
     }
     return DUTY_NONE;

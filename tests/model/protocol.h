@@ -156,6 +156,9 @@ struct duty {
 
 struct duty protocol_next_duty(const struct duty_query *query);
 
+/* Whether the service table makes an active host read-only. */
+bool protocol_stops_serving(bool is_quorate, bool is_recorded);
+
 /* Whether the record in the file of `self` is committed. */
 bool protocol_is_committed(const struct duty_query *query);
 

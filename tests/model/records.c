@@ -225,7 +225,7 @@ bool on_receive(const struct config *config, struct world *world, struct step st
     }
     const struct small_record *record = protocol_record(host->file);
 
-    if (host->role == ACTIVE && record->active != a + 1) {
+    if (host->role == ACTIVE && protocol_stops_serving(true, record->active == a + 1)) {
         make_backup(host);
     }
     if (!is_newer(host->heard, host->file)) {

@@ -8,6 +8,8 @@
 #include "disks.h"
 #include "stories.h"
 
+#define BOOT_MS 30000 /* of a host that was fenced */
+
 static const char *const names[N_FAULT_KINDS] = {
     [BLOCKED_PORTS] = "new connections are dropped",
     [DROPPED_PORTS] = "all traffic is dropped",
@@ -164,6 +166,11 @@ struct sequence draw_sequence(unsigned seed, unsigned variations)
  * Printing.
  */
 
+const char *name_fault(enum fault_kind kind)
+{
+    return names[kind];
+}
+
 static void print_set(const char *title, unsigned set, const char *const members[],
                       size_t n)
 {
@@ -244,6 +251,11 @@ static void apply_to_path(struct path *path, const bool has[], const unsigned po
     };
 }
 
+static bool has_booted(const struct host *host)
+{
+    return !host->fenced_at || ovnha_now() >= host->fenced_at + BOOT_MS;
+}
+
 static void apply_to_host(struct host *host, const bool has[])
 {
     static const struct ovnha_step opening = {.kind = OVNHA_STEP_OPEN_CLIENTS};
@@ -251,7 +263,7 @@ static void apply_to_host(struct host *host, const bool has[])
 
     if (has[LOST_HOST] && host->is_on) {
         power_off(host);
-    } else if (!has[LOST_HOST] && !host->is_on) {
+    } else if (!has[LOST_HOST] && !host->is_on && has_booted(host)) {
         power_on(host);
     }
     host->has_taken_port = has[TAKEN_PORTS];

@@ -65,6 +65,10 @@ struct sequence {
 };
 
 struct sequence draw_sequence(unsigned seed, unsigned variations);
+const char *name_fault(enum fault_kind kind);
+/* outcomes.c: starts the hosts and their clients, and returns the active host.  Unless
+ * `may_move`, no move is voluntary. */
+struct host *begin_sequence(const struct sequence *sequence, bool may_move);
 void print_sequence(const struct sequence *sequence);
 /* Gives each host exactly the faults that it has at `second`. */
 void apply_faults(const struct sequence *sequence, int second);

@@ -61,6 +61,7 @@ struct managed {
     struct ovnha_request *request;
     bool is_unknown; /* Pacemaker has begun anew, and asks what runs */
     bool is_to_recover, is_banned, is_standby, is_to_reload;
+    bool has_failed_stop;  /* so the host must be fenced */
     bool rests_on_monitor; /* a reload has replaced the promote in the history */
     bool is_demoting;      /* as the first part of a stop */
     bool is_left_alone;    /* nothing is called for here, for whatever reason */
@@ -148,6 +149,7 @@ struct host {
     unsigned n_renames;
     char removed_id[OVNHA_UUID_SIZE]; /* its voter ID at its last removal */
     bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
+    ovnha_msec fenced_at;         /* or 0 */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     ovnha_msec mounted_at;        /* when a volume replaced its state directory */
     bool is_stuck;                /* its databases' connections stand still */

@@ -35,6 +35,7 @@ struct moment {
     unsigned watched;          /* the ports on which a replica's failure is evidence */
     unsigned connected;
     bool is_diagnosed; /* the active node can see a fault of its own */
+    bool blocks_votes; /* it cannot store a vote that the other of two nodes needs */
     bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
 };
 
@@ -124,6 +125,9 @@ static const char *find_exception(enum property property, const struct sequence 
         if (now->is_address_unmanaged) {
             return "the address cannot follow";
         }
+        if (now->blocks_votes) {
+            return "only fencing could move the role, and it could then not return";
+        }
         if (is_unexplained && now->unreached & now->connected) {
             return "a move would cut the clients of a failing port";
         }
@@ -188,6 +192,9 @@ static void note_faults(struct moment *now)
                          (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
     now->has_hidden_fault =
         path->blocked || path->dropped || path->holds_expired || host->failing_step;
+    now->blocks_votes = n_hosts == 2 && accepts_writes(host) && !host->has_full_disk &&
+                        !path->lacks_carrier &&
+                        (host->write_ms || host->state_directory.is_stalled);
     now->has_hung_relay = path->relay == RELAY_HUNG;
     now->is_address_unmanaged = clients.is_address_unmanaged;
 }
@@ -263,9 +270,7 @@ static bool has_settled(const struct sequence *sequence, const struct moment *no
            (quiet >= TRIAL && now->calm >= TRIAL);
 }
 
-/* A `length` of 0 ends the run when nothing is going to change any more. */
-static void run_sequence(const struct sequence *sequence, bool may_move, int length,
-                         struct run_record *run)
+struct host *begin_sequence(const struct sequence *sequence, bool may_move)
 {
     struct host *others[2];
 
@@ -280,8 +285,15 @@ static void run_sequence(const struct sequence *sequence, bool may_move, int len
     clients.staying = sequence->staying;
     clients.arriving = sequence->arriving;
     clients.route_ms = sequence->route_ms;
+    return start(others);
+}
 
-    struct moment now = {.active = start(others), .moved_at = -1, .calm = STILL};
+/* A `length` of 0 ends the run when nothing is going to change any more. */
+static void run_sequence(const struct sequence *sequence, bool may_move, int length,
+                         struct run_record *run)
+{
+    struct moment now = {
+        .active = begin_sequence(sequence, may_move), .moved_at = -1, .calm = STILL};
 
     for (size_t i = 0; i < n_hosts; i++) {
         proven[i] = sequence->ports;

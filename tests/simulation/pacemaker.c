@@ -120,6 +120,13 @@ static bool shows_stopped(const char *action, enum ovnha_ocf code)
     return strcmp(action, "monitor") == 0 && code == OVNHA_OCF_NOT_RUNNING;
 }
 
+/* To leave while it serves is a voluntary move too. */
+static bool is_kept(const struct host *host)
+{
+    return ignores_negative_scores && host->helper && accepts_writes(host) &&
+           ovnha_decision(host->helper)->service == OVNHA_SERVING_LEAVES;
+}
+
 static void take_result(struct host *host, enum ovnha_ocf code)
 {
     struct managed *managed = &host->managed;
@@ -134,7 +141,7 @@ static void take_result(struct host *host, enum ovnha_ocf code)
     if (managed->is_unknown) {
         learn_role(managed, code);
     } else if (strcmp(action, "monitor") == 0) {
-        managed->is_to_recover |= !is_expected(managed->role, code);
+        managed->is_to_recover |= !is_expected(managed->role, code) && !is_kept(host);
     } else if (strcmp(action, "start") == 0) {
         managed->role = ROLE_STARTED;
         managed->is_to_recover = !worked;
@@ -147,8 +154,12 @@ static void take_result(struct host *host, enum ovnha_ocf code)
     } else if (strcmp(action, "demote") == 0) {
         managed->role = ROLE_STARTED;
         managed->is_to_recover |= !worked;
+    } else if (strcmp(action, "stop") == 0 && !worked) {
+        managed->has_failed_stop = true;
+        managed->start_at = ovnha_now() + EXPIRY_MS;
     } else if (strcmp(action, "stop") == 0) {
         managed->role = ROLE_STOPPED;
+        managed->has_failed_stop = false;
         managed->is_to_recover = false;
     } else if (strcmp(action, "reload-agent") == 0) {
         /* It is recorded as a start.  A monitor may correct that in time. */
@@ -396,7 +407,12 @@ static void manage_host(struct host *host)
     if (host->is_in_maintenance || managed->is_left_alone) {
         return;
     }
-    if (is_in_maintenance) {
+    if (managed->has_failed_stop && !is_in_maintenance) {
+        /* Without fencing, an administrator has it repeated. */
+        if (!has_fencing && ovnha_now() >= managed->start_at) {
+            call(host, "stop");
+        }
+    } else if (is_in_maintenance) {
         if (keeps_monitors && managed->role != ROLE_STOPPED &&
             ovnha_now() >= managed->monitor_at) {
             call(host, "monitor");
@@ -428,6 +444,9 @@ static void manage_host(struct host *host)
  * with a running instance is fenced when that is managed again. */
 static bool is_unclean(const struct host *host)
 {
+    if (host->managed.has_failed_stop) {
+        return true;
+    }
     if (host->is_outside || host->lacks_pacemaker || host->awaits_fencing) {
         return host->awaits_fencing ||
                (host->has_left_running && !host->is_in_maintenance && !is_in_maintenance);
@@ -459,6 +478,7 @@ static void fence(void *aux)
         power_off(host);
         host->awaits_fencing = host->has_left_running = host->is_outside = false;
         host->lacks_pacemaker = false;
+        host->fenced_at = ovnha_now();
         record_fencing(host);
     }
 }
@@ -492,7 +512,8 @@ static void promote_best(const struct host *viewer)
             continue;
         }
         n_promoted += host->managed.role == ROLE_PROMOTED;
-        if (host->managed.calling || n_promoted >= promoted_max) {
+        if (host->managed.calling || host->managed.has_failed_stop ||
+            n_promoted >= promoted_max) {
             return;
         }
         if (host->managed.role == ROLE_STARTED && !host->managed.is_banned &&

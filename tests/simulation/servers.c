@@ -517,8 +517,13 @@ MOCK(enum ovnha_result, ovnha_hung_disk_kill_servers, const struct ovnha_context
      struct ovnha_err *err)
 {
     (void)context, (void)err;
+    if (here->gate.pid) {
+        kill_gate(here);
+    }
     for (size_t i = 0; i < DATABASES; i++) {
-        kill_server(here, i);
+        if (here->world.server[i].process != GONE) {
+            kill_server(here, i);
+        }
     }
     return OVNHA_OK;
 }
@@ -861,6 +866,9 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                        .is_pending = here->write_ms != 0,
                                        .state_errnum = here->state_directory.errnum};
 
+    if (!here->state_directory.is_stalled && !here->state_directory.errnum) {
+        synced.state_proven_at = ovnha_now() - here->write_ms;
+    }
     report_flushes(here, i, &synced);
     return synced;
 }

@@ -35,7 +35,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories,
     dispute_stories;
 extern const struct stories return_stories;
-extern const struct stories durable_stories;
+extern const struct stories durable_stories, vote_stories, pair_tests;
 extern const struct stories withdrawal_stories;
 
 void power_on_all(void);

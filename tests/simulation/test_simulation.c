@@ -24,6 +24,8 @@ static const struct {
     {"synchronous", &synchronous_stories},
     {"power", &power_stories},
     {"durable", &durable_stories},
+    {"vote", &vote_stories},
+    {"pair", &pair_tests},
     {"promotion", &promotion_stories},
     {"client", &client_stories},
     {"move", &move_stories},

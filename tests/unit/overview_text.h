@@ -130,6 +130,8 @@ static bool change_db(struct ovnha_overview_db *db, const char *word)
         db->answered = false;
     } else if (strcmp(word, "closed") == 0) {
         db->clients[0] = '\0';
+    } else if (strcmp(word, "hung-disk") == 0) {
+        db->unwritable = db->has_hung_disk = true;
     } else if (strcmp(word, "unwritable") == 0) {
         db->unwritable = true;
         COPY(db->file_trouble, "No space left on device");

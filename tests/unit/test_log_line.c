@@ -195,7 +195,7 @@ static void test_every_step_and_duty_has_a_sentence(void **state)
         snprintf(text, sizeof text, OVNHA_LINE_STEP_DONE, "start", step);
         assert_string_not_equal(sentence_of(text).text, text);
     }
-    for (int kind = OVNHA_DUTY_STOP_SERVING; kind <= OVNHA_DUTY_LAG; kind++) {
+    for (int kind = OVNHA_DUTY_LEAVE; kind <= OVNHA_DUTY_LAG; kind++) {
         snprintf(text, sizeof text, OVNHA_LINE_UPKEEP,
                  ovnha_duty_to_str((enum ovnha_duty_kind)kind), "b", "done");
         assert_string_not_equal(sentence_of(text).text, text);

@@ -569,6 +569,14 @@ static void test_a_full_disk_of_the_active_node_needs_no_reinit(void **state)
                "reinitialize it; fix the active node's disk");
 }
 
+static void test_a_hung_disk_needs_no_space(void **state)
+{
+    (void)state;
+    found_last("node2/sb hung-disk", "the sb server on node2 cannot write: ",
+               "on node2, find the disk's error with dmesg; see \"Hung or slow disk\" in "
+               "doc/troubleshooting.md");
+}
+
 /* node3 was stopped when the active node2 was lost, so half of the voters remain. */
 static void test_a_replica_that_waits_for_an_unfenced_node(void **state)
 {
@@ -601,6 +609,7 @@ int main(void)
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
         cmocka_unit_test(test_the_next_step_fits_the_failure),
         cmocka_unit_test(test_a_full_disk_of_the_active_node_needs_no_reinit),
+        cmocka_unit_test(test_a_hung_disk_needs_no_space),
         cmocka_unit_test(test_a_replica_that_waits_for_an_unfenced_node),
         cmocka_unit_test(test_the_cause_comes_first),
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),

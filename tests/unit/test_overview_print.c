@@ -136,6 +136,7 @@ static void look_at_rows(const char *changes)
     overview->node[1].decision = overview->node[2].decision =
         (struct ovnha_overview_decision){
             .verdict = {"promotable", "is in sync"},
+            .service = {"not-active", "is not active"},
             .score = {"replica", "is in sync"},
             .score_value = "50",
             .publication = {"not-due", "the score is unchanged"},
@@ -152,6 +153,7 @@ static void test_only_all_shows_the_rows_of_healthy_nodes(void **state)
     assert_has(print_all(), "replicas ptcp:6644:10.77.0.1\nnode2\n");
     assert_has(printed, "3 sessions\n"
                         "  verdict     is in sync [promotable]\n"
+                        "  service     is not active [not-active]\n"
                         "  score       50: is in sync [replica]\n"
                         "  publication the score is unchanged [not-due]\n"
                         "  response    monitor: runs as Pacemaker ordered [as-ordered]\n"

@@ -266,12 +266,12 @@ static void an_unknown_quorum_counts_as_lost(void **state)
     assert_standing_after_a_turn("intact");
 }
 
-static enum ovnha_duty_kind next_duty(void)
+/* The node first waits a moment for the CIB. */
+static bool pauses_service(void)
 {
-    struct ovnha_duty_facts facts;
-
-    ovnha_resident_duty_facts(r, &facts);
-    return ovnha_next_duty(&facts).kind;
+    host.now += 500;
+    ovnha_decision_make(r, NULL);
+    return ovnha_decision(r)->service == OVNHA_SERVING_PAUSES;
 }
 
 static void the_active_node_needs_quorum_unless_it_is_left_alone(void **state)
@@ -283,24 +283,24 @@ static void the_active_node_needs_quorum_unless_it_is_left_alone(void **state)
     restart_with(&site);
     make_server_active();
     report_members("b", false, 2);
-    assert_int_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_true(pauses_service());
 
     struct resident_view *view = &r->viewer->view;
 
     strcpy(view->no_quorum_policy, "freeze");
-    assert_int_not_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_false(pauses_service());
     strcpy(view->no_quorum_policy, "ignore");
-    assert_int_not_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_false(pauses_service());
     strcpy(view->no_quorum_policy, "demote");
-    assert_int_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_true(pauses_service());
 
     /* Pacemaker can promote c while only b is in maintenance. */
     view->n_nodes = 1;
     view->node[0] = (struct resident_view_node){"b", .is_unmanaged = true};
     view->maintenance.is_on = true;
-    assert_int_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_true(pauses_service());
     view->is_unmanaged = true;
-    assert_int_not_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_false(pauses_service());
 }
 
 static void a_daemon_can_start_without_quorum(void **state)
@@ -337,7 +337,7 @@ static void the_active_node_concludes_a_loss_of_quorum_from_the_ring(void **stat
     assert_int_equal(ovnha_resident_quorum(r), OVNHA_YES);
     ring_is_too_small = true;
     ovnha_resident_check_ring(r);
-    assert_int_equal(next_duty(), OVNHA_DUTY_STOP_SERVING);
+    assert_true(pauses_service());
 }
 
 static enum ovnha_outage outage;

@@ -208,7 +208,7 @@ static void a_failed_flush_ends_the_service_only_if_strict_and_managed(void **st
     (void)state;
     assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
     flush.is_managed = true;
-    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_TURN_READ_ONLY);
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_KEEP_REPLICA);
     flush.strict = false;
     assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
 }

@@ -103,7 +103,7 @@ static void the_successor_is_the_first_peer_without_an_obstacle(void **state)
     facts.n_peers = 2;
     assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_IS_BANNED), NEVER);
     assert_int_equal(ovnha_takeover_decide(&facts).successor, 1);
-    facts.must_stay = true;
+    facts.keeps_role = true;
     assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, 0), OVNHA_SCORE_ACTIVE);
     assert_int_equal(ovnha_takeover_decide(&facts).successor, 0);
 }
@@ -165,7 +165,7 @@ static void an_impediment_hides_its_consequences(void **state)
 static void a_second_motive_does_not_discard_the_successor(void **state)
 {
     (void)state;
-    facts.must_stay = true;
+    facts.keeps_role = true;
     score_with(OVNHA_IS_UNWRITABLE | OVNHA_FAILED_CLIENTS, OVNHA_LACKS_RELAY);
     assert_int_equal(ovnha_takeover_decide(&facts).successor, 0);
 }

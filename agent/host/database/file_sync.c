@@ -68,13 +68,14 @@ struct ovnha_file_sync {
     struct flush_times database_flushes, state_flushes;
     ovnha_msec started_at;
     _Atomic int state_errnum;
+    _Atomic ovnha_msec
+        noted_at; /* when a flush to the disk of the notes last succeeded */
 
     /* The child's, which begins with zeros. */
     struct kept kept[OVNHA_DB_MAX];
     struct ovnha_file_note note[OVNHA_DB_MAX];
     struct ovnha_file_identity identity[OVNHA_DB_MAX];
     bool to_note;
-    ovnha_msec noted_at; /* when a flush to the disk of the notes last succeeded */
     struct stat valid_notes; /* the notes file when it was last found valid */
 };
 
@@ -426,25 +427,25 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
     const ovnha_msec database_ms = usual_flush_ms(&files->database_flushes);
     const ovnha_msec state_ms = usual_flush_ms(&files->state_flushes);
 
-    return (struct ovnha_file_synced){.length = atomic_load(&told->length),
-                                      .times = atomic_load(&told->times),
-                                      .errnum = has_failed ? atomic_load(&told->failure)
-                                                           : atomic_load(&told->errnum),
-                                      .needs_rewrite = has_failed,
-                                      .unnoted = atomic_load(&told->unnoted),
-                                      .replaced = atomic_load(&told->replaced),
-                                      .unwritable = atomic_load(&told->unwritable),
-                                      .state_errnum = atomic_load(&files->state_errnum),
-                                      .proven_at = atomic_load(&told->proven_at),
-                                      .suspicions = atomic_load(&told->suspicions),
-                                      .detached = atomic_load(&told->detached),
-                                      .flushed_at = atomic_load(&told->flushed_at),
-                                      .flushed_size = atomic_load(&told->flushed_size),
-                                      .flush_ms = database_ms > state_ms ? database_ms
-                                                                         : state_ms,
-                                      .started_at = files->started_at,
-                                      .is_pending = atomic_load(&told->is_pending),
-                                      .written = atomic_load(&told->written)};
+    return (struct ovnha_file_synced){
+        .length = atomic_load(&told->length),
+        .times = atomic_load(&told->times),
+        .errnum = has_failed ? atomic_load(&told->failure) : atomic_load(&told->errnum),
+        .needs_rewrite = has_failed,
+        .unnoted = atomic_load(&told->unnoted),
+        .replaced = atomic_load(&told->replaced),
+        .unwritable = atomic_load(&told->unwritable),
+        .state_errnum = atomic_load(&files->state_errnum),
+        .state_proven_at = atomic_load(&files->noted_at),
+        .proven_at = atomic_load(&told->proven_at),
+        .suspicions = atomic_load(&told->suspicions),
+        .detached = atomic_load(&told->detached),
+        .flushed_at = atomic_load(&told->flushed_at),
+        .flushed_size = atomic_load(&told->flushed_size),
+        .flush_ms = database_ms > state_ms ? database_ms : state_ms,
+        .started_at = files->started_at,
+        .is_pending = atomic_load(&told->is_pending),
+        .written = atomic_load(&told->written)};
 }
 
 void ovnha_file_sync_stop(struct ovnha_file_sync *files)

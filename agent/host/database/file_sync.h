@@ -48,6 +48,7 @@ struct ovnha_file_synced {
     int unwritable;  /* errno of what keeps its server from writing, or 0 */
     int state_errnum;    /* the same for the disk of the notes */
     ovnha_msec proven_at; /* when a flush to the file's disk last succeeded, or 0 */
+    ovnha_msec state_proven_at; /* the same for the disk of the notes */
     unsigned suspicions; /* how often it changed in a way that suggests damage */
     bool detached;       /* it was deleted, or replaced by a duplicate of itself */
     ovnha_msec flushed_at; /* everything written before then is on disk */

@@ -20,6 +20,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/operation/execute_steps.h \
 	agent/host/operation/execute_substeps.c \
 	agent/host/operation/execute_substeps.h \
+	agent/host/operation/fencing_request.c \
+	agent/host/operation/fencing_request.h \
 	agent/host/operation/gather.c \
 	agent/host/operation/gather.h \
 	agent/host/operation/gather_job.c \

@@ -17,6 +17,7 @@
 #include "agent/host/service/disk_watch.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/state/bounded_io.h"
+#include "fencing_request.h"
 #include "libovnha/ovsdb/file_lock.h"
 
 /* Less than a monitor waits for any daemon that does not respond. */
@@ -209,6 +210,13 @@ static bool blocks_promotion(const struct ovnha_context *context,
             ovnha_bounded_io(probe, context->paths.durable_dir, PROBE_MS) == ETIMEDOUT);
 }
 
+/* The request may be outdated, so the disk gets another chance. */
+static bool needs_fencing(const struct ovnha_context *context, enum ovnha_action action)
+{
+    return action == OVNHA_STOP && ovnha_fencing_request_exists(context) &&
+           ovnha_bounded_io(probe, context->paths.durable_dir, PROBE_MS) == ETIMEDOUT;
+}
+
 void ovnha_hung_disk_gather(const struct ovnha_context *context,
                             const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
                             struct ovnha_job_facts *facts)
@@ -231,6 +239,14 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
     }
     disk->blocks_promotion =
         disk->state == OVNHA_DISK_HUNG && blocks_promotion(context, daemon, &facts->base);
+    if (!needs_fencing(context, facts->base.action)) {
+        return;
+    }
+    if (disk->state != OVNHA_DISK_HUNG) {
+        disk->state = OVNHA_DISK_HUNG;
+        ovnha_text_copy(disk->path, sizeof disk->path, context->paths.durable_dir);
+    }
+    disk->blocks_promotion = true;
 }
 
 /*

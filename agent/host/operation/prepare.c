@@ -6,6 +6,7 @@
 #include "agent/host/preserve/foreign_file.h"
 #include "agent/host/preserve/held_file.h"
 #include "agent/host/preserve/overwrite.h"
+#include "fencing_request.h"
 #include "hung_disk.h"
 #include "mixed_guard.h"
 #include "reinit.h"
@@ -77,6 +78,9 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
         ovnha_hung_disk_stop_gates(p->context);
         break;
     case OVNHA_PREPARE_KILL_SERVERS:
+        if (p->facts->disk.blocks_promotion) {
+            ovnha_fencing_request_set(p->context, true);
+        }
         return ovnha_hung_disk_kill_servers(p->context, err);
     case OVNHA_PREPARE_AWAIT_EXIT:
         return ovnha_hung_disk_await_exit(p->context, &p->facts->disk, err);

@@ -140,9 +140,8 @@ static bool keep_record(struct resident *r)
     ovnha_messages_tell_changes(r);
     ovnha_resident_tell_where(r);
     ovnha_resident_publish_if_changed(r);
-    const bool busy = ovnha_resident_keep_up(r);
+    const bool busy = ovnha_resident_keep_service(r) || ovnha_resident_keep_up(r);
 
-    ovnha_resident_yield_to_successor(r);
     ovnha_resident_restore_marker(r);
     ovnha_resident_replace_stale_attempt(r);
     return busy;

@@ -3,6 +3,8 @@
 #include "private.h"
 
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
@@ -42,12 +44,25 @@ const struct resident_response *ovnha_decision_last_response(const struct reside
     return &r->decision->response;
 }
 
+static bool is_asked_for_proof(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    return r->decision->last.asks_for_proofs ||
+           (active && active->state.present && active->beat.asks_for_proofs);
+}
+
 void ovnha_decision_keep(struct resident *r)
 {
     const struct resident_decision *self = r->decision;
+    const bool could_vote = ovnha_resident_can_vote(r);
 
     ovnha_decision_make(r, NULL);
     ovnha_decision_probe_holder(r);
+    ovnha_storage_watch_state_disk(r, is_asked_for_proof(r));
+    if (ovnha_resident_can_vote(r) != could_vote) {
+        ovnha_resident_tell(r);
+    }
     if (self->last.verdict.candidacy != OVNHA_MAY_NOT) {
         ovnha_sync_check_completeness(r);
     }

@@ -11,6 +11,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/busy_rule.h"
@@ -70,6 +71,8 @@ static void gather_peer(const struct resident *r, size_t p,
     facts->is_off = ovnha_partner_is_off(&peer->state);
     facts->serves = peer->beat.serves;
     facts->measures = peer->beat.measures;
+    facts->can_vote = peer->votes;
+    facts->lacks_proof = peer->beat.lacks_proof;
     facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);
     facts->is_candidate = peer->report.candidate;
     facts->is_ineligible = lags_silently ? !peer->offered : peer->beat.ineligible;
@@ -118,25 +121,57 @@ static void gather_instance(const struct resident *r, struct ovnha_role_facts *f
 
 static void gather_storage(struct resident *r, struct ovnha_role_facts *facts)
 {
-    const struct ovnha_voters *voters = &facts->record->voters;
+    const char *hung_disk = ovnha_storage_hung_disk(r);
     const size_t rewritten =
         ovnha_storage_is_replaced(r) ? ovnha_storage_compacted_offline(r) : 0;
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         facts->needs_restart |= *ovnha_storage_mismatch(r, i) != '\0';
+        facts->cannot_write |= *ovnha_storage_write_trouble(r, i) != '\0';
     }
     facts->damage = *ovnha_storage_damage_ban(r) ? ovnha_storage_damage_ban(r) : NULL;
     facts->rewritten_file = rewritten ? r->context->paths.file[rewritten - 1] : NULL;
     facts->is_unbroken = ovnha_sync_is_unbroken(r);
     facts->has_kept_power = ovnha_sync_has_kept_power(r);
     facts->has_completed = ovnha_peers_has_completed(r);
-    facts->is_needed_as_voter = !ovnha_resident_can_vote(r) && voters->n > 0 &&
-                                !ovnha_peers_can_commit(r, voters);
+    facts->hung_disk = *hung_disk ? hung_disk : NULL;
+    facts->vote = ovnha_sync_vote_facts(r);
     snprintf(
         r->decision->write_trouble, sizeof r->decision->write_trouble, "%.80s: %.120s",
         ovnha_resident_can_vote(r) ? r->context->database_dir : r->context->paths.record,
         ovnha_resident_write_trouble(r));
     facts->write_trouble = r->decision->write_trouble;
+}
+
+/* By hand, or by a unit, from whatever is in its files.  Pacemaker may take such an
+ * instance for the one that it has promoted. */
+static bool was_started_by_others(struct resident *r)
+{
+    return ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_UNKNOWN &&
+           strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) != 0 &&
+           ovnha_resident_is_managed(r);
+}
+
+static void gather_service(struct resident *r, struct ovnha_serving_facts *facts)
+{
+    const char *policy = ovnha_view(r)->no_quorum_policy;
+
+    facts->lacks_corosync = ovnha_membership_lacks_corosync(r);
+    facts->lacks_quorum = ovnha_resident_quorum(r) == OVNHA_NO;
+    facts->freezes = strcmp(policy, "freeze") == 0;
+    facts->ignores_quorum = strcmp(policy, "ignore") == 0;
+    facts->has_rival = ovnha_view_has_rival(r);
+    facts->membership_changed_at = ovnha_membership_changed_at(r);
+    facts->voter_is_storing = ovnha_peers_voter_is_storing(r);
+    /* was_started_by_others() has the CIB read. */
+    if (ovnha_sync_record(r)->active[0] && !ovnha_resident_is_recorded(r)) {
+        facts->has_active_server =
+            ovnha_condition_active_may_write(ovnha_instance_facts(r)) ||
+            was_started_by_others(r);
+    }
+    ovnha_sync_add_service_facts(r, facts);
+    ovnha_synchronous_add_service_facts(r, facts);
 }
 
 void ovnha_decision_gather(struct resident *r, struct ovnha_role_facts *facts)
@@ -150,5 +185,6 @@ void ovnha_decision_gather(struct resident *r, struct ovnha_role_facts *facts)
     gather_cluster(r, facts);
     gather_instance(r, facts);
     gather_storage(r, facts);
+    gather_service(r, &facts->service);
     ovnha_takeover_add_facts(r, facts);
 }

@@ -29,6 +29,8 @@ static json_t *make_urgent(const struct resident *r)
         {"forgotten-role", json_boolean(ovnha_pacemaker_holds_role(r))},
         {"missing", ovnha_synchronous_missing_to_json(r)},
         {"stays-away", json_boolean(stays_away(r))},
+        {"asks-proof", json_boolean(ovnha_decision(r)->asks_for_proofs)},
+        {"proof", json_boolean(ovnha_storage_has_proof(r))},
         {"claim", json_integer((json_int_t)ovnha_pacemaker_claim(r))},
         {NULL, NULL}});
 }

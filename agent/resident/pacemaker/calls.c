@@ -11,6 +11,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -175,24 +176,32 @@ static bool answer_with_relocation(const struct resident *r,
     return target != NULL;
 }
 
-/* A node that has stopped counts as off, so the other of two voters then needs no vote
- * from it.  The active node stays until it has a successor.  A demote fails after it has
- * been done, or the next promotion would wait for this node's vote. */
-static bool answer_with_failed_state(const struct resident *r, bool is_demote,
-                                     struct ovnha_request *request)
+/* Fails an operation if the node must leave.  Once it is stopped or fenced, it counts as
+ * off, and the others need no vote from it.  A demote fails after it has been done, or
+ * the next promotion would wait for that vote. */
+static bool answer_with_departure(struct resident *r, bool is_demote,
+                                  struct ovnha_request *request)
 {
-    const bool is_active =
-        !is_demote && ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
     const char *failure = ovnha_storage_state_failure(r);
-    const bool blocks = *failure && (is_active ? ovnha_decision(r)->blocks_successor
-                                               : ovnha_sync_record(r)->voters.n == 2);
+    const char *reason = *failure ? failure : ovnha_storage_state_hang(r);
 
-    if (blocks) {
-        qb_log(LOG_ERR, "%s", failure);
-        reply(request, is_active ? OVNHA_OCF_FAILED_PROMOTED : OVNHA_OCF_ERR_GENERIC,
-              failure);
+    if (!*reason) {
+        return false;
     }
-    return blocks;
+    if (is_demote) {
+        ovnha_resident_look(r);
+        ovnha_decision_make(r, NULL);
+    }
+    if (ovnha_decision(r)->service != OVNHA_SERVING_LEAVES) {
+        return false;
+    }
+    const bool is_active = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
+
+    qb_log(LOG_ERR, "%s", reason);
+    reply(request,
+          is_active && !is_demote ? OVNHA_OCF_FAILED_PROMOTED : OVNHA_OCF_ERR_GENERIC,
+          reason);
+    return true;
 }
 
 /*
@@ -272,7 +281,7 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
     r->pacemaker->calls.is_stopping = false;
     if (is_monitor && !invocation->is_probe &&
         (answer_with_relocation(r, request) ||
-         answer_with_failed_state(r, false, request))) {
+         answer_with_departure(r, false, request))) {
         return;
     }
     if (!is_routine || !answer_by_last_look(r, invocation, request)) {
@@ -318,7 +327,8 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
     }
     r->pacemaker->calls.was_demoted |= operation->action == OVNHA_DEMOTE;
     if (operation->action != OVNHA_DEMOTE ||
-        !answer_with_failed_state(r, true, request)) {
+        operation->answer.code != OVNHA_OCF_SUCCESS ||
+        !answer_with_departure(r, true, request)) {
         reply(request, operation->answer.code, operation->answer.reason);
     }
     if (operation->action != OVNHA_MONITOR || operation->facts.base.probe) {

@@ -11,6 +11,7 @@
 #include "agent/host/operation/role_probe.h"
 #include "agent/resident/decision.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
 
@@ -80,10 +81,14 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
     ovnha_decision_make(r, &order);
     const enum ovnha_response response = decision->response;
     const bool is_candidate = decision->verdict.candidacy == OVNHA_MAY;
+    const bool skips_promote =
+        response == OVNHA_RESPONSE_SKIP && order.action == OVNHA_PROMOTE;
 
     if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
         qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", record->active);
-    } else if (response == OVNHA_RESPONSE_SKIP && order.action == OVNHA_PROMOTE) {
+    } else if (skips_promote && *ovnha_storage_hung_disk(r)) {
+        qb_log(LOG_NOTICE, "skipping the promotion: %s", ovnha_storage_hung_disk(r));
+    } else if (skips_promote) {
         qb_log(LOG_NOTICE, "skipping the promotion: %s %s",
                is_candidate ? record->active : "this node",
                is_candidate ? "is still active" : decision->verdict.reason);

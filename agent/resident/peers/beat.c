@@ -436,6 +436,19 @@ static void take_role(struct resident *r, struct resident_peer *peer, const json
     peer->beat.claim = claim;
 }
 
+/* An earlier version gives no proof, and is trusted without one. */
+static void take_proof(struct resident *r, struct resident_peer *peer, const json_t *beat)
+{
+    const bool asks = json_is_true(json_object_get(beat, "asks-proof"));
+    const bool lacks_proof = json_is_false(json_object_get(beat, "proof"));
+
+    if (asks != peer->beat.asks_for_proofs || (peer->beat.lacks_proof && !lacks_proof)) {
+        ovnha_resident_wake(r);
+    }
+    peer->beat.asks_for_proofs = asks;
+    peer->beat.lacks_proof = lacks_proof;
+}
+
 bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message)
 {
     json_t *beat = json_object_get(message, "beat"), *streams, *late;
@@ -467,6 +480,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             const json_t *failure = json_object_get(beat, "failure");
 
             take_role(r, peer, beat);
+            take_proof(r, peer, beat);
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);

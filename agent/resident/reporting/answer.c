@@ -249,7 +249,8 @@ static bool may_search_kept(const struct resident *r)
             return false;
         }
     }
-    return !*ovnha_instance_hung_disk(r) && !*ovnha_storage_state_failure(r);
+    return !*ovnha_instance_hung_disk(r) && !*ovnha_storage_hung_disk(r) &&
+           !*ovnha_storage_state_failure(r);
 }
 
 json_t *ovnha_resident_answer_to_json(const struct resident *r)

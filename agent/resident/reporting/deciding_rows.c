@@ -30,6 +30,7 @@ json_t *ovnha_reporting_deciding_rows(const struct resident *r)
     ovnha_score_format(decision->score.score, score);
     add_row(rows, "verdict", &decision->row.verdict, "condition",
             ovnha_promotion_condition_name(decision->grounds.condition));
+    add_row(rows, "service", &decision->row.service, NULL, NULL);
     add_row(rows, "score", &decision->row.score, "value", score);
     add_row(rows, "publication", &decision->row.publication, NULL, NULL);
     add_row(rows, "response", &response->row, "operation",

@@ -33,10 +33,7 @@ json_t *ovnha_reporting_reason_to_stay(const struct resident *r)
     struct ovnha_err why = {"no other node can take over"};
 
     if (stays && decision->takeover.successor != OVNHA_NO_PEER) {
-        return json_string(
-            decision->blocks_successor
-                ? "no other node can be promoted until the instance there has stopped"
-                : "no other node was promoted when this node last gave way");
+        return json_string(decision->row.service.reason);
     }
     for (size_t p = 0; stays && p < ovnha_peers_count(r) && why.text[0]; p++) {
         append_obstacle(r, p, &why);

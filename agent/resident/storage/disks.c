@@ -47,7 +47,22 @@ static bool has_failed_recently(const struct ovnha_flush_state *state)
     return failed_at && !ovnha_deadline_passed(failed_at + DISTRUST_MS, ovnha_now());
 }
 
-static void assess_database(const struct resident *r, size_t i, struct ovnha_err *out)
+/* The servers of the active node can work without the state directory. */
+static bool find_hang(const struct resident *r, size_t i, struct ovnha_err *out)
+{
+    if (ovnha_storage_has_hung_flusher(r)) {
+        ovnha_fail(out, OVNHA_ERR_TIMEOUT, OVNHA_DISK_IS_HUNG, r->context->database_dir);
+    } else if (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
+               *ovnha_storage_state_hang(r)) {
+        ovnha_fail(out, OVNHA_ERR_TIMEOUT, "%s", ovnha_storage_state_hang(r));
+    } else if (is_silent(r, &r->storage->files.synced[i])) {
+        ovnha_fail(out, OVNHA_ERR_TIMEOUT, "no flush has completed for %d s",
+                   UNPROVEN_MS / 1000);
+    }
+    return out->text[0] != '\0';
+}
+
+static void find_error(const struct resident *r, size_t i, struct ovnha_err *out)
 {
     const struct resident_files *files = &r->storage->files;
 
@@ -59,11 +74,6 @@ static void assess_database(const struct resident *r, size_t i, struct ovnha_err
         ovnha_fail(out, OVNHA_ERR_SYSTEM, "a compaction has failed with an I/O error");
     } else if (has_failed_recently(files->shared[i])) {
         ovnha_fail_errno(out, files->shared[i]->errnum, "a flush has failed");
-    } else if (ovnha_storage_has_hung_flusher(r)) {
-        ovnha_fail(out, OVNHA_ERR_TIMEOUT, OVNHA_DISK_IS_HUNG, r->context->database_dir);
-    } else if (is_silent(r, &files->synced[i])) {
-        ovnha_fail(out, OVNHA_ERR_TIMEOUT, "no flush has completed for %d s",
-                   UNPROVEN_MS / 1000);
     }
 }
 
@@ -87,7 +97,8 @@ bool ovnha_storage_assess_disks(struct resident *r)
     bool has_changed = update(&files->state_failure, &found);
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        assess_database(r, i, &found);
+        find_error(r, i, &found);
+        files->is_hung[i] = !found.text[0] && find_hang(r, i, &found);
         has_changed = update(&files->write_trouble[i], &found) || has_changed;
     }
     return has_changed;
@@ -101,4 +112,14 @@ const char *ovnha_storage_write_trouble(const struct resident *r, size_t i)
 const char *ovnha_storage_state_failure(const struct resident *r)
 {
     return r->storage->files.state_failure.text;
+}
+
+const char *ovnha_storage_hung_disk(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (r->storage->files.is_hung[i]) {
+            return ovnha_storage_write_trouble(r, i);
+        }
+    }
+    return ovnha_storage_state_hang(r);
 }

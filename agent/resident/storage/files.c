@@ -401,7 +401,10 @@ static void add_delay(const struct resident *r, size_t i, json_t *file)
                             json_sprintf("it has not been flushed to disk for %lld s, so a "
                                          "power loss would lose the writes since then",
                                          (long long)ms / 1000));
+    } else if (!json_string_length(json_object_get(file, "trouble"))) {
+        json_object_set_new(file, "trouble", json_string(ovnha_storage_state_hang(r)));
     }
+    json_object_set_new(file, "hung", json_boolean(*hung || *ovnha_storage_hung_disk(r)));
 }
 
 json_t *ovnha_resident_files_to_json(const struct resident *r)

@@ -7,6 +7,7 @@
 #include "agent/host/preserve/held_file.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/storage/scrub.h"
+#include "agent/state/bounded_io.h"
 
 /* How long the loop waits for a write that makes no progress.  A monitor waits longer for
  * the daemon before it kills it. */
@@ -27,6 +28,7 @@ struct resident_files {
     struct ovnha_flush_state *shared[OVNHA_DB_MAX]; /* NULL unless it is durable */
     struct ovnha_file_synced synced[OVNHA_DB_MAX];  /* as last logged */
     struct ovnha_err write_trouble[OVNHA_DB_MAX], state_failure; /* see storage.h */
+    bool is_hung[OVNHA_DB_MAX];                      /* that is its write trouble */
     ovnha_msec compaction_fails_until[OVNHA_DB_MAX]; /* after an I/O error; or 0 */
     bool is_flush_overdue;
     struct ovnha_open_file open[OVNHA_DB_MAX];
@@ -59,8 +61,21 @@ struct resident_inheritance {
     ovnha_msec due_at;
 };
 
+/* Written in state_disk.c. */
+struct resident_state_disk {
+    struct ovnha_io_job job;
+    ovnha_msec probed_at;    /* the start of the last probe */
+    ovnha_msec responded_at; /* to any flush */
+    bool is_asked;           /* for a proof */
+    bool is_for_request;     /* the last probe began after that */
+    bool has_proof;
+    bool has_requested, lacks_request; /* for fencing; unknown if neither is set */
+    struct ovnha_err hang;
+};
+
 struct resident_storage {
     bool replaced;
+    struct resident_state_disk state_disk;
     struct resident_files files;
     struct resident_aside aside;
     struct resident_inheritance inheritance;

@@ -23,12 +23,8 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     ovnha_text_copy(facts->id, sizeof facts->id, ovnha_membership_voter_id(r));
     facts->serving = ovnha_resident_is_serving(r);
     facts->silent = ovnha_resident_is_silent(r);
-    facts->may_write = ovnha_resident_may_write(r);
     facts->has_acknowledged = ovnha_peers_has_acknowledged(r);
     facts->quorate = ovnha_resident_quorum(r);
-    facts->serve_without_quorum =
-        strcmp(ovnha_view(r)->no_quorum_policy, "freeze") == 0 ||
-        (ovnha_view_is_unmanaged(r) && !ovnha_view_has_rival(r));
     facts->synchronous = ovnha_synchronous_is_on(r);
     facts->strict = facts->synchronous && r->context->params.synchronous_strict;
     ovnha_resident_all_nodes(r, &facts->configured);

@@ -55,6 +55,12 @@ struct resident_standing {
     struct resident_withdrawal_file file;
 };
 
+/* Of a condition, as of its last observation.  All zeros if it did not hold. */
+struct resident_duration {
+    ovnha_msec since;
+    int ms;
+};
+
 struct resident_sync {
     struct resident_store store;
     struct ovnha_repl_state record; /* as in the file */
@@ -64,9 +70,10 @@ struct resident_sync {
     bool unshared;       /* the CIB may lack a record that this node made */
     ovnha_msec share_at; /* the earliest time to write it there */
 
-    /* upkeep.c: since when each condition has held, or 0. */
-    ovnha_msec unrecorded; /* a replica cannot be removed from the in-sync set */
-    ovnha_msec abandoned;  /* too few voters store `awaited` */
+    /* upkeep.c */
+    struct resident_duration unrecorded; /* a replica cannot leave the in-sync set */
+    struct resident_duration abandoned;  /* too few voters store `awaited` */
+    char shortfall[OVNHA_ERR_SIZE];      /* their numbers */
     struct ovnha_repl_state awaited;
 
     struct resident_standing standing;

@@ -100,12 +100,45 @@ const char *ovnha_resident_write_trouble(const struct resident *r)
             return ovnha_storage_write_trouble(r, i);
         }
     }
-    return ovnha_resident_can_vote(r) ? "" : "the replication state cannot be saved";
+    /* A hung state directory alone is no reason to move the role. */
+    return ovnha_sync_is_unsaved(r) || *ovnha_storage_state_failure(r)
+               ? "the replication state cannot be saved"
+               : "";
+}
+
+static enum ovnha_state_disk assess_state_disk(const struct resident *r)
+{
+    if (*ovnha_storage_state_failure(r)) {
+        return OVNHA_STATE_DISK_FAILED;
+    }
+    if (*ovnha_storage_state_hang(r)) {
+        return OVNHA_STATE_DISK_HUNG;
+    }
+    return ovnha_sync_is_unsaved(r) ? OVNHA_STATE_DISK_UNSAVED : OVNHA_STATE_DISK_WORKS;
 }
 
 bool ovnha_resident_can_vote(const struct resident *r)
 {
-    return !ovnha_sync_is_unsaved(r) && !*ovnha_storage_state_failure(r);
+    return assess_state_disk(r) == OVNHA_STATE_DISK_WORKS;
+}
+
+/* Whether the record that is still to be saved begins or opens a promotion. */
+static bool owes_vote(const struct resident *r)
+{
+    const struct ovnha_repl_state *received = &r->sync->store.received;
+
+    if (!r->sync->store.has_received) {
+        return false;
+    }
+    return received->attempt_node[0] ||
+           strcmp(received->generation.uuid, r->sync->record.generation.uuid) != 0;
+}
+
+struct ovnha_vote_facts ovnha_sync_vote_facts(const struct resident *r)
+{
+    return (struct ovnha_vote_facts){.disk = assess_state_disk(r),
+                                     .has_proof = ovnha_storage_has_proof(r),
+                                     .is_owed = owes_vote(r)};
 }
 
 bool ovnha_sync_is_storing(const struct resident *r)

@@ -2,6 +2,7 @@
 /* Does what the record needs, one task a look. */
 #include "private.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -9,19 +10,9 @@
 #include <ovnha/log_line.h>
 
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/roles.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
-
-/* How long what a replica misses may be acknowledged while the record still names it.
- * Longer than the CIB takes to find a new coordinator when the host that was lost ran
- * it: that is no reason to stop serving. */
-#define UNRECORDED_MS 10000
-
-/* For a current view after a loss of quorum: the policy may have just changed. */
-#define POLICY_MS 300
 
 static bool may_be_postponed(const struct ovnha_duty *task)
 {
@@ -32,12 +23,6 @@ static bool may_be_postponed(const struct ovnha_duty *task)
 /* The loop waits for a swap, so none begins before the CIB has shown that it responds. */
 static bool awaits_view(struct resident *r, const struct ovnha_duty *task)
 {
-    const ovnha_msec changed_at = ovnha_membership_changed_at(r);
-
-    if (task->kind == OVNHA_DUTY_STOP_SERVING) {
-        return ovnha_view_await_since(r, changed_at) == OVNHA_UNKNOWN &&
-               !ovnha_deadline_passed(changed_at + POLICY_MS, ovnha_now());
-    }
     return task->kind != OVNHA_DUTY_WRITE_TOKEN &&
            !(may_be_postponed(task) && ovnha_sync_postpones_sharing(r)) &&
            ovnha_view_await(r) == OVNHA_UNKNOWN;
@@ -60,10 +45,6 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
 {
     struct ovnha_repl_state fresh;
 
-    if (task->kind == OVNHA_DUTY_STOP_SERVING) {
-        ovnha_resident_await_quorum(r);
-        return ovnha_resident_stop_serving(r, "quorum is lost", err);
-    }
     if (task->kind == OVNHA_DUTY_WRITE_TOKEN) {
         return write_token(r, task, err);
     }
@@ -72,6 +53,21 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
     }
     return may_be_postponed(task) ? ovnha_resident_add_to_record(r, &fresh, err)
                                   : ovnha_resident_change_record(r, &fresh, err);
+}
+
+/* The decision gets the duration as of this observation, because a daemon that has stood
+ * still since then does not know whether the condition has lasted. */
+static void measure(struct resident *r, struct resident_duration *duration, bool is_so)
+{
+    const bool was_overdue = duration->ms >= OVNHA_UNRECORDED_MS;
+    const bool is_overdue =
+        ovnha_resident_lasts(&duration->since, is_so, OVNHA_UNRECORDED_MS);
+    const ovnha_msec ms = is_so ? ovnha_now() - duration->since : 0;
+
+    duration->ms = ms < INT_MAX ? (int)ms : INT_MAX;
+    if (is_overdue && !was_overdue) {
+        ovnha_resident_hasten(r);
+    }
 }
 
 /* While the record cannot say that a replica left, it would be promoted without what
@@ -83,13 +79,8 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
     const bool is_unshared =
         r->sync->unshared && r->sync->record.leaving.n > 0 && !ovnha_view(r)->is_slow;
 
-    if (ovnha_resident_lasts(&r->sync->unrecorded, failed || is_unshared,
-                             UNRECORDED_MS) &&
-        !ovnha_view_is_unmanaged(r)) {
-        ovnha_resident_turn_read_only(
-            r, "cannot remove a disconnected replica from the in-sync set");
-        r->sync->unrecorded = 0;
-    }
+    measure(r, &r->sync->unrecorded,
+            ovnha_resident_may_write(r) && (failed || is_unshared));
 }
 
 /* Slow voters can be a revision behind for long, so each revision has its own time. */
@@ -97,7 +88,7 @@ static void note_progress(struct resident *r, const struct ovnha_duty_facts *fac
 {
     char why[OVNHA_ERR_SIZE];
 
-    if (r->sync->abandoned) {
+    if (r->sync->abandoned.since) {
         struct ovnha_duty_facts earlier = *facts;
 
         earlier.record = r->sync->awaited;
@@ -105,28 +96,30 @@ static void note_progress(struct resident *r, const struct ovnha_duty_facts *fac
             return;
         }
     }
-    r->sync->abandoned = 0;
+    r->sync->abandoned.since = 0;
     r->sync->awaited = facts->record;
 }
 
-/* The others could be promoted without this copy: they are more, and know of nothing that
- * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that.
- */
 static void watch_members(struct resident *r, const struct ovnha_duty_facts *facts)
 {
-    const bool matters = facts->serving && r->sync->record.voters.n > 0 &&
-                         !facts->serve_without_quorum &&
-                         strcmp(ovnha_view(r)->no_quorum_policy, "ignore") != 0;
-    struct ovnha_err why;
+    const bool matters = facts->serving && r->sync->record.voters.n > 0;
 
     note_progress(r, facts);
-    if (ovnha_resident_lasts(&r->sync->abandoned,
-                             matters && ovnha_repl_is_abandoned(facts, why.text),
-                             UNRECORDED_MS) &&
-        !ovnha_peers_voter_is_storing(r)) {
-        ovnha_resident_turn_read_only(r, why.text);
-        r->sync->abandoned = 0;
-    }
+    measure(r, &r->sync->abandoned,
+            matters && ovnha_repl_is_abandoned(facts, r->sync->shortfall));
+}
+
+void ovnha_sync_add_service_facts(const struct resident *r,
+                                  struct ovnha_serving_facts *facts)
+{
+    facts->abandoned_ms = r->sync->abandoned.ms;
+    facts->shortfall = r->sync->shortfall;
+    facts->unrecorded_ms = r->sync->unrecorded.ms;
+}
+
+void ovnha_sync_service_ended(struct resident *r)
+{
+    r->sync->abandoned = r->sync->unrecorded = (struct resident_duration){0};
 }
 
 /* Before all members had time to speak up, silence means nothing; and a restart records,
@@ -179,7 +172,7 @@ bool ovnha_resident_keep_up(struct resident *r)
     ovnha_resident_duty_facts(r, &facts);
     watch_members(r, &facts);
     task = ovnha_next_duty(&facts);
-    if (may_not_record(r, &task) && task.kind != OVNHA_DUTY_STOP_SERVING) {
+    if (may_not_record(r, &task)) {
         task.kind = OVNHA_DUTY_NOTHING;
     }
     if (ovnha_synchronous_delays_removal(r, removes_last_replica(&facts, &task))) {
@@ -191,7 +184,7 @@ bool ovnha_resident_keep_up(struct resident *r)
     }
     if (awaits_view(r, &task)) {
         watch_leaving(r, &task, OVNHA_ERR_UNAVAILABLE);
-        return task.kind == OVNHA_DUTY_STOP_SERVING;
+        return false;
     }
     result = do_task(r, &facts, &task, &err);
     if (result == OVNHA_OK) {
@@ -202,6 +195,9 @@ bool ovnha_resident_keep_up(struct resident *r)
            ovnha_duty_to_str(task.kind), task.node,
            result == OVNHA_OK ? "done" : err.text);
     watch_leaving(r, &task, result);
+    if ((facts.serving || facts.silent) && !ovnha_resident_is_recorded(r)) {
+        ovnha_resident_hasten(r); /* the CIB had a successor's record */
+    }
     return result == OVNHA_OK;
 }
 

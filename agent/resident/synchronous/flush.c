@@ -8,7 +8,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/gate_tasks.h"
@@ -65,8 +64,10 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
                                             .strict =
                                                 r->context->params.synchronous_strict,
                                             .is_managed = !ovnha_view_is_unmanaged(r)};
+    const enum ovnha_flush_action action = ovnha_flush_decide(&facts);
 
-    switch (ovnha_flush_decide(&facts)) {
+    flush->keeps_replica = action == OVNHA_FLUSH_KEEP_REPLICA;
+    switch (action) {
     case OVNHA_FLUSH_START:
         flush->task = ovnha_gate_task_start(r, GATE_TASK_FLUSH, 0, flushed, r);
         break;
@@ -75,11 +76,7 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
                         "synced to disk");
         flush->is_done = true;
         break;
-    case OVNHA_FLUSH_TURN_READ_ONLY:
-        ovnha_resident_turn_read_only(
-            r,
-            "the databases could not be synced to disk, and synchronous_strict is set");
-        break;
+    case OVNHA_FLUSH_KEEP_REPLICA:
     case OVNHA_FLUSH_WAIT:
     case OVNHA_FLUSH_REMOVE:
         break;

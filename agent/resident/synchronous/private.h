@@ -79,6 +79,7 @@ struct resident_flush {
     ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
     struct gate_task *task;
     bool is_done, has_failed;
+    bool keeps_replica; /* it has failed, and the removal must not follow */
 };
 
 /* Whether the installed server behaves as the gate requires.  Written in probe.c. */
@@ -101,6 +102,7 @@ struct resident_synchronous {
     struct resident_probe probe;
     ovnha_msec assessed_at;
     unsigned n_exclusions;
+    struct ovnha_err lost_gate; /* why one was given up in this turn, or "" */
     bool has_failed;
     bool has_attribute; /* the mode is on, or has been since this host booted */
 

@@ -53,19 +53,18 @@ static void set_failed(struct resident *r, bool failed)
     ovnha_synchronous_set_flag(r, OVNHA_STATE_GATE_FAILED, failed);
 }
 
-/* The next monitor operation then fails, and Pacemaker recovers the resource.  It must
- * prefer another node. */
+/* The decision of this turn ends the service.  The next monitor operation then fails, and
+ * Pacemaker recovers the resource.  It must prefer another node. */
 static void give_up(struct resident_gate *gate)
 {
-    char why[OVNHA_ERR_SIZE];
+    struct ovnha_err *why = &gate->r->synchronous->lost_gate;
 
-    snprintf(why, sizeof why,
+    snprintf(why->text, sizeof why->text,
              "the gate of %s failed after %d restarts in a minute%s%.300s",
              ovnha_gate_name(gate), GATE_RESTARTS_MAX, gate->error.text[0] ? ": " : "",
              gate->error.text);
     ovnha_gate_disconnect(gate);
     set_failed(gate->r, true);
-    ovnha_resident_turn_read_only(gate->r, why);
     ovnha_resident_wake(gate->r);
 }
 

@@ -29,7 +29,18 @@ bool ovnha_synchronous_is_busy(const struct resident *r)
             return true;
         }
     }
-    return false;
+    /* A monitor that began before the servers are read-only could start the gate again.
+     */
+    return r->synchronous->lost_gate.text[0] != '\0';
+}
+
+void ovnha_synchronous_add_service_facts(const struct resident *r,
+                                         struct ovnha_serving_facts *facts)
+{
+    const char *lost_gate = r->synchronous->lost_gate.text;
+
+    facts->failed_gate = lost_gate[0] ? lost_gate : NULL;
+    facts->has_failed_flush = r->synchronous->flush.keeps_replica;
 }
 
 bool ovnha_synchronous_is_recovering(const struct resident *r)
@@ -56,6 +67,7 @@ const char *ovnha_replica_gate_trouble(const struct resident *r, size_t i)
 
 void ovnha_synchronous_yield(struct resident *r)
 {
+    r->synchronous->lost_gate.text[0] = '\0';
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         ovnha_gate_task_abandon(r->synchronous->gate[g].task);
         r->synchronous->gate[g].task = NULL;

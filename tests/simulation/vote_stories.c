@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A node whose vote is needed either stores it or leaves. */
+#include "client_stories.h"
+
+#include "disks.h"
+#include "faults.h"
+
+#define TAKEOVER_MS 45000
+
+static struct host *active, *replica, *others[2];
+
+static void start_durable(size_t n)
+{
+    end_hosts();
+    begin_clients(n, 1, BOTH);
+    set_synchronous_mode(SYNCHRONOUS);
+    set_durable(true);
+    write_every_ms = 1000;
+    clients.staying = clients.arriving = BOTH;
+    active = start(others);
+    replica = others[0];
+}
+
+static void await_service_by(const struct host *host, int limit_ms)
+{
+    for (int ms = 0; address_holder() != host || !are_all_served(); ms += 100) {
+        assert_in_range(ms, 0, limit_ms);
+        pass(100);
+    }
+}
+
+static void assert_row(const struct host *host, const char *name)
+{
+    assert_string_equal(ovnha_decision(host->helper)->row.service.name, name);
+}
+
+static void a_hung_voter_keeps_the_role_despite_a_closed_port(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.is_stalled = true;
+    path_of(active)->dropped = NB;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_int_equal(service_now().arriving, SB);
+    assert_row(active, "cannot-vote");
+    restore_directories(active);
+    await_service_by(replica, SETTLE_MS);
+    assert_true(active->is_on);
+}
+
+static void a_hung_voter_gives_way_if_two_others_vote(void **state)
+{
+    (void)state;
+    start_durable(3);
+    active->state_directory.is_stalled = true;
+    path_of(active)->dropped = NB;
+    assert_int_equal(moves_in(SETTLE_MS), 1);
+    assert_true(are_all_served());
+    assert_true(active->is_on);
+}
+
+static void a_hung_voter_is_fenced_if_no_flush_returns(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->write_ms = FOR_GOOD * 1000;
+    await_service_by(replica, TAKEOVER_MS);
+    assert_false(active->is_on);
+}
+
+static void a_hung_voter_is_fenced_if_it_has_no_carrier(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.is_stalled = true;
+    path_of(active)->lacks_carrier = true;
+    await_service_by(replica, TAKEOVER_MS);
+    assert_false(active->is_on);
+}
+
+static void a_hung_voter_is_not_fenced_if_its_disk_returns_in_time(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.is_stalled = true;
+    path_of(active)->lacks_carrier = true;
+    for (int ms = 0; ovnha_decision(active->helper)->service != OVNHA_SERVING_LEAVES;
+         ms += 10) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(10);
+    }
+    restore_directories(active);
+    await_service_by(replica, TAKEOVER_MS);
+    assert_true(active->is_on);
+}
+
+static void a_hung_voter_is_fenced_if_an_administrator_moves_the_role(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.is_stalled = true;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(are_all_served());
+    active->managed.is_banned = true;
+    await_service_by(replica, TAKEOVER_MS);
+    assert_false(active->is_on);
+}
+
+/* Both faults begin at once, so only a new write can reveal that of the replica. */
+static void a_hung_replica_gets_no_role_from_a_full_disk(void **state)
+{
+    const unsigned moves = n_voluntary_moves;
+
+    (void)state;
+    start_durable(2);
+    replica->state_directory.is_stalled = true;
+    active->has_full_disk = true;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_int_equal(n_voluntary_moves, moves);
+    assert_row(active, "no-successor");
+}
+
+static void a_hung_replica_is_not_promoted_as_the_last_node(void **state)
+{
+    (void)state;
+    start_durable(2);
+    replica->state_directory.is_stalled = true;
+    pass(SETTLE_MS);
+    const unsigned changes = replica->managed.role_changes;
+
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_int_equal(replica->managed.role_changes, changes);
+    restore_directories(replica);
+    await_service_by(replica, SETTLE_MS);
+}
+
+static void a_hung_replica_is_fenced_if_a_restart_needs_its_vote(void **state)
+{
+    (void)state;
+    start_durable(2);
+    replica->state_directory.is_stalled = true;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(replica->is_on);
+    kill_server(active, 0);
+    pass(1000);
+    await_service_by(active, 2 * SETTLE_MS);
+    assert_false(replica->is_on);
+}
+
+static void a_hung_replica_is_not_fenced_for_a_standby(void **state)
+{
+    (void)state;
+    start_durable(2);
+    replica->state_directory.is_stalled = true;
+    pass(SETTLE_MS);
+    replica->managed.is_standby = true;
+    pass(SETTLE_MS);
+    assert_true(replica->is_on);
+    assert_int_equal(replica->managed.role, ROLE_STOPPED);
+    assert_true(are_all_served());
+}
+
+static const struct CMUnitTest stories[] = {
+    CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
+    CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
+    CLIENT_STORY(a_hung_voter_is_fenced_if_no_flush_returns),
+    CLIENT_STORY(a_hung_voter_is_fenced_if_it_has_no_carrier),
+    CLIENT_STORY(a_hung_voter_is_not_fenced_if_its_disk_returns_in_time),
+    CLIENT_STORY(a_hung_voter_is_fenced_if_an_administrator_moves_the_role),
+    CLIENT_STORY(a_hung_replica_gets_no_role_from_a_full_disk),
+    CLIENT_STORY(a_hung_replica_is_not_promoted_as_the_last_node),
+    CLIENT_STORY(a_hung_replica_is_fenced_if_a_restart_needs_its_vote),
+    CLIENT_STORY(a_hung_replica_is_not_fenced_for_a_standby),
+};
+
+const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

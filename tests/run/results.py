@@ -5,7 +5,8 @@ It has one JSON object on each line, and only grows, so that no later run hides 
 
   run     the check was started: clone, state, affected
   plan    a suite is about to run its tests: suite, tests (a digest of the command for each name)
-  result  a test has ended: suite, name, command, passed, failed, skipped, seconds
+  result  a test has ended: suite, name, command, passed, failed, skipped, known_faults, seconds
+          A running test gets one at its first failure too, so that an interruption cannot hide that.
   end     a suite has ended: suite, failures (of the suite as a whole), left (whether something was left behind)
 
 Each also has the commit of the last run.
@@ -88,10 +89,12 @@ class Journal:
         self.append({"kind": kind, "commit": self.run["commit"], **fields})
 
     def fixes_since(self, commit):
-        """What each commit that was checked after COMMIT affects.  The last statement for a commit counts."""
+        """What each commit that was checked after COMMIT affects.  The last statement for a commit counts.
+        A commit without one affects everything, which the empty expression matches."""
         runs = self.select("run")
         first = [run["commit"] for run in runs].index(commit)
-        return {run["commit"]: run["affected"] for run in runs[first:] if run["affected"] and run["commit"] != commit}
+        later = [run for run in runs[first:] if run["commit"] != commit]
+        return {run["commit"]: "" for run in later} | {run["commit"]: run["affected"] for run in later if run["affected"]}
 
 
 class Suite:
@@ -106,16 +109,20 @@ class Suite:
     def add_plan(self, tests):
         self.journal.add("plan", suite=self.name, tests={test.name: digest(test.command) for test in tests})
 
-    def add_result(self, test):
+    def add_result(self, test, result):
         self.journal.add("result", suite=self.name, name=test.name, command=digest(test.command), seconds=test.seconds,
-                         passed=test.result.passed, failed=len(test.result.failures), skipped=test.result.skipped)
+                         passed=result.passed, failed=len(result.failures), skipped=result.skipped,
+                         known_faults=result.known_faults)
 
     def add_end(self, failures, left=False):
         self.journal.add("end", suite=self.name, failures=failures, left=left)
 
+    def has_failed(self, name, commit):
+        return any(result["failed"] for result in self.select("result", name=name, commit=commit))
+
     def is_retry(self, result):
         """Whether the test has also failed at the commit of this result."""
-        return any(other["failed"] for other in self.select("result", name=result["name"], commit=result["commit"]))
+        return self.has_failed(result["name"], result["commit"])
 
     def outlasts_fixes(self, result):
         if not self.journal.run["affected"]:

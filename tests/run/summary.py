@@ -44,6 +44,7 @@ class Outcome:
             self.counts["checks"] += result["passed"]
             if result["skipped"]:
                 self.remarks.append(f"{result['skipped']} skipped in {test}")
+            self.remarks += [f"KNOWN FAULT in {test}: {fault}" for fault in result.get("known_faults", ())]
 
     def judge(self, test, result):
         """Returns the column in which the test counts."""

@@ -8,6 +8,7 @@ import re
 TAG = re.compile(r"\[(data-loss|split-brain|outage|incomplete)\]")
 SANITIZER = re.compile(r"ERROR: (Address|Leak)Sanitizer|AddressSanitizer:DEADLYSIGNAL|: runtime error:")
 CHECK = re.compile(r"(not )?ok\b")
+NUMBER = re.compile(r"^not ok *\d* *(- )?")
 SKIPPED = re.compile(r"#\s*SKIP *(.*)", re.IGNORECASE)
 TODO = re.compile(r"#\s*TODO\b")
 PLAN = re.compile(r"1\.\.(\d+)")
@@ -17,11 +18,12 @@ REMARKS = 60  # lines of one failed check that are shown
 class Result:
     """Of one run of one test."""
 
-    def __init__(self, passed=0, skipped=0, failures=(), grave="", reasons=()):
+    def __init__(self, passed=0, skipped=0, failures=(), grave="", reasons=(), known_faults=()):
         self.passed, self.skipped = passed, skipped
         self.failures = list(failures)  # texts: a failed check with its remarks
         self.grave = grave
         self.reasons = list(reasons)  # for the skips
+        self.known_faults = list(known_faults)  # the descriptions of the failed checks that are marked TODO
 
 
 def blocks(text):
@@ -52,35 +54,45 @@ def grave_in(failures, everything):
     return "sanitizer" if SANITIZER.search(everything) else ""
 
 
-def judge(said, errors, ended):
-    """ENDED is empty if the test exited with 0, and says how it ended otherwise."""
-    checks, failures, passed, skipped, planned = 0, [], 0, 0, None
+def has_failure(said):
+    """Of a test that is still running, so the last line may be incomplete."""
+    return bool(read_checks(said.rpartition("\n")[0])[0].failures)
+
+
+def read_checks(said):
+    """Returns the result of the checks alone, their number, and the number that was planned."""
+    result, checks, planned = Result(reasons=dict.fromkeys(SKIPPED.findall(said))), 0, None
     for block in blocks(said):
         head, whole = block[0], "\n".join(block[:REMARKS])
+        checks += bool(CHECK.match(head))
         if PLAN.match(head):
             planned = int(PLAN.match(head)[1])
-            skipped += planned == 0
+            result.skipped += planned == 0
         elif CHECK.match(head) and TODO.search(head):
-            # A known fault is not counted, and fails once it is gone.
-            checks += 1
+            # A known fault is listed but not counted, and fails once it is gone.
             if head.startswith("ok"):
-                failures.append(whole)
-        elif head.startswith("not ok"):
-            checks += 1
-            failures.append(whole)
+                result.failures.append(whole)
+            else:
+                result.known_faults.append(NUMBER.sub("", head))
         elif head.startswith("ok"):
-            checks += 1
-            skipped += bool(SKIPPED.search(head))
-            passed += not SKIPPED.search(head)
+            result.skipped += bool(SKIPPED.search(head))
+            result.passed += not SKIPPED.search(head)
         elif head:
-            failures.append(whole)
+            result.failures.append(whole)
+    return result, checks, planned
+
+
+def judge(said, errors, ended):
+    """ENDED is empty if the test exited with 0, and says how it ended otherwise."""
+    result, checks, planned = read_checks(said)
+    failures = result.failures
     if planned != checks:
         what = "no plan" if planned is None else f"{planned} checks were planned"
         failures.append(f"{what}, {checks} ran; {ended or 'it exited with 0'}\n"
                         + end_of(said) + "\n" + end_of(errors))
     elif ended and not failures:
         failures.append(f"{ended}\n{end_of(said)}\n{end_of(errors)}")
-    grave = grave_in(failures, said + "\n" + errors)
-    if grave and not failures:
-        failures.append(f"{grave}:\n{end_of(errors)}")
-    return Result(passed, skipped, failures, grave, dict.fromkeys(SKIPPED.findall(said)))
+    result.grave = grave_in(failures, said + "\n" + errors)
+    if result.grave and not failures:
+        failures.append(f"{result.grave}:\n{end_of(errors)}")
+    return result

@@ -73,10 +73,12 @@ ends() { # DESCRIPTION EXIT-CODE TESTS-THAT-RAN [LINE-OF-THE-SUMMARY...]
 # --- interruptions ------------------------------------------------------------------------------
 
 # The test a2 waits, with a detached process and a temporary file.
-start_and_hold() {
+start_and_hold() { # [FIRST-COMMAND]
 	commit
 	rm -f held cleaned
-	cat >hooks/a2 <<-'SH'
+	echo "${1-}" >hooks/a2
+	cat >>hooks/a2 <<-'SH'
+		trap 'fail "because of the interruption"; exit 143' TERM
 		on_exit touch cleaned
 		mktemp >/dev/null
 		setsid tail -f /dev/null >/dev/null 2>&1 &
@@ -87,6 +89,13 @@ start_and_hold() {
 	start
 	wait_for 60 test -e held || bail_out "the stand-in test does not start: $(<output)"
 	read -r runner test detached <held
+}
+
+# The runner dies first, because the end of `release` would tell it to clean up.
+lose_power() {
+	kill -STOP "$release"
+	kill -KILL "$runner" "$release"
+	await_end
 }
 
 has_ended() { # PID
@@ -111,22 +120,35 @@ check
 ends "a further run repeats nothing" 0 "" "PASSED: every test ran at $commit"
 is "... and builds nothing" "$(<built)" ""
 
-start_and_hold
+start_and_hold 'echo "not ok 1 - known # TODO"; printf "not ok 2 - an incomplete line"'
 kill -KILL "$release"
 await_end
 ok_within 60 "SIGKILL: the suite ends, and nothing is left" nothing_is_left
 refused "SIGKILL: the summary of the earlier commit is gone" test -e records/summary
+refused "neither a known fault nor an incomplete line is on record as a failure" grep '"failed": [^0]' records/journal
 
 # As in a power loss, nothing can clean up, and the journal ends within a line.
 start_and_hold
-kill -STOP "$runner"
-kill -KILL "$release" "$runner"
-await_end
+lose_power
 printf '\n{"kind": "result", "comm' >>records/journal
 refused "SIGKILL for the runner too: its test remains" has_ended "$test"
 check
 ends "the next run continues" 0 "a2 b1 b2 z1 z2" "PASSED: every test ran at $commit"
 ok "... and has cleaned up" nothing_is_left
+
+start_and_hold 'fail "before the interruption"'
+kill -TERM "$release"
+await_end
+ends "a failure before an interruption counts" 143 "a1 a2" "a: FAILED: a2" "FAILED at $commit"
+check
+ends "... also after the next run" 1 "a2 b1 b2 z1 z2" "a: FAILED, and passed on a retry: a2" "FAILED at $commit"
+ok "... which keeps the log" grep "before the interruption" records/a/a2.first-try.tap
+
+start_and_hold 'fail "before the power loss"'
+ok_within 60 "a failure is on record while its test runs" grep "$commit.*\"failed\": 1" records/journal
+lose_power
+check
+ends "... and counts after a power loss" 1 "a2 b1 b2 z1 z2" "a: FAILED, and passed on a retry: a2"
 
 # --- failures -----------------------------------------------------------------------------------
 
@@ -162,6 +184,18 @@ check --affected a/a1
 ends "a second fix also repeats what the first one has not" 1 "a1 b1" "a: FAILED: left behind on this machine"
 check --affected a/a1
 ends "a further run does not hide what was left behind" 1 "" "a: FAILED: an earlier run at this commit left something"
+
+# The first commit's passes must not outlast the second, whose check is interrupted.
+commit
+echo 'fail "it hangs # TODO a race"; tap_failed=0' >hooks/a1
+check
+ends "a known fault is listed" 0 "a1 a2 b1 b2 z1 z2" "a: KNOWN FAULT in a1: it hangs # TODO a race"
+start_and_hold
+kill -TERM "$release"
+await_end
+commit
+check --affected b/b1
+ends "a commit that was checked without --affected affects everything" 0 "a2 b1 b2 z1 z2" "b 2 2 0 0 0 0 2"
 
 # --- uncommitted changes ------------------------------------------------------------------------
 

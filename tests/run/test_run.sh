@@ -163,7 +163,7 @@ run_plan --need-all <<PLAN
 group|1
 test|known|echo 'not ok 1 - a # TODO it hangs'; echo ok 2 - b; echo 1..2
 PLAN
-ends "a known fault" 1 0
+ends "a known fault" 1 0 "KNOWN FAULT: known: a # TODO it hangs"
 run_plan <<PLAN
 group|1
 test|known|echo 'ok 1 - a # TODO it hangs'; echo 1..1

@@ -5,6 +5,7 @@ import re
 from dataclasses import dataclass, field
 
 GUARANTEES = "doc/guarantees.md"
+LIMITS = "tests/mutation/limits"
 REQUIRED = ("guarantee", "test")
 
 
@@ -63,6 +64,46 @@ def plain(markdown):
     """Without links, emphasis, capitals and line breaks."""
     text = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", markdown)
     return " ".join(re.sub(r"[*`]", "", text).lower().split())
+
+
+def statements_in(markdown):
+    """Each paragraph, list item and table row, without comments, headings and the heads of tables."""
+    text = re.sub(r"<!--.*?-->", "", markdown, flags=re.DOTALL)
+    text = re.sub(r"^#+ .*|^\|.*\n\|[-:| ]+$", "", text, flags=re.MULTILINE)
+    parts = re.split(r"\n\s*\n|\n(?= *(?:[-*+] |\d+\. |\|))", text)
+    return [plain(part) for part in parts if part.strip()]
+
+
+def read_limits(source):
+    """The quotations of the statements that need no mutation."""
+    quotes = []
+    for number, line in enumerate((source / LIMITS).read_text().splitlines(), 1):
+        if not line.strip() or line.startswith("#"):
+            continue
+        quote, _, reason = line.partition(" => ")
+        if not reason.strip():
+            raise Invalid(f"{LIMITS}:{number}: expected 'QUOTATION => REASON'")
+        quotes.append(quote)
+    return quotes
+
+
+def coverage_problems(known, source):
+    """A quotation that occurs in several statements covers none of them."""
+    statements = statements_in((source / GUARANTEES).read_text())
+
+    def statement_of(quote):
+        found = [statement for statement in statements if plain(quote) in statement]
+        return found[0] if len(found) == 1 else None
+
+    covered, problems = {statement_of(mutation.guarantee) for mutation in known}, []
+    for quote in read_limits(source):
+        statement = statement_of(quote)
+        if not statement:
+            problems.append(f"{LIMITS}: '{quote}' must occur in exactly one statement")
+        elif statement in covered:
+            problems.append(f"{LIMITS}: '{quote}' is covered already: remove it")
+        covered.add(statement)
+    return problems + [f"no mutation quotes '{statement}'" for statement in statements if statement not in covered]
 
 
 def read_line(line, stem, mutations):

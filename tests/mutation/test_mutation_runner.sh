@@ -16,6 +16,7 @@ readonly BUILD=_build/mutation/tree/_build/debug
 mkdir -p doc tests/lib tests/mutation "$BUILD/tests"
 cp "$OVNHA_SRCDIR/tests/lib/run-cmocka" tests/lib
 echo '**No [write](page.md) is lost.**' >doc/guarantees.md
+: >tests/mutation/limits
 printf '%s\n' '#!/bin/sh' 'echo 1..1' 'echo ok 1' ': unused' >program
 cp program original
 cat >"$BUILD/Makefile" <<'END'
@@ -68,4 +69,27 @@ ok "the source tree is unchanged" cmp program original
 ok "... and so is the copy" cmp _build/mutation/tree/program original
 is "--check finds those that do not fit the tree" "$(run --check "$BUILD" | sed -n 's/^not ok .*all.\(.*\) applies/\1/p' | xargs)" \
 	"gone ambiguous unknown-test unknown-guarantee"
+
+check_fails_with() { # DESCRIPTION TEXT
+	ok "$1" fails_with "$2" --check "$BUILD" all/fails
+}
+
+ok "--check passes if each statement is quoted" run --check "$BUILD" all/fails
+printf '%s\n' '<!-- A comment -->' '# A heading' '' '**No [write](page.md) is lost.**' '' 'A long' 'paragraph.' '' \
+	'* First item.' '* Second' '  item.' '' '| Head |' '| --- |' '| First row |' '| Second row |' >doc/guarantees.md
+is "--check names each statement that no mutation quotes" \
+	"$(run --check "$BUILD" all/fails | sed -n 's/^# no mutation quotes //p' | paste -sd ' ')" \
+	"'a long paragraph.' 'first item.' 'second item.' '| first row |' '| second row |'"
+check_fails_with "... and fails" "not ok 2 - each statement"
+printf '%s => a limit\n' 'long paragraph' {First,Second}\ {item,row} | tee limits >tests/mutation/limits
+ok "a listed limit needs no mutation" run --check "$BUILD" all/fails
+{ cat limits && echo 'No write => a limit'; } >tests/mutation/limits
+check_fails_with "a limit must have no mutation" "is covered already"
+{ cat limits && echo 'Third row => a limit'; } >tests/mutation/limits
+check_fails_with "... must be in the document" "exactly one statement"
+{ cat limits && echo 'Third row'; } >tests/mutation/limits
+check_fails_with "... and must have a reason" "expected 'QUOTATION => REASON'"
+cp limits tests/mutation/limits
+printf '\nAfter a reboot, no write is lost.\n' >>doc/guarantees.md
+check_fails_with "a quotation does not cover a second statement" "no mutation quotes 'after a reboot"
 finish

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# test_mutations - each mutation still applies, and names a guarantee and a test of CI.
+# test_mutations - each mutation still applies, and names a guarantee and a test of CI; each guarantee has one.
 
 set -euo pipefail
 # shellcheck source=tests/lib/tap.sh

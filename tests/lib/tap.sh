@@ -190,16 +190,18 @@ wait_closely() { # SECONDS COMMAND...
 	done
 }
 
-# The last look begins when that time has passed, however busy the machine is.  It fails as the command does,
-# so `ok` begins again if nobody has answered.
-holds_for() { # SECONDS COMMAND...
-	local tap_look=${EPOCHREALTIME//[!0-9]/} tap_answer
+# The last look begins when that time has passed, however busy the machine is.  To catch a short state, shorten the
+# pause of 1 s, and ask for a number of looks.  It fails as the command does, so `ok` begins again if nobody has answered.
+holds_for() { # [--looks AT-LEAST] [--pause SECONDS] SECONDS COMMAND...
+	local tap_look=${EPOCHREALTIME//[!0-9]/} tap_answer tap_looks=1 tap_interval=1
+	if [[ $1 == --looks ]]; then tap_looks=$2 && shift 2; fi
+	if [[ $1 == --pause ]]; then tap_interval=$2 && shift 2; fi
 	local tap_until=$((tap_look + $1 * 1000000))
 	shift
 	while :; do
 		tap_answer=$("$@" 2>&1) || { set -- $?; printf '%s\n' "$tap_answer"; return "$1"; }
-		((tap_look < tap_until)) || return 0
-		tap_pause $((3 * (${EPOCHREALTIME//[!0-9]/} - tap_look)))
+		((--tap_looks > 0 || tap_look < tap_until)) || return 0
+		sleep "$tap_interval"
 		tap_look=${EPOCHREALTIME//[!0-9]/}
 	done
 }

@@ -80,6 +80,9 @@ is "wait_closely: a late yes, and none" \
 is "holds_for: yes, and no" "$(verdict 'ok x holds_for 0 exits 0; refused y holds_for 60 exits 1')" "ok 1 - x ok 2 - y 1..2"
 is "holds_for: yes only at first" "$(verdict 'refused x holds_for 60 only_once')" "ok 1 - x 1..1"
 is "holds_for: a slow look is not the last one" "$(verdict 'refused x holds_for 1 only_once sleep 1.1')" "ok 1 - x 1..1"
+is "holds_for: it looks as often as it is told, even when the time has passed" \
+	"$(verdict 'ok x holds_for --looks 3 --pause 0 0 exits 0; refused y holds_for --looks 2 --pause 0 0 only_once')" \
+	"ok 1 - x ok 2 - y 1..2"
 is "holds_for: nobody answers" "$(verdict 'ok x holds_for 0 silent; refused y holds_for 0 silent')" \
 	"not ok 1 - x not ok 2 - y 1..2"
 is "holds_for: a late yes" "$(patient_verdict 'ok x holds_for 0 late 0')" "ok 1 - x 1..1"

@@ -394,6 +394,22 @@ static void a_later_generation_counts_unless_every_named_node_denies_it(void **s
     assert_string_equal(decide(A), "not-in-sync");
 }
 
+/* Until its removal is committed, c can still be promoted. */
+static void a_node_that_is_leaving_must_deny_a_later_generation_too(void **state)
+{
+    (void)state;
+    promote(&kept[B], B, "g2");
+    reports.report[A].kept_power = true;
+    ovnha_repl_join(&kept[A], "c", "token");
+    ovnha_repl_leave(&kept[A], "c");
+    (void)decide(A);
+    assert_int_equal(facts.report[B].relation, OVNHA_RELATION_SAME);
+
+    ovnha_repl_settle(&kept[A]);
+    (void)decide(A);
+    assert_string_equal(relation_of(B), "conflict");
+}
+
 static void a_node_without_a_state_belongs_to_the_served_history(void **state)
 {
     (void)state;
@@ -506,6 +522,7 @@ int main(void)
         TEST(a_node_of_another_history_is_no_voter),
         TEST(a_node_with_a_new_id_is_no_voter),
         TEST(a_later_generation_counts_unless_every_named_node_denies_it),
+        TEST(a_node_that_is_leaving_must_deny_a_later_generation_too),
         TEST(a_node_without_a_state_belongs_to_the_served_history),
         TEST(a_new_cluster_does_not_overwrite_data_without_a_state),
         TEST(a_new_cluster_recognizes_the_data_of_its_history),

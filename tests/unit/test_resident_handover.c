@@ -535,9 +535,8 @@ static uint64_t position_with(enum ovnha_sync_link link, uint64_t read)
 }
 
 /* Here a is the replica. */
-static void discarded_updates_are_not_reported_as_read(void **state)
+static void attach_as_replica(void)
 {
-    (void)state;
     fake_provider.group_try_send = drop_message;
     r->base->woken = true; /* this daemon has no timer */
     r->core->context.params.settings = r->instance->facts.settings;
@@ -545,7 +544,34 @@ static void discarded_updates_are_not_reported_as_read(void **state)
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
     ovnha_instance_attachment_began(r, "t1", "b");
     assert_int_equal(position_with(OVNHA_LINK_REPLICATING, 900), 900);
+}
+
+static void discarded_updates_are_not_reported_as_read(void **state)
+{
+    (void)state;
+    attach_as_replica();
     assert_int_equal(position_with(OVNHA_LINK_CONNECTING, 1000), 900);
+}
+
+/* It may not have committed what it has read. */
+static void the_position_of_a_silent_server_does_not_advance(void **state)
+{
+    (void)state;
+    attach_as_replica();
+    r->instance->facts.server[0].answered = false;
+    assert_int_equal(position_with(OVNHA_LINK_REPLICATING, 1000), 900);
+}
+
+/* The server has reconnected between two looks, so its status shows no change. */
+static void a_new_connection_ends_the_attachment(void **state)
+{
+    (void)state;
+    attach_as_replica();
+    assert_string_equal(ovnha_instance_attachment(r), "t1");
+    r->peers->beat.sample[0] = (struct resident_stream){.name = "b 3 a 2"};
+    r->peers->beat.due = 0;
+    ovnha_resident_beat(r);
+    assert_string_equal(ovnha_instance_attachment(r), "");
 }
 
 static void nor_has_who_does_not_serve_one(void **state)
@@ -635,6 +661,8 @@ int main(void)
         TEST(progress_leaves_time_to_record),
         TEST(a_short_step_still_waits),
         TEST(discarded_updates_are_not_reported_as_read),
+        TEST(the_position_of_a_silent_server_does_not_advance),
+        TEST(a_new_connection_ends_the_attachment),
         TEST(nor_has_who_does_not_serve_one),
         TEST(a_busy_server_hands_over_later),
         TEST(one_that_stays_silent_leaves_all_out),

@@ -4,6 +4,17 @@
 
 #include <stdio.h>
 
+/* Every connection exists, and has nothing unread. */
+MOCK(enum ovnha_result, ovnha_stream_look, const char *stream, bool other_end,
+     struct ovnha_stream_position *position, struct ovnha_err *err)
+{
+    (void)stream;
+    (void)other_end;
+    (void)err;
+    *position = (struct ovnha_stream_position){.found = true};
+    return OVNHA_OK;
+}
+
 static void write_row(void)
 {
     FILE *file = fopen(r->context->paths.file[0], "a");
@@ -169,6 +180,46 @@ static void the_lag_of_another_generation_is_not_continued(void **state)
     assert_false(is_within_lag());
 }
 
+/* A new connection begins with a resync, so its position shows nothing about the data. */
+static void only_the_connection_of_the_attachment_counts(void **state)
+{
+    (void)state;
+    lose_session();
+    hear_state("c", &site, "{'attachment':'tc'}");
+    hear_heartbeat("c", "{'streams':[['first',0]]}");
+    write_row();
+    pass(MAX_LAG_MS);
+    assert_true(is_within_lag());
+
+    hear_state("c", &site, "{}");
+    hear_heartbeat("c", "{'streams':[['second',0]]}");
+    write_row();
+    pass(MAX_LAG_MS);
+    assert_false(is_within_lag());
+}
+
+/* a has handed over to b at the barrier "last". */
+static bool is_provisional_after_switchover(const char *report)
+{
+    struct ovnha_repl_state opened = site;
+
+    hear_state("c", &site, report);
+    ovnha_repl_attempt(&opened, "b", "g2");
+    r->roles->promotion = opened;
+    ovnha_repl_open(&opened);
+    ovnha_resident_carry_replicas(r, false, "last", &opened);
+    return ovnha_resident_peer(r, "c")->state.provisional;
+}
+
+static void a_switchover_proves_nothing_about_files_that_have_changed(void **state)
+{
+    (void)state;
+    assert_false(is_provisional_after_switchover(
+        "{'ranks-lagging':true,'completed':'last','unbroken':true}"));
+    assert_true(is_provisional_after_switchover(
+        "{'ranks-lagging':true,'completed':'last','unbroken':false}"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -182,6 +233,8 @@ int main(void)
         DAEMON_TEST(the_next_daemon_continues_the_lag),
         DAEMON_TEST(the_lag_of_another_token_is_not_continued),
         DAEMON_TEST(the_lag_of_another_generation_is_not_continued),
+        DAEMON_TEST(only_the_connection_of_the_attachment_counts),
+        DAEMON_TEST(a_switchover_proves_nothing_about_files_that_have_changed),
     };
 
     return cmocka_run_group_tests_name("resident_lag", tests, NULL, NULL);

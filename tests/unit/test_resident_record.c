@@ -309,6 +309,31 @@ static void test_the_own_promise_is_kept(void **state)
     assert_true(ovnha_repl_same(&r->sync->record, &before));
 }
 
+static void assert_promotion_of_b_is_not_replaced(void (*read)(struct resident *resident))
+{
+    const struct ovnha_repl_state fresh = without_b();
+
+    ovnha_repl_attempt(&cib, "b", "g2");
+    const struct ovnha_repl_state newer = cib;
+
+    read(r);
+    assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_CONFLICT);
+    assert_true(ovnha_repl_same(&cib, &newer));
+}
+
+static void test_a_newer_record_in_the_view_is_not_replaced(void **state)
+{
+    (void)state;
+    assert_promotion_of_b_is_not_replaced(ovnha_view_start);
+}
+
+/* The swap takes the result of that read, after the older view has been judged. */
+static void test_a_newer_record_in_a_pending_read_is_not_replaced(void **state)
+{
+    (void)state;
+    assert_promotion_of_b_is_not_replaced(ovnha_view_refresh);
+}
+
 static void test_not_without_quorum(void **state)
 {
     const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
@@ -613,6 +638,8 @@ int main(void)
         TEST(test_what_replaces_the_whole_configuration_sets_it_back),
         TEST(test_it_may_even_take_it_away),
         TEST(test_the_own_promise_is_kept),
+        TEST(test_a_newer_record_in_the_view_is_not_replaced),
+        TEST(test_a_newer_record_in_a_pending_read_is_not_replaced),
         TEST(test_not_without_quorum),
         TEST(test_a_full_disk_refuses_changes_and_nothing_after_it),
         TEST(test_no_revision_is_made_before_a_received_one_is_saved),

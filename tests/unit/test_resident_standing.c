@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <ovnha/text.h>
+
 #include "agent/base/helper_lock.h"
 #include "agent/host/repair/promotion_ban.h"
 
@@ -718,6 +720,17 @@ static void the_claims_of_another_node_reach_the_decision(void **state)
     assert_true(ovnha_find_report(judgement(), "c")->candidate);
 }
 
+/* Only the token shows that the replica has the writes from before its attachment. */
+static void the_attachment_of_another_node_is_not_confirmed_by_itself(void **state)
+{
+    (void)state;
+    hear_state("c", &site, "{'attachment':'new'}");
+    assert_string_equal(ovnha_resident_peer(r, "c")->state.attachment, "new");
+    assert_string_equal(ovnha_resident_peer(r, "c")->state.confirmed, "");
+    hear_state("c", &site, "{'attachment':'new','confirmed':'new'}");
+    assert_string_equal(ovnha_resident_peer(r, "c")->state.confirmed, "new");
+}
+
 /* Its node may have stored a newer state since, or may still have kept its power. */
 static void a_lost_daemon_has_no_report(void **state)
 {
@@ -920,6 +933,56 @@ static void a_node_without_a_state_has_no_own_report_at_first(void **state)
     assert_string_not_equal(ovnha_find_report(judgement(), "b")->unreadable, "");
 }
 
+/*
+ * The facts of the role decision.
+ */
+
+static const struct ovnha_role_facts *role_facts(void)
+{
+    static struct ovnha_role_facts facts;
+
+    ovnha_decision_gather(r, &facts);
+    return &facts;
+}
+
+static void the_decision_awaits_a_read_after_a_change_of_the_membership(void **state)
+{
+    (void)state;
+    read_cib();
+    assert_false(role_facts()->awaits_view);
+    begin_read();
+    report_members("bc", true, 2);
+    end_read();
+    assert_true(role_facts()->awaits_view);
+    read_cib();
+    assert_false(role_facts()->awaits_view);
+}
+
+static void a_probe_from_before_the_active_node_rejoined_does_not_count(void **state)
+{
+    struct resident_holder *holder = &r->decision->holder;
+
+    (void)state;
+    report_members("bc", true, 2);
+    ovnha_text_copy(holder->node, sizeof holder->node, "a");
+    holder->asked_at = host.now;
+    holder->answers = OVNHA_NO;
+    assert_int_equal(role_facts()->holder.answers, OVNHA_NO);
+    report_members("abc", true, 3);
+    assert_int_equal(role_facts()->holder.answers, OVNHA_UNKNOWN);
+}
+
+static void the_decision_knows_the_own_claims(void **state)
+{
+    (void)state;
+    become_current();
+    assert_true(role_facts()->has_kept_power);
+    assert_true(role_facts()->is_unbroken);
+    reboot_host();
+    assert_false(role_facts()->has_kept_power);
+    assert_false(role_facts()->is_unbroken);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -971,6 +1034,7 @@ int main(void)
         DAEMON_TEST(a_withdrawal_is_saved_when_the_disk_recovers),
         DAEMON_TEST(a_lost_claim_is_reported_after_its_file_is_gone),
         DAEMON_TEST(the_claims_of_another_node_reach_the_decision),
+        DAEMON_TEST(the_attachment_of_another_node_is_not_confirmed_by_itself),
         DAEMON_TEST(a_lost_daemon_has_no_report),
         DAEMON_TEST(a_node_without_a_state_reports_after_reading_its_databases),
         DAEMON_TEST(the_removal_of_another_node_lasts_until_its_next_report),
@@ -984,6 +1048,9 @@ int main(void)
         DAEMON_TEST(a_diverged_replica_withdraws_from_the_newest_state),
         DAEMON_TEST(the_decision_knows_quorum_the_mode_and_the_nodes),
         DAEMON_TEST(a_node_without_a_state_has_no_own_report_at_first),
+        DAEMON_TEST(the_decision_awaits_a_read_after_a_change_of_the_membership),
+        DAEMON_TEST(a_probe_from_before_the_active_node_rejoined_does_not_count),
+        DAEMON_TEST(the_decision_knows_the_own_claims),
     };
 
     return cmocka_run_group_tests_name("resident_standing", tests, NULL, NULL);

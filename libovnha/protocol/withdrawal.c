@@ -135,11 +135,14 @@ static bool dates_generation(const struct ovnha_node_report *active,
     if (active->serves || active->record->attempt_node[0]) {
         return false;
     }
+    if (!active->has_same_clock) {
+        return false;
+    }
     return strcmp(active->record->generation.uuid, record->generation.uuid) == 0;
 }
 
 bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
-                                  ovnha_msec max_lag_ms)
+                                  int64_t written_at_ms, ovnha_msec max_lag_ms)
 {
     const struct ovnha_node_report *own = ovnha_find_report(facts, facts->self);
     const bool counts_its_lag =
@@ -148,7 +151,7 @@ bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
     if (facts->is_synchronous || counts_its_lag) {
         return false;
     }
-    if (!own || !own->written_at_ms) {
+    if (!own || !written_at_ms) {
         return false;
     }
     const struct ovnha_repl_state *record = own->record;
@@ -160,5 +163,5 @@ bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
         return false;
     }
     return dates_generation(active, record) &&
-           active->written_at_ms > own->written_at_ms + max_lag_ms;
+           active->written_at_ms > written_at_ms + max_lag_ms;
 }

@@ -103,9 +103,12 @@ void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal,
 
 struct ovnha_promotion_facts;
 
-/* Whether this replica's last write is more than `max_lag_ms` older than that of the last
- * active node.  A wrong clock can only leave the role to that node. */
+/* Clocks that differ by more, or a report that took longer, date nothing. */
+#define OVNHA_SAME_CLOCK_MS 2000
+
+/* Whether this replica's last write, at `written_at_ms` or 0 if that is unknown, is more
+ * than `max_lag_ms` older than that of the last active node. */
 bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
-                                  ovnha_msec max_lag_ms);
+                                  int64_t written_at_ms, ovnha_msec max_lag_ms);
 
 #endif

@@ -111,14 +111,17 @@ static int set_up_outdated(void **state)
     facts.standing = OVNHA_STANDING_INTACT;
     facts.report[0].written_at_ms = WRITTEN_AT_MS;
     facts.report[1] = (struct ovnha_node_report){
-        "a", "id-a", &record, .written_at_ms = WRITTEN_AT_MS + LIMIT_MS + 1};
-    assert_true(ovnha_withdrawal_is_outdated(&facts, LIMIT_MS));
+        "a", "id-a", &record, .written_at_ms = WRITTEN_AT_MS + LIMIT_MS + 1,
+        .has_same_clock = true};
+    assert_true(
+        ovnha_withdrawal_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
     return 0;
 }
 
 static void assert_is_not_outdated(void **state)
 {
-    assert_false(ovnha_withdrawal_is_outdated(&facts, LIMIT_MS));
+    assert_false(
+        ovnha_withdrawal_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
     set_up_outdated(state);
 }
 
@@ -128,6 +131,8 @@ static void only_an_unwatched_last_replica_is_outdated(void **state)
     facts.report[1].written_at_ms--;
     assert_is_not_outdated(state);
     facts.report[0].written_at_ms = 0;
+    assert_is_not_outdated(state);
+    facts.report[1].has_same_clock = false;
     assert_is_not_outdated(state);
     facts.report[1].serves = true;
     assert_is_not_outdated(state);

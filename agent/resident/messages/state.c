@@ -14,6 +14,7 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/wall_clock.h"
 
 void ovnha_resident_tell(struct resident *r)
 {
@@ -34,6 +35,7 @@ void ovnha_resident_tell(struct resident *r)
         {"unbroken", json_boolean(ovnha_sync_is_unbroken(r))},
         {"kept-power", json_boolean(ovnha_sync_has_kept_power(r))},
         {"written-at", json_integer(ovnha_sync_last_write_ms(r))},
+        {"clock", json_integer(ovnha_wall_clock_ms())},
         {"candidate", json_boolean(ovnha_decision_memory(r)->is_candidate)},
         {"offered",
          json_boolean(ovnha_pacemaker_published(r)->score > OVNHA_SCORE_NEVER)},

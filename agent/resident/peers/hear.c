@@ -13,6 +13,8 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/wall_clock.h"
+#include "libovnha/protocol/withdrawal.h"
 
 #define TEXT(member, key) ovnha_text_copy(member, sizeof(member), ovnha_json_string_or_empty(message, key))
 #define FLAG(key) json_is_true(json_object_get(message, key))
@@ -57,6 +59,11 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->report.candidate = FLAG("candidate");
     peer->report.serves = FLAG("serving");
     peer->report.written_at_ms = json_integer_value(json_object_get(message, "written-at"));
+    const json_int_t clock = json_integer_value(json_object_get(message, "clock"));
+    const int64_t now = ovnha_wall_clock_ms();
+
+    peer->report.has_same_clock =
+        clock >= now - OVNHA_SAME_CLOCK_MS && clock <= now + OVNHA_SAME_CLOCK_MS;
     peer->state.present = true;
     peer->state.kept = *record;
     json_t *removal = json_object_get(message, "removal");

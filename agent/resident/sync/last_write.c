@@ -2,11 +2,17 @@
 /* When this node's databases were last written. */
 #include "private.h"
 
+#include <sys/stat.h>
+
 #include <ovnha/continuity.h>
 
 #include "agent/host/database/file_notes.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "libovnha/protocol/withdrawal.h"
+
+#define MS_PER_SECOND 1000
 
 /* The first report cannot wait until the sync process has read the files. */
 void ovnha_sync_load_last_write(struct resident *r)
@@ -47,4 +53,38 @@ int64_t ovnha_sync_last_write_ms(const struct resident *r)
         }
     }
     return last;
+}
+
+/* The servers may have continued after the previous daemon had written its notes. Returns
+ * 0 if a file is missing. */
+static int64_t find_latest_possible_write(const struct resident *r)
+{
+    int64_t last = ovnha_sync_last_write_ms(r);
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        struct stat file;
+
+        if (ovnha_storage_synced_now(r, i).written) {
+            continue;
+        }
+        if (stat(r->context->paths.file[i], &file) != 0) {
+            return 0;
+        }
+        const int64_t modified = ((int64_t)file.st_mtime + 1) * MS_PER_SECOND;
+
+        last = modified > last ? modified : last;
+    }
+    return last;
+}
+
+bool ovnha_sync_is_outdated(const struct resident *r,
+                            const struct ovnha_promotion_facts *facts)
+{
+    const ovnha_msec limit_ms = ovnha_resident_stall_limit(r);
+
+    /* The second date may need the disk, so it is found only when it matters. */
+    if (!ovnha_withdrawal_is_outdated(facts, ovnha_sync_last_write_ms(r), limit_ms)) {
+        return false;
+    }
+    return ovnha_withdrawal_is_outdated(facts, find_latest_possible_write(r), limit_ms);
 }

@@ -133,7 +133,7 @@ void ovnha_sync_update_judgement(struct resident *r)
     ovnha_text_copy(facts->former_active, sizeof facts->former_active,
                     ovnha_view_former_active(r));
     facts->is_synchronous = r->context->params.synchronous;
-    if (ovnha_withdrawal_is_outdated(facts, ovnha_resident_stall_limit(r))) {
+    if (ovnha_sync_is_outdated(r, facts)) {
         ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_OUTDATED);
     }
     ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn,

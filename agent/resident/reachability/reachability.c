@@ -11,10 +11,6 @@
 
 #define KIND OVNHA_STATE_REACHED
 
-/* Earlier versions ignore a file with the member "lost-path", so a file without it keeps
- * the format that they read. */
-#define FORMAT_WITHOUT_PATH 2
-
 #define RELAY_LOOK_MS 1000
 
 /* Reports and the file are by method, so attempts in another protocol never count. */
@@ -95,8 +91,7 @@ static enum ovnha_result save(const struct ovnha_task_call *call)
         json_object_set_new(used, port->method, json_boolean(port->was_used));
     }
     const bool is_lost = r->reachability->path == OVNHA_PATH_LOST;
-    json_t *file = json_pack("{s:i,s:o,s:o,s:s*}", "format",
-                             is_lost ? OVNHA_STATE_FORMAT(KIND) : FORMAT_WITHOUT_PATH,
+    json_t *file = json_pack("{s:i,s:o,s:o,s:s*}", "format", OVNHA_STATE_FORMAT(KIND),
                              "ports", ports, "used", used, "lost-path",
                              is_lost ? r->context->params.settings.master_ip : NULL);
 

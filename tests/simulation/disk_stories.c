@@ -2,6 +2,7 @@
 /* Disks that are copied or move to another machine, and what grows on them. */
 #include "person_stories.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -12,6 +13,7 @@
 #include "agent/state/writer.h"
 #include "agent/host/repair/compactor.h"
 #include "agent/state/record_file.h"
+#include "disks.h"
 #include "images.h"
 
 /*
@@ -71,6 +73,27 @@ void a_copied_disk_is_another_member(void **state)
     assert_all_is_well();
     assert_int_equal(active->helper->sync->record.voters.n, n_hosts);
     assert_string_equal(others[1]->helper->membership->id, id);
+}
+
+void a_copied_disk_that_was_full_gets_only_one_new_id(void **state)
+{
+    struct host *others[2];
+    char id[OVNHA_UUID_SIZE];
+
+    (void)state;
+    (void)start(others);
+    power_off(others[0]);
+    copy_disk(others[1], others[0]);
+    others[0]->state_directory = (struct directory_fault){.errnum = ENOSPC};
+    power_on(others[0]);
+    pass(5000);
+    restore_directories(others[0]);
+    assert_all_is_well();
+    ovnha_text_copy(id, sizeof id, others[0]->helper->membership->id);
+    power_off(others[0]);
+    power_on(others[0]);
+    assert_all_is_well();
+    assert_string_equal(others[0]->helper->membership->id, id);
 }
 
 /* They find out when they hear each other, and the active stays what it is. */

@@ -204,6 +204,7 @@ static const struct CMUnitTest stories[] = {
     STORY(people_see_when_a_certificate_ends),
     STORY(a_renamed_host_is_still_the_one_that_has_everything),
     STORY(a_copied_disk_is_another_member),
+    STORY(a_copied_disk_that_was_full_gets_only_one_new_id),
     STORY(also_where_machines_do_not_say_which_they_are),
     STORY(of_two_alike_the_original_stays_what_it_is),
     STORY(a_disk_in_another_machine_is_the_same_member),

@@ -34,6 +34,7 @@ void assert_shows(const struct host *host, const char *attribute, const char *ex
 /* disk_stories.c */
 void a_renamed_host_is_still_the_one_that_has_everything(void **state);
 void a_copied_disk_is_another_member(void **state);
+void a_copied_disk_that_was_full_gets_only_one_new_id(void **state);
 void also_where_machines_do_not_say_which_they_are(void **state);
 void of_two_alike_the_original_stays_what_it_is(void **state);
 void a_disk_in_another_machine_is_the_same_member(void **state);

@@ -12,11 +12,10 @@
 #include <qb/qblog.h>
 #include <uuid/uuid.h>
 
+#include <ovnha/text.h>
+
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
-
-/* Where this disk was when it had its id: "MACHINE NAME". */
-#define PLACE_SIZE (OVNHA_MACHINE_SIZE + OVNHA_NODE_SIZE)
 
 static bool write_file(const struct resident *r, enum ovnha_state_file file,
                        const char *text)
@@ -46,20 +45,32 @@ static bool make_id(struct resident *r)
     return !r->membership->has_failed_id_write;
 }
 
+static int save_if_changed(const struct resident *r, enum ovnha_state_file file,
+                           const char *text)
+{
+    char path[OVNHA_PATH_SIZE], saved[PLACE_SIZE] = "";
+
+    ovnha_context_path(r->context, file, path);
+    (void)!ovnha_text_file_read(path, saved, sizeof saved, NULL);
+    return strcmp(saved, text) == 0
+               ? 0
+               : ovnha_state_replace(file, path, text, OVNHA_SYNC_ALL);
+}
+
+/* The ID comes first: with the new place, the old ID would pass for this disk's own. */
 int ovnha_membership_save_id(const struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE], saved[OVNHA_UUID_SIZE];
+    const struct resident_membership *self = r->membership;
+    const int errnum = self->has_failed_id_write
+                           ? save_if_changed(r, OVNHA_STATE_VOTER_ID, self->id)
+                           : 0;
 
-    if (!r->membership->has_failed_id_write) {
-        return 0;
+    if (errnum != 0) {
+        return errnum;
     }
-    ovnha_context_path(r->context, OVNHA_STATE_VOTER_ID, path);
-    (void)!ovnha_text_file_read(path, saved, sizeof saved, NULL);
-    if (strcmp(saved, r->membership->id) == 0) {
-        return 0;
-    }
-    return ovnha_state_replace(OVNHA_STATE_VOTER_ID, path, r->membership->id,
-                               OVNHA_SYNC_ALL);
+    return self->unsaved_place[0]
+               ? save_if_changed(r, OVNHA_STATE_MACHINE, self->unsaved_place)
+               : 0;
 }
 
 /* In another machine, under another name, while the node of the old name still belongs to
@@ -85,9 +96,11 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
 
     ovnha_context_path(r->context, OVNHA_STATE_MACHINE, path);
     (void)!ovnha_text_file_read(path, known, sizeof known, NULL);
+    const bool is_clone = kept && machine[0] && is_copy(r, known, machine);
+
     if (!kept) {
         kept = make_id(r);
-    } else if (machine[0] && is_copy(r, known, machine)) {
+    } else if (is_clone) {
         qb_log(LOG_WARNING,
                "this disk was cloned from %s: this node joins with a new voter ID "
                "(ovnha's ID for a node's disk)",
@@ -97,7 +110,11 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
     assert(r->membership->id[0]);
     snprintf(place, sizeof place, "%s %s", machine, ovnha_instance_node(r));
     if (kept && machine[0] && strcmp(place, known) != 0) {
-        (void)write_file(r, OVNHA_STATE_MACHINE, place);
+        kept = write_file(r, OVNHA_STATE_MACHINE, place);
+    }
+    /* With the old place, the next daemon would take the disk for a clone again. */
+    if (is_clone && !kept) {
+        ovnha_text_copy(r->membership->unsaved_place, PLACE_SIZE, place);
     }
 }
 

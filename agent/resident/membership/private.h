@@ -6,6 +6,9 @@
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/membership.h"
 
+/* Where this disk was when it had its ID: "MACHINE NAME". */
+#define PLACE_SIZE (OVNHA_MACHINE_SIZE + OVNHA_NODE_SIZE)
+
 struct resident_nodes {
     struct ovnha_loop_timer *timer;
     struct ovnha_task lookup;
@@ -21,6 +24,7 @@ struct resident_membership {
     uint32_t member[OVNHA_NODES_MAX];
     char id[OVNHA_UUID_SIZE];
     bool has_failed_id_write;
+    char unsaved_place[PLACE_SIZE]; /* of a cloned disk, or "" */
     struct ovnha_cluster_nodes configured;
     struct resident_nodes nodes; /* updates `configured` */
 };

@@ -6,13 +6,13 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/utsname.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/own_constraint.h"
 #include "libovnha/base/subprocess.h"
 #include "libovnha/base/wall_clock.h"
 #include "removal.h"
@@ -118,11 +118,9 @@ bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
                                 const struct ovnha_cli_cluster *cluster, const char *kind,
                                 struct ovnha_cli_constraint *constraint)
 {
-    struct utsname host;
-    char who[sizeof host.nodename + 20];
+    char who[OVNHA_CLI_OWNER_SIZE];
 
-    uname(&host);
-    snprintf(who, sizeof who, "%s-%d", host.nodename, (int)getpid());
+    ovnha_cli_format_owner(who);
     if (!ovnha_cli_constraint_ids(cluster, kind, who, &constraint->ids)) {
         ovnha_cli_complain(work, "not done: the resource name or host name cannot be "
                                  "used in a constraint ID");

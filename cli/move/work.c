@@ -142,7 +142,7 @@ bool ovnha_cli_remove_earlier(struct ovnha_cli_work *work,
 
 /* Returns true if `cluster` is outdated now. */
 static bool remove_leftovers(struct ovnha_cli_work *work,
-                                const struct ovnha_cli_cluster *cluster)
+                             const struct ovnha_cli_cluster *cluster)
 {
     bool has_removed = false;
 

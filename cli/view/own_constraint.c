@@ -2,20 +2,28 @@
 /* Recognizes what commands of ovnha have left in the CIB, and reports it. */
 #include "own_constraint.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <limits.h>
 #include <signal.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
 #include <sys/utsname.h>
+#include <unistd.h>
 
 #include "agent/cib/constraints.h"
+#include "agent/state/record_file.h"
 #include "cli/base/stamp.h"
 #include "cluster_parts.h"
 #include "libovnha/protocol/reinit_request.h"
 #include "rollout.h"
+
+#define BOOT_ID_SIZE   40
+#define NAMESPACE_SIZE 64
 
 static const char switchover[] = "switchover";
 
@@ -59,32 +67,53 @@ static bool has_left(const struct ovnha_cli_cluster *cluster, const char *name)
     return false;
 }
 
-/* After a reboot, another program may have the pid. */
-static bool is_other_program(pid_t pid)
+/* Identifies this PID namespace among those of all machines, or is "".  A host name does
+ * not: containers and other machines can have the same one. */
+static void format_namespace(char text[NAMESPACE_SIZE])
 {
-    char path[64], name[64];
+    char boot[BOOT_ID_SIZE] = "";
+    struct stat status;
+    size_t n = 0;
 
-    snprintf(path, sizeof path, "/proc/%d/comm", (int)pid);
-    FILE *file = fopen(path, "re");
-
-    if (!file) {
-        return false;
+    text[0] = '\0';
+    if (stat("/proc/self/ns/pid", &status) != 0) {
+        return;
     }
-    const bool is_other = fgets(name, sizeof name, file) && !strstr(name, "ovnha");
-
-    fclose(file);
-    return is_other;
+    (void)!ovnha_text_file_read("/proc/sys/kernel/random/boot_id", boot, sizeof boot,
+                                NULL);
+    for (const char *c = boot; *c; c++) {
+        if (isxdigit((unsigned char)*c)) {
+            boot[n++] = *c;
+        }
+    }
+    if (n > 0) {
+        snprintf(text, NAMESPACE_SIZE, ".%.*s.%ju", (int)n, boot,
+                 (uintmax_t)status.st_ino);
+    }
 }
 
-/* Only its own host can tell whether a process runs. */
-static bool has_exited(const char *host, pid_t pid)
+void ovnha_cli_format_owner(char owner[OVNHA_CLI_OWNER_SIZE])
 {
-    struct utsname self;
+    char namespace[NAMESPACE_SIZE];
+    struct utsname host;
 
-    if (uname(&self) != 0 || strcmp(self.nodename, host) != 0) {
-        return false;
-    }
-    return (kill(pid, 0) != 0 && errno == ESRCH) || is_other_program(pid);
+    uname(&host);
+    format_namespace(namespace);
+    snprintf(owner, OVNHA_CLI_OWNER_SIZE, "%s-%d%s", host.nodename, (int)getpid(),
+             namespace);
+}
+
+static bool is_own_namespace(const char *namespace)
+{
+    char own[NAMESPACE_SIZE];
+
+    format_namespace(own);
+    return own[0] && strcmp(namespace, own) == 0;
+}
+
+static bool has_exited(pid_t pid)
+{
+    return kill(pid, 0) != 0 && errno == ESRCH;
 }
 
 static bool has_lost_its_command(const struct ovnha_cli_cluster *cluster,
@@ -105,10 +134,10 @@ static bool has_lost_its_command(const struct ovnha_cli_cluster *cluster,
     *dash = '\0';
     const long pid = strtol(dash + 1, &end, 10);
 
-    if (*end || pid <= 0 || pid > INT_MAX) {
+    if (pid <= 0 || pid > INT_MAX) {
         return false;
     }
-    return has_left(cluster, host) || has_exited(host, (pid_t)pid);
+    return is_own_namespace(end) ? has_exited((pid_t)pid) : has_left(cluster, host);
 }
 
 static enum ovnha_cli_own_state judge(const struct ovnha_cli_cluster *cluster,

@@ -10,12 +10,17 @@
  * lost.  These constraints are in cluster->own_location and never in cluster->location,
  * so that no check can take one for the administrator's.
  *
- *   ovnha-move-CLONE             a switchover, also as a part of another command
- *   ovnha-restart-CLONE          ovnha restart, for the databases or one of their
- * services ovnha-reinit-RESOURCE-NODE   ovnha reinit
+ * - ovnha-move-CLONE: a switchover, also as a part of another command.
+ * - ovnha-restart-CLONE: ovnha restart, for the databases or one of their services.
+ * - ovnha-reinit-RESOURCE-NODE: ovnha reinit.
  *
- * Each has one rule with an end.  The rule's ID ends with "-by-HOST-PID", except for a
+ * Each has one rule with an end.  The rule's ID ends with "-by-OWNER", except for a
  * reinit.  rollout.h has the parameter sets of an unfinished `ovnha restart --set`. */
+
+#define OVNHA_CLI_OWNER_SIZE 160
+
+/* This process as "HOST-PID.BOOT.NAMESPACE", or as "HOST-PID" if /proc does not say. */
+void ovnha_cli_format_owner(char owner[OVNHA_CLI_OWNER_SIZE]);
 
 #define OVNHA_CLI_REINIT_BAN "ovnha-reinit-%s-%s"
 

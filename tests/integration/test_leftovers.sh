@@ -17,7 +17,9 @@ readonly MOVE=ovnha-move-ovndb-clone RESTART=ovnha-restart-ovndb-clone
 readonly LATER="2199-01-01 00:00:00Z" EARLIER="2020-01-01 00:00:00Z"
 # Linux has no pid above 2^22.
 HERE=$(uname -n)
-readonly HERE DEAD=4194305
+BOOT=$(tr -d - </proc/sys/kernel/random/boot_id)
+NAMESPACE=$(stat -Lc %i /proc/self/ns/pid)
+readonly HERE BOOT NAMESPACE DEAD=4194305
 
 mkdir -p "$work/bin" "$work/state"
 cat >"$work/bin/crm_mon" <<SCRIPT
@@ -106,15 +108,20 @@ says "another switchover, to node2," switchover --dry-run node1
 lose node2
 removes $MOVE
 
-begin "the command was killed with its guard" "$(rule $RESTART "by-$HERE-$DEAD" node1 "$LATER" -INFINITY)"
+begin "the command was killed with its guard" "$(rule $RESTART "by-$HERE-$DEAD.$BOOT.$NAMESPACE" node1 "$LATER" -INFINITY)"
 says "an interrupted restart has left the constraint $RESTART" doctor
 removes $RESTART
 
-begin "another program has its pid" "$(rule $RESTART "by-$HERE-$$" node1 "$LATER" -INFINITY)"
-removes $RESTART
+begin "only the host name is the same" "$(rule $RESTART "by-$HERE-$DEAD" node1 "$LATER" -INFINITY)"
+keeps $RESTART
 
-printf ovnha >/proc/$$/comm
-begin "the command still runs on this host" "$(rule $RESTART "by-$HERE-$$" node1 "$LATER" -INFINITY)"
+begin "the command is in a container" "$(rule $RESTART "by-$HERE-$DEAD.$BOOT.1" node1 "$LATER" -INFINITY)"
+keeps $RESTART
+
+begin "the command is on another machine" "$(rule $RESTART "by-$HERE-$DEAD.0.$NAMESPACE" node1 "$LATER" -INFINITY)"
+keeps $RESTART
+
+begin "the command still runs on this host" "$(rule $RESTART "by-$HERE-$$.$BOOT.$NAMESPACE" node1 "$LATER" -INFINITY)"
 says "another restart is in progress or was interrupted" restart --dry-run
 keeps $RESTART
 

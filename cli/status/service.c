@@ -142,6 +142,19 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
     }
 }
 
+/* The beginning of a finding about a replica's attempts. */
+static const char *describe_service(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        for (size_t d = 0; d < o->node[i].n_dbs; d++) {
+            if (strcmp(o->node[i].db[d].service.state, "served") == 0) {
+                return "some clients are served, but ";
+            }
+        }
+    }
+    return "";
+}
+
 static void find_lost_path(struct ovnha_findings *f, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
@@ -155,21 +168,20 @@ static void find_lost_path(struct ovnha_findings *f, const struct ovnha_overview
     }
     ovnha_findings_add(f, rate_lost_path(node), OVNHA_FINDING_PORT_UNREACHABLE,
                        node->name,
-                       "some clients are served, but %.64s can no longer use any client "
-                       "port, such as %s",
-                       node->name, node->lost_port);
+                       "%s%.64s can no longer use any client port, such as %s",
+                       describe_service(o), node->name, node->lost_port);
     ovnha_advise(f,
                  "check the connection of %.64s to the clients' network; if it is meant "
                  "to have no access, %s",
                  node->name, OVNHA_SEE("Clients are not served"));
 }
 
-static void find_lost_port(struct ovnha_findings *f,
+static void find_lost_port(struct ovnha_findings *f, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PORT_UNREACHABLE, node->name,
-                       "some clients are served, but %.64s can no longer use %s",
-                       node->name, node->lost_port);
+                       "%s%.64s can no longer use %s", describe_service(o), node->name,
+                       node->lost_port);
     ovnha_advise(f,
                  "check the network and the firewalls, which may lock out other clients "
                  "too; if that is intended, this warning ends within an hour");
@@ -205,7 +217,7 @@ void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_ov
         if (node->has_lost_path) {
             find_lost_path(f, o, node);
         } else if (node->lost_port[0]) {
-            find_lost_port(f, node);
+            find_lost_port(f, o, node);
         }
         if (node->gave_way[0] && !ovnha_overview_is_active(o, node)) {
             find_gave_way(f, o, node);

@@ -306,6 +306,19 @@ static void test_replicas_that_have_lost_their_path(void **state)
     assert_int_equal(findings.worst, OVNHA_WARNING);
     assert_says(findings.finding[0].text, "node2 can no longer use any client port");
 
+    for (size_t i = 0; i < 2; i++) {
+        for (size_t d = 0; d < overview.node[0].n_dbs; d++) {
+            snprintf(overview.node[0].db[d].service.state,
+                     sizeof overview.node[0].db[d].service.state, "%s",
+                     i ? "served" : "not-served");
+        }
+        memset(&findings, 0, sizeof findings);
+        ovnha_find_unserved_clients(&findings, &overview);
+        assert_int_equal(findings.n, 1);
+        assert_int_equal(strstr(findings.finding[0].text, "clients are served") != NULL,
+                         i);
+    }
+
     strcpy(overview.node[1].banned, "never-node2");
     memset(&findings, 0, sizeof findings);
     ovnha_find_unserved_clients(&findings, &overview);

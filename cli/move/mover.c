@@ -448,13 +448,24 @@ static int check_result(struct ovnha_cli_work *work, const struct move *m,
 {
     bool fine = await_others(work, m->cluster, m->to, m->leaving);
 
-    if (m->expects_service && !ovnha_cli_await_service(work, m->cluster->db->id, m->to)) {
+    if (m->expects_service && !ovnha_cli_await_service(work, m->cluster, m->to)) {
         end_clients(work, clients, 0);
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
     fine = end_clients(work, clients, LAST_WRITE_MS) && fine;
     fine = check_northd(work, m->cluster) && fine;
-    return ovnha_cli_interrupted() ? EXIT_UNKNOWN : fine ? EXIT_OK : EXIT_WARNING;
+    if (ovnha_cli_interrupted()) {
+        return EXIT_UNKNOWN;
+    }
+    /* The caller may stop the former active node next, and the role may be back there. */
+    if (!is_promoted(work, m->to)) {
+        ovnha_cli_complain(work,
+                           "the switchover failed: %s is not known to be active any "
+                           "more; for the cause: ovnha status",
+                           m->to);
+        return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
+    }
+    return fine ? EXIT_OK : EXIT_WARNING;
 }
 
 static int move_now(struct ovnha_cli_work *work, struct move *m)
@@ -468,7 +479,7 @@ static int move_now(struct ovnha_cli_work *work, struct move *m)
     if (!ovnha_cli_constraint_begin(work, m->cluster, OVNHA_CLI_TO_MOVE, &m->guard)) {
         return EXIT_CRITICAL;
     }
-    m->expects_service = ovnha_cli_expects_service(m->cluster->db->id, m->to);
+    m->expects_service = ovnha_cli_expects_service(m->cluster, m->to);
     begin_clients(work, m->cluster, &clients);
     ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", m->to,
                    m->guard.ids.constraint);
@@ -483,9 +494,6 @@ static int move_now(struct ovnha_cli_work *work, struct move *m)
     }
     if (state == OVNHA_CLI_MOVED && m->held) {
         code = check_result(work, m, &clients);
-        if (code == EXIT_WARNING && !is_promoted(work, m->to)) {
-            code = EXIT_CRITICAL;
-        }
         code = m->held->run(work, code, m->held->aux);
     }
     const bool removed = ovnha_cli_constraint_end(work, &m->guard);

@@ -126,7 +126,7 @@ static enum ovnha_served observe_failure(struct ovnha_served_watch *watch,
                            : go_on(watch);
 }
 
-/* The target may have given way before the command began to watch. */
+/* The target may have given way or crashed before the command began to watch. */
 static enum ovnha_served observe_other(struct ovnha_served_watch *watch,
                                        const json_t *answer, enum state state,
                                        ovnha_msec now)
@@ -138,12 +138,20 @@ static enum ovnha_served observe_other(struct ovnha_served_watch *watch,
         ovnha_text_copy(watch->cause, sizeof watch->cause,
                         ovnha_json_string_or_empty(trial, "cause"));
     }
-    if (!watch->cause[0]) {
-        return OVNHA_SERVED_UNKNOWN;
-    }
     return state == SERVED
                ? OVNHA_SERVED_RETURNED
                : stall(watch, now, OVNHA_SERVED_FAILING, OVNHA_SERVED_RETURNED);
+}
+
+/* An answer without databases is an error, and refutes nothing. */
+static void note_path(struct ovnha_served_watch *watch, const json_t *answer)
+{
+    if (doubts_path(answer)) {
+        watch->doubts_path = true;
+    } else if (json_object_get(answer, "databases")) {
+        watch->doubts_path = false;
+        watch->needs_verdict = false;
+    }
 }
 
 enum ovnha_served ovnha_served_observe(struct ovnha_served_watch *watch,
@@ -153,9 +161,7 @@ enum ovnha_served ovnha_served_observe(struct ovnha_served_watch *watch,
     const json_t *answer = find_answer(status, watch->target);
 
     ovnha_text_copy(watch->active, sizeof watch->active, service.node);
-    if (answer) {
-        watch->doubts_path = doubts_path(answer);
-    }
+    note_path(watch, answer);
     if (service.state == ABSENT) {
         return watch->cause[0] ? go_on(watch) : await_verdict(watch, now);
     }

@@ -20,13 +20,14 @@ enum ovnha_served {
     OVNHA_SERVED_FAILING, /* it may still recover, or give way */
     OVNHA_SERVED_YES,
     OVNHA_SERVED_UNKNOWN,  /* the daemons cannot tell */
-    OVNHA_SERVED_RETURNED, /* the target has failed, and another node is active */
+    OVNHA_SERVED_RETURNED, /* another node is active */
     OVNHA_SERVED_NO,       /* the target has failed, but keeps the role */
 };
 
-/* Set `target`, and initialize the rest with zeros. */
+/* Set `target` and `needs_verdict`, and initialize the rest with zeros. */
 struct ovnha_served_watch {
     const char *target;
+    bool needs_verdict;           /* its path was lost, and no daemon has refuted that */
     char active[OVNHA_NODE_SIZE]; /* or "" */
     char cause[OVNHA_ERR_SIZE];   /* the port and the error, once the target has failed */
     char stays[OVNHA_ERR_SIZE];   /* why it keeps the role, or "" */

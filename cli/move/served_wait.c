@@ -17,9 +17,20 @@ static json_t *ask_status(const char *resource)
     return ovnha_cli_try_ask(resource, "ovnha/status", NULL, ASK_MS);
 }
 
-bool ovnha_cli_expects_service(const char *resource, const char *to)
+static enum ovnha_client_path find_path(const struct ovnha_cli_cluster *cluster,
+                                        const char *name)
 {
-    json_t *status = ask_status(resource);
+    const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
+
+    return node ? node->path : OVNHA_PATH_PRESUMED;
+}
+
+bool ovnha_cli_expects_service(const struct ovnha_cli_cluster *before, const char *to)
+{
+    if (find_path(before, to) != OVNHA_PATH_PRESUMED) {
+        return true;
+    }
+    json_t *status = ask_status(before->db->id);
     const bool is_expected = ovnha_served_is_expected(status, to);
 
     json_decref(status);
@@ -45,8 +56,16 @@ static void report_failure(struct ovnha_cli_work *work,
                            enum ovnha_served served)
 {
     const char *to = watch->target;
+    const bool is_unexplained = served == OVNHA_SERVED_RETURNED && !watch->cause[0];
     char role[PHRASE_SIZE];
 
+    if (is_unexplained) {
+        ovnha_cli_complain(work,
+                           "the switchover to %s failed: it has lost the active role to "
+                           "%s; for the cause: ovnha status",
+                           to, watch->active);
+        return;
+    }
     describe_role(watch, served, role);
     ovnha_cli_complain(
         work,
@@ -58,21 +77,39 @@ static void report_failure(struct ovnha_cli_work *work,
         watch->doubts_path ? " to the clients' network" : "");
 }
 
+static bool accept_doubt(struct ovnha_cli_work *work,
+                         const struct ovnha_served_watch *watch)
+{
+    const bool is_acceptable = !watch->needs_verdict || work->cli->force;
+
+    if (is_acceptable) {
+        ovnha_cli_tell(work, "cannot determine whether %s serves new clients",
+                       watch->target);
+        return true;
+    }
+    ovnha_cli_complain(work,
+                       "cannot determine whether %s serves new clients, and it had lost "
+                       "its path to them: run 'ovnha status' there; --force accepts that",
+                       watch->target);
+    return false;
+}
+
 static bool is_final(enum ovnha_served served)
 {
     return served != OVNHA_SERVED_PENDING && served != OVNHA_SERVED_FAILING;
 }
 
-bool ovnha_cli_await_service(struct ovnha_cli_work *work, const char *resource,
-                             const char *to)
+bool ovnha_cli_await_service(struct ovnha_cli_work *work,
+                             const struct ovnha_cli_cluster *before, const char *to)
 {
-    struct ovnha_served_watch watch = {.target = to};
+    struct ovnha_served_watch watch = {
+        .target = to, .needs_verdict = find_path(before, to) == OVNHA_PATH_LOST};
     enum ovnha_served served;
     bool has_told = false;
 
     ovnha_activity_step("Waiting for %s to serve its clients", to);
     do {
-        json_t *status = ask_status(resource);
+        json_t *status = ask_status(before->db->id);
 
         served = ovnha_served_observe(&watch, status, ovnha_now());
         json_decref(status);
@@ -88,8 +125,7 @@ bool ovnha_cli_await_service(struct ovnha_cli_work *work, const char *resource,
         return true;
     case OVNHA_SERVED_PENDING:
     case OVNHA_SERVED_UNKNOWN:
-        ovnha_cli_tell(work, "cannot determine whether %s serves new clients", to);
-        return true;
+        return accept_doubt(work, &watch);
     case OVNHA_SERVED_FAILING:
     case OVNHA_SERVED_RETURNED:
     case OVNHA_SERVED_NO:

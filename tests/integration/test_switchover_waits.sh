@@ -179,7 +179,24 @@ start_move standby node3
 ends "[outage] standby fails if the role has returned" 2 "not served there on tcp:VIP:6641*has returned to node3"
 is "[outage] and leaves the node in service" "$(<"$work/crm_attribute")" ""
 
+# The role returns while the command waits for the service.
+echo '{"nodes": {"node1": {"client-path": "lost"}}}' >"$answers/status"
+start_move standby node3
+ok_within 60 "standby waits for the service" grep -q "node1 is the active node" "$work/said"
+replace "$work/mon" <"$data/plain.crm_mon.xml"
+replace "$answers/status" <<<'{"nodes": {"node1": {"databases": [{"service": {"state": "served"}}]}}}'
+ends "[outage] standby fails if Pacemaker has returned the role" 2 "node1 is not known to be active"
+is "[outage] and leaves that node in service" "$(<"$work/crm_attribute")" ""
+
+# The checks know of the loss, but no daemon gives its status.
 echo '{}' >"$answers/status"
+echo '{"client-paths": {"node1": "lost"}}' >"$answers/judge"
+: >"$work/crm_attribute"
+start_move switchover --yes node1
+ends "[outage] a target without its path needs a verdict" 2 "cannot determine whether node1 serves*--force"
+start_move switchover --yes --force node1
+ends "unless the move is forced" 0 "cannot determine whether node1 serves"
+
 echo '{"withheld": {"node2": true}}' >"$answers/judge"
 sed -i '/<node name="node2">/,/<\/node>/s/value="50"/value="-INFINITY"/' "$work/moved/mon"
 start_move switchover --timeout 60 node1

@@ -103,6 +103,7 @@ static void a_target_without_its_path_must_prove_itself(void **state)
     (void)state;
     assert_after(0, STATUS("", SERVICE("busy", "") "," LOST_PATH), FAILING);
     assert_after(60000, "", FAILING);
+    assert_after(60000, STATUS("", "'error':'timed out'"), FAILING);
 }
 
 static void the_return_of_the_role_is_awaited(void **state)
@@ -120,9 +121,18 @@ static void the_return_of_the_role_is_awaited(void **state)
 static void a_return_before_the_first_look_is_a_failure(void **state)
 {
     (void)state;
-    assert_after(0, STATUS(SERVED, GAVE_WAY("true")), UNKNOWN);
+    assert_after(0, STATUS(SERVED, GAVE_WAY("true")), RETURNED);
+    assert_string_equal(watch.cause, "");
     assert_after(0, STATUS(SERVED, GAVE_WAY("false")), RETURNED);
     assert_string_equal(watch.cause, "tcp:V:6641: refused");
+}
+
+static void a_return_after_a_crash_is_a_failure(void **state)
+{
+    (void)state;
+    assert_after(0, STATUS(UNKNOWN, ""), FAILING);
+    assert_after(10000, STATUS(UNKNOWN, ""), RETURNED);
+    assert_after(0, "{'nodes':{'a':{" SERVED "}}}", RETURNED);
 }
 
 static void a_role_that_cannot_return_is_not_awaited(void **state)
@@ -150,6 +160,7 @@ int main(void)
         cmocka_unit_test_setup(a_target_without_its_path_must_prove_itself, set_up),
         cmocka_unit_test_setup(the_return_of_the_role_is_awaited, set_up),
         cmocka_unit_test_setup(a_return_before_the_first_look_is_a_failure, set_up),
+        cmocka_unit_test_setup(a_return_after_a_crash_is_a_failure, set_up),
         cmocka_unit_test_setup(a_role_that_cannot_return_is_not_awaited, set_up),
         cmocka_unit_test_setup(a_failure_is_not_ended_by_doubt, set_up),
     };

@@ -27,6 +27,7 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report);
  * that is not current is an impediment of a peer only while chassis would need it. */
 unsigned ovnha_reachability_impediments(const struct resident *r);
 struct ovnha_trial ovnha_reachability_trial(const struct resident *r);
+bool ovnha_reachability_has_failed_every_port(const struct resident *r);
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p);
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
 /* The `is_withheld` of the peer's decision. */

@@ -24,7 +24,8 @@ enum effect {
      OVNHA_LACKS_FORECAST | TRIALS)
 
 /* A node that has lost its path may only be kept from the ports by a firewall.  It is
- * worth a try if clients fail here, but not if a restart in place would serve them. */
+ * worth a try only if no client is served at all: a move would otherwise end the reads
+ * and the other database too. */
 #define NO_PATH  OVNHA_LACKS_PATH
 #define FALLBACK (PARTIAL | NO_PATH)
 
@@ -56,13 +57,13 @@ static const struct row {
     {OVNHA_FAILED_PROMOTION, GIVES_WAY, NEVER,              WAITING,  "failed its promotion"},
     {OVNHA_LACKS_GATE,       LOWERS,    NEVER,              0,        "cannot start its gate"},
     {OVNHA_IS_UNFIT,         LOWERS,    NEVER,              0,        "cannot be promoted"},
-    {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              FALLBACK, "cannot write"},
-    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              FALLBACK, "has a failing gate"},
+    {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              PARTIAL,  "cannot write"},
+    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              PARTIAL,  "has a failing gate"},
     {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              FALLBACK, "has no steady carrier"},
-    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              NO_PATH,  "did not serve clients either"},
-    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        FALLBACK, "is not ready to serve"},
+    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,        "did not serve clients either"},
+    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        PARTIAL,  "is not ready to serve"},
     {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,        "has no current relay"},
-    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  NO_PATH,  "did not serve clients either"},
+    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,        "did not serve clients either"},
     {OVNHA_LACKS_PATH,       LOWERS,    OVNHA_SCORE_NO_PATH, 0,       "has lost its path to the clients"},
     {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "is behind"},
     {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "has no current relay"},
@@ -105,8 +106,11 @@ unsigned ovnha_takeover_obstacles(enum ovnha_impediment motive,
                                   const struct ovnha_contender *self,
                                   const struct ovnha_contender *peer)
 {
-    return peer->impediments & ~find_row(motive)->tolerated &
-           ~outranked(motive, self, peer);
+    const bool serves_nobody = (motive & TRIALS) && self->has_failed_every_port;
+    const unsigned tolerated =
+        find_row(motive)->tolerated | ovnha_impediment_if(serves_nobody, NO_PATH);
+
+    return peer->impediments & ~tolerated & ~outranked(motive, self, peer);
 }
 
 static int find_successor(const struct ovnha_takeover_facts *facts,

@@ -12,8 +12,8 @@
  * protocol allows, so it permits no promotion. */
 
 #define OVNHA_SCORE_UPGRADED    45
+#define OVNHA_SCORE_NO_PATH     42 /* above a node that lacks writes, or that was tried */
 #define OVNHA_SCORE_BEHIND      40
-#define OVNHA_SCORE_NO_PATH     30 /* above a node that was tried, which may wait for it */
 #define OVNHA_SCORE_TRIED       20
 #define OVNHA_SCORE_LAST_CHOICE 10
 
@@ -60,6 +60,7 @@ struct ovnha_contender {
     unsigned impediments;
     uint32_t failed_turn; /* the order of the failed promotions, from 1; or 0 */
     struct ovnha_trial trial;
+    bool has_failed_every_port; /* that clients use, in that trial; only of this node */
 };
 
 struct ovnha_takeover_facts {

@@ -54,19 +54,40 @@ static void the_checks_of_a_start_do_not_demote_the_active_node(void **state)
         OVNHA_SCORE_ACTIVE);
 }
 
-static void a_node_without_its_path_succeeds_only_one_that_fails_its_clients(void **state)
+static void a_partial_fault_does_not_move_the_role_to_a_node_without_a_path(void **state)
 {
-    const struct ovnha_contender peer = {.impediments = OVNHA_LACKS_PATH};
+    static const unsigned motives[] = {OVNHA_IS_UNWRITABLE,  OVNHA_FAILED_GATE,
+                                       OVNHA_FAILED_CLIENTS, OVNHA_WAS_TRIED,
+                                       OVNHA_IS_NOT_READY,   OVNHA_IS_STOPPED};
 
     (void)state;
-    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_LACKS_PATH), NEVER);
+    for (size_t m = 0; m < sizeof motives / sizeof motives[0]; m++) {
+        assert_int_equal(score_with(motives[m], OVNHA_LACKS_PATH), OVNHA_SCORE_ACTIVE);
+        assert_true(ovnha_takeover_obstacles(motives[m], &facts.self, &facts.peer[0]));
+    }
+}
+
+static void a_node_that_serves_nobody_tries_one_without_a_path(void **state)
+{
+    (void)state;
+    assert_int_equal(score_with(OVNHA_FAILED_PROMOTION, OVNHA_LACKS_PATH), NEVER);
+    assert_int_equal(score_with(OVNHA_LACKS_CARRIER, OVNHA_LACKS_PATH), NEVER);
+    facts.self.has_failed_every_port = true;
     assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_LACKS_PATH), NEVER);
-    assert_true(ovnha_takeover_obstacles(OVNHA_IS_STOPPED, &facts.self, &peer));
     facts.score = OVNHA_SCORE_FOLLOWING;
     /* Otherwise Pacemaker would promote the tried node again, which waits for it. */
     const int tried = score_with(OVNHA_WAS_TRIED, OVNHA_LACKS_PATH);
 
-    assert_in_range(score_with(OVNHA_LACKS_PATH, 0), tried + 1, OVNHA_SCORE_BEHIND - 1);
+    assert_true(tried < score_with(OVNHA_LACKS_PATH, 0));
+}
+
+static void a_lost_path_does_not_outrank_the_data(void **state)
+{
+    (void)state;
+    facts.score = OVNHA_SCORE_FOLLOWING;
+    const int outdated = score_with(OVNHA_IS_OUTDATED, 0);
+
+    assert_in_range(score_with(OVNHA_LACKS_PATH, 0), outdated + 1, facts.score - 1);
 }
 
 static void a_trial_needs_a_way_back(void **state)
@@ -249,7 +270,10 @@ int main(void)
         cmocka_unit_test_setup(
             an_unwritable_node_gives_way_to_one_whose_promotion_has_failed, set_up),
         cmocka_unit_test_setup(
-            a_node_without_its_path_succeeds_only_one_that_fails_its_clients, set_up),
+            a_partial_fault_does_not_move_the_role_to_a_node_without_a_path, set_up),
+        cmocka_unit_test_setup(a_node_that_serves_nobody_tries_one_without_a_path,
+                               set_up),
+        cmocka_unit_test_setup(a_lost_path_does_not_outrank_the_data, set_up),
     };
 
     return cmocka_run_group_tests_name("takeover", tests, NULL, NULL);

@@ -78,6 +78,29 @@ struct ovnha_trial ovnha_reachability_trial(const struct resident *r)
     return r->reachability->search.trial;
 }
 
+/* The verdicts end with the role, so a node that has given way goes by its trial. */
+static bool has_failed(const struct resident *r, const struct resident_port *port)
+{
+    return is_active(r) ? ovnha_port_public_state(port) == OVNHA_PORT_NOT_SERVED
+                        : port->has_failed_trial;
+}
+
+/* Only the ports that clients have used count, unless they have used none. */
+bool ovnha_reachability_has_failed_every_port(const struct resident *r)
+{
+    bool has_used = false, has_sound = false, has_sound_used = false;
+
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        const struct resident_port *port = &r->reachability->port[i];
+        const bool is_sound = !has_failed(r, port);
+
+        has_used |= port->was_used;
+        has_sound |= is_sound;
+        has_sound_used |= is_sound && port->was_used;
+    }
+    return has_used ? !has_sound_used : !has_sound;
+}
+
 unsigned ovnha_reachability_impediments(const struct resident *r)
 {
     const struct ovnha_search *search = &r->reachability->search;

@@ -94,7 +94,8 @@ static struct ovnha_contender of_self(const struct resident *r)
             ovnha_impediment_if(ovnha_takeover_lacks_carrier(r), OVNHA_LACKS_CARRIER) |
             ovnha_takeover_readiness(r) | ovnha_reachability_impediments(r),
         .failed_turn = failed_turn,
-        .trial = ovnha_reachability_trial(r)};
+        .trial = ovnha_reachability_trial(r),
+        .has_failed_every_port = ovnha_reachability_has_failed_every_port(r)};
 }
 
 /* An older schema can rarely replicate from a newer one.  The data comes first, so a peer

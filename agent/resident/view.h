@@ -64,6 +64,8 @@ bool ovnha_view_is_unmanaged(const struct resident *r); /* this node */
 bool ovnha_view_is_in_maintenance(const struct resident *r, const char *name);
 /* Whether this node is unmanaged, but Pacemaker manages an in-sync replica. */
 bool ovnha_view_has_rival(const struct resident *r);
+/* Whether fencing is disabled.  False on a single node, where no vote depends on it. */
+bool ovnha_view_lacks_fencing(const struct resident *r);
 /* The node that OVN's own agent promoted last, if this is the first start; or "". */
 const char *ovnha_view_former_active(const struct resident *r);
 

@@ -54,8 +54,8 @@ struct ovnha_duty_facts {
     bool silent;           /* it was serving, but one server does not respond */
     bool has_acknowledged; /* without a gate, although its promotion is incomplete */
     enum ovnha_tristate quorate;
-    bool synchronous;          /* a database is synchronous */
-    bool strict;               /* ... and its clients wait until a replica is in sync */
+    bool synchronous; /* a database is synchronous */
+    bool strict;      /* ... and its clients wait until a replica is in sync */
     enum ovnha_gate_coverage coverage[OVNHA_NODES_MAX]; /* of each partner, if so */
     bool is_impeded[OVNHA_NODES_MAX]; /* that partner could not take over */
     struct ovnha_voters configured;   /* all nodes: the voters in format 1 */

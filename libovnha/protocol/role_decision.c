@@ -215,7 +215,7 @@ static void decide_service(struct turn *t)
          OVNHA_SERVING_LEAVES, .text = "must be stopped, because it cannot store its vote"},
         /* Its start may succeed, and the vote would then be needed again. */
         {"leaves-hung", f->vote.disk == OVNHA_STATE_DISK_HUNG && t->can_leave && !f->is_unmanaged &&
-                        ((would_go && t->must_go) || t->is_in_way),
+                        !f->lacks_fencing && ((would_go && t->must_go) || t->is_in_way),
          OVNHA_SERVING_LEAVES, .text = "must be fenced, because it cannot store its vote"},
         {"cannot-vote", would_go && t->is_needed && f->vote.disk != OVNHA_STATE_DISK_WORKS,
          OVNHA_SERVING_STAYS, "it cannot store the vote that %s needs for a promotion",
@@ -730,7 +730,7 @@ static void weigh_own_vote(struct turn *t)
     const struct ovnha_voters *voters = &f->record->voters;
     const unsigned fatal =
         OVNHA_FAILED_PROMOTION | OVNHA_FAILED_GATE | OVNHA_LACKS_CARRIER;
-    const bool is_unsucceeded = f->node.is_recorded && !peer_serves(f, false);
+    const bool is_vacant = t->out->role < OVNHA_NODE_SILENT && !peer_serves(f, false);
     size_t others = 0;
 
     for (size_t i = 0; i < voters->n; i++) {
@@ -741,8 +741,8 @@ static void weigh_own_vote(struct turn *t)
     t->is_needed = voters->n > 0 && 2 * others <= voters->n;
     t->can_leave = voters->n > 0 && 2 * others == voters->n;
     t->must_go = f->cannot_write || f->self.impediments & fatal;
-    t->is_in_way = t->out->role < OVNHA_NODE_SILENT &&
-                   (f->vote.is_owed || is_unsucceeded) && has_promotable_peer(f);
+    t->is_in_way =
+        is_vacant && (f->vote.is_owed || f->node.is_recorded) && has_promotable_peer(f);
 }
 
 static void judge_service(struct turn *t)

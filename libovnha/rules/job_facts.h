@@ -81,6 +81,7 @@ struct ovnha_disk_facts {
     bool can_vote; /* ... although the replication state can be stored */
     /* For a demote or a stop: the other nodes may need a vote that cannot be stored. */
     bool blocks_promotion;
+    bool can_fence; /* the daemon knows that the cluster can */
 };
 
 struct ovnha_job_facts {

@@ -33,7 +33,8 @@ static const struct field general[] = {
     FACT(FLAG, is_unbroken), FACT(FLAG, has_kept_power), FACT(FLAG, has_completed),
     FACT(FLAG, needs_restart), FACT(TEXT, damage), FACT(TEXT, rewritten_file),
     FACT(TEXT, write_trouble), FACT(TEXT, interface), FACT(TEXT, gate_obstacle),
-    FACT(TEXT, hindrance), FACT(FLAG, promotes_several), FACT(TEXT, hung_disk), END};
+    FACT(TEXT, hindrance), FACT(FLAG, promotes_several), FACT(TEXT, hung_disk),
+    FACT(FLAG, lacks_fencing), END};
 
 #define OF(kind, member) FIELD(ovnha_serving_facts, kind, member)
 static const struct field service[] = {

@@ -63,8 +63,9 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     assert_flag(peer->state.has_failed_disk, state, "state-failed");
     assert_text(peer->report.final_barrier, state, "final-barrier");
     assert_int_equal(peer->votes,
-                     json_is_true(json_object_get(state, "votes")) ||
-                         !json_is_true(json_object_get(state, "unwritable")));
+                     json_object_get(state, "votes")
+                         ? json_is_true(json_object_get(state, "votes"))
+                         : !json_is_true(json_object_get(state, "unwritable")));
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         const json_t *schema = json_array_get(json_object_get(state, "schemas"), i);
 

@@ -2,6 +2,9 @@
 /* A node whose vote is needed either stores it or leaves. */
 #include "client_stories.h"
 
+#include "agent/host/operation/fencing_request.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 #include "disks.h"
 #include "faults.h"
 
@@ -161,6 +164,73 @@ static void a_hung_replica_is_not_fenced_for_a_standby(void **state)
     assert_true(are_all_served());
 }
 
+static void assert_no_failed_stop_for(const struct host *host, int limit_ms)
+{
+    for (int ms = 0; ms < limit_ms; ms += 100) {
+        pass(100);
+        assert_false(host->managed.has_failed_stop);
+    }
+}
+
+/* Pacemaker would block the resource until a cleanup. */
+static void a_hung_voter_fails_no_stop_without_fencing(void **state)
+{
+    (void)state;
+    start_durable(2);
+    has_fencing = false;
+    pass(SETTLE_MS);
+    active->write_ms = FOR_GOOD * 1000;
+    assert_no_failed_stop_for(active, SETTLE_MS);
+    active->managed.is_banned = true;
+    assert_no_failed_stop_for(active, SETTLE_MS);
+    active->write_ms = 0;
+    await_service_by(replica, 2 * SETTLE_MS);
+}
+
+static void a_slow_disk_fails_no_stop_after_an_outdated_request(void **state)
+{
+    (void)state;
+    start_durable(2);
+    replica->write_ms = 5000;
+    pass(SETTLE_MS);
+    ovnha_fencing_request_set(replica->helper->context, true);
+    assert_true(ovnha_fencing_request_exists(replica->helper->context));
+    replica->managed.is_standby = true;
+    assert_no_failed_stop_for(replica, SETTLE_MS);
+    assert_true(replica->is_on);
+    assert_int_equal(replica->managed.role, ROLE_STOPPED);
+}
+
+static void a_hung_active_node_counts_as_no_voter(void **state)
+{
+    (void)state;
+    start_durable(2);
+    assert_true(ovnha_peers_at(replica->helper, 0)->votes);
+    active->state_directory.is_stalled = true;
+    pass(SETTLE_MS);
+    assert_false(ovnha_peers_at(replica->helper, 0)->votes);
+}
+
+/* Status derives the code of its finding from "writable". */
+static void a_hung_state_directory_leaves_the_databases_writable(void **state)
+{
+    (void)state;
+    start_durable(2);
+    replica->state_directory.is_stalled = true;
+    for (int ms = 0; !*ovnha_storage_write_trouble(replica->helper, 0); ms += 100) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(100);
+    }
+    here = replica;
+    json_t *files = ovnha_resident_files_to_json(replica->helper);
+    const json_t *file = json_object_get(files, "nb");
+
+    here = NULL;
+    assert_true(json_is_true(json_object_get(file, "hung")));
+    assert_true(json_is_true(json_object_get(file, "writable")));
+    json_decref(files);
+}
+
 static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
     CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
@@ -172,6 +242,10 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_replica_is_not_promoted_as_the_last_node),
     CLIENT_STORY(a_hung_replica_is_fenced_if_a_restart_needs_its_vote),
     CLIENT_STORY(a_hung_replica_is_not_fenced_for_a_standby),
+    CLIENT_STORY(a_hung_voter_fails_no_stop_without_fencing),
+    CLIENT_STORY(a_slow_disk_fails_no_stop_after_an_outdated_request),
+    CLIENT_STORY(a_hung_active_node_counts_as_no_voter),
+    CLIENT_STORY(a_hung_state_directory_leaves_the_databases_writable),
 };
 
 const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -6,7 +6,8 @@
 
 /* A node that cannot store a needed vote gets itself fenced by a failed stop.  The stop
  * runs without the daemon, so a runtime file tells it.  It fails only if the state
- * directory is still hung. */
+ * directory is still hung.  Without fencing, a failed stop would block the resource, so
+ * there is no request. */
 
 /* Logs a failure. */
 void ovnha_fencing_request_set(const struct ovnha_context *context, bool exists);

@@ -29,6 +29,7 @@ struct ovnha_helper_facts {
     struct ovnha_lineage_facts lineage;
     struct ovnha_stall stall[OVNHA_DB_MAX]; /* of the servers, at its last check */
     bool others_can_commit; /* a replication state needs no vote from this node */
+    bool can_fence;         /* the cluster */
 };
 
 /* Look at everything, change nothing. */

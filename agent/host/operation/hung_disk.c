@@ -210,11 +210,21 @@ static bool blocks_promotion(const struct ovnha_context *context,
             ovnha_bounded_io(probe, context->paths.durable_dir, PROBE_MS) == ETIMEDOUT);
 }
 
-/* The request may be outdated, so the disk gets another chance. */
+static int last_chance_ms(const struct ovnha_context *context)
+{
+    const ovnha_msec now = ovnha_now();
+    const ovnha_msec left =
+        ovnha_deadline_part(context->deadline, now, OVNHA_GATHER_PERCENT) - now;
+
+    return left < OVNHA_HUNG_MS ? (int)left : OVNHA_HUNG_MS;
+}
+
+/* The request may be outdated, and the disk only slow, so it gets another chance. */
 static bool needs_fencing(const struct ovnha_context *context, enum ovnha_action action)
 {
     return action == OVNHA_STOP && ovnha_fencing_request_exists(context) &&
-           ovnha_bounded_io(probe, context->paths.durable_dir, PROBE_MS) == ETIMEDOUT;
+           ovnha_bounded_io(probe, context->paths.durable_dir, last_chance_ms(context)) ==
+               ETIMEDOUT;
 }
 
 void ovnha_hung_disk_gather(const struct ovnha_context *context,
@@ -223,7 +233,8 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
 {
     struct ovnha_disk_facts *disk = &facts->disk;
 
-    *disk = (struct ovnha_disk_facts){.state = OVNHA_DISK_WORKS};
+    *disk = (struct ovnha_disk_facts){.state = OVNHA_DISK_WORKS,
+                                      .can_fence = daemon->can_fence};
     if (!daemon->runs) {
         check_daemon(context, deadline, disk);
     }

@@ -78,7 +78,7 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
         ovnha_hung_disk_stop_gates(p->context);
         break;
     case OVNHA_PREPARE_KILL_SERVERS:
-        if (p->facts->disk.blocks_promotion) {
+        if (p->facts->disk.blocks_promotion && p->facts->disk.can_fence) {
             ovnha_fencing_request_set(p->context, true);
         }
         return ovnha_hung_disk_kill_servers(p->context, err);

@@ -89,6 +89,7 @@ static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)
         !settled_at || !ovnha_deadline_passed(settled_at + REPORTED_MS, facts->now);
     facts->is_unmanaged = ovnha_view_is_unmanaged(r);
     facts->promotes_several = ovnha_view(r)->promotes_several;
+    facts->lacks_fencing = ovnha_view_lacks_fencing(r);
     facts->is_synchronous = r->context->params.synchronous;
     facts->recovery_ms = ovnha_peers_recovery_ms(r);
     gather_holder(r, &facts->holder);

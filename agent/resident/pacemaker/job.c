@@ -380,6 +380,7 @@ static void add_disk_facts(const struct resident *r, struct ovnha_helper_facts *
         known->stall[i] = ovnha_instance_facts(r)->server[i].stall;
     }
     known->others_can_commit = ovnha_peers_can_commit_record(r, ovnha_sync_record(r));
+    known->can_fence = !ovnha_view_lacks_fencing(r);
 }
 
 bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,

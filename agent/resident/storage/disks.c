@@ -47,17 +47,22 @@ static bool has_failed_recently(const struct ovnha_flush_state *state)
     return failed_at && !ovnha_deadline_passed(failed_at + DISTRUST_MS, ovnha_now());
 }
 
-/* The servers of the active node can work without the state directory. */
 static bool find_hang(const struct resident *r, size_t i, struct ovnha_err *out)
 {
     if (ovnha_storage_has_hung_flusher(r)) {
         ovnha_fail(out, OVNHA_ERR_TIMEOUT, OVNHA_DISK_IS_HUNG, r->context->database_dir);
-    } else if (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
-               *ovnha_storage_state_hang(r)) {
-        ovnha_fail(out, OVNHA_ERR_TIMEOUT, "%s", ovnha_storage_state_hang(r));
     } else if (is_silent(r, &r->storage->files.synced[i])) {
         ovnha_fail(out, OVNHA_ERR_TIMEOUT, "no flush has completed for %d s",
                    UNPROVEN_MS / 1000);
+    }
+    return out->text[0] != '\0';
+}
+
+/* The servers of the active node can work without the state directory. */
+static bool find_state_hang(const struct resident *r, struct ovnha_err *out)
+{
+    if (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP) {
+        snprintf(out->text, sizeof out->text, "%s", ovnha_storage_state_hang(r));
     }
     return out->text[0] != '\0';
 }
@@ -99,6 +104,7 @@ bool ovnha_storage_assess_disks(struct resident *r)
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         find_error(r, i, &found);
         files->is_hung[i] = !found.text[0] && find_hang(r, i, &found);
+        files->is_only_state_hung[i] = !found.text[0] && find_state_hang(r, &found);
         has_changed = update(&files->write_trouble[i], &found) || has_changed;
     }
     return has_changed;

@@ -415,7 +415,9 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
         const struct ovnha_file_synced synced =
             ovnha_file_sync_look(r->storage->files.sync, i);
         const char *damage = ovnha_scrub_damage(&r->storage->files.scrub, i);
-        const char *unwritable = ovnha_storage_write_trouble(r, i);
+        const char *unwritable = r->storage->files.is_only_state_hung[i]
+                                     ? ""
+                                     : ovnha_storage_write_trouble(r, i);
         json_t *file =
             json_pack("{s:I,s:I,s:I,s:s,s:b,s:b}", "synced", (json_int_t)synced.length,
                       "syncs", (json_int_t)synced.times, "compactions",

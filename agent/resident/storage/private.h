@@ -28,7 +28,9 @@ struct resident_files {
     struct ovnha_flush_state *shared[OVNHA_DB_MAX]; /* NULL unless it is durable */
     struct ovnha_file_synced synced[OVNHA_DB_MAX];  /* as last logged */
     struct ovnha_err write_trouble[OVNHA_DB_MAX], state_failure; /* see storage.h */
-    bool is_hung[OVNHA_DB_MAX];                      /* that is its write trouble */
+    bool is_hung[OVNHA_DB_MAX]; /* that is its write trouble */
+    /* That trouble is a hung state directory, and the database itself is writable. */
+    bool is_only_state_hung[OVNHA_DB_MAX];
     ovnha_msec compaction_fails_until[OVNHA_DB_MAX]; /* after an I/O error; or 0 */
     bool is_flush_overdue;
     struct ovnha_open_file open[OVNHA_DB_MAX];

@@ -45,6 +45,18 @@ bool ovnha_view_has_rival(const struct resident *r)
     return false;
 }
 
+bool ovnha_view_lacks_fencing(const struct resident *r)
+{
+    const struct resident_view *view = ovnha_view(r);
+
+    for (size_t i = 0; i < view->n_nodes; i++) {
+        if (view->node[i].status.lacks_fencing) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* An instance in a bundle may have been promoted unguarded, and have kept serving since
  * the proxy appeared.  OVN's own agent runs only Northbound and Southbound. */
 const char *ovnha_view_former_active(const struct resident *r)

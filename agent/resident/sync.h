@@ -38,7 +38,7 @@ void ovnha_sync_gather_reports(const struct resident *r,
                                struct ovnha_promotion_facts *facts);
 /* When a database was last written, in ms since the epoch, or 0. */
 int64_t ovnha_sync_last_write_ms(const struct resident *r);
-/* ovnha_withdrawal_is_outdated() for this node. */
+/* ovnha_replica_is_outdated() for this node. */
 bool ovnha_sync_is_outdated(const struct resident *r,
                             const struct ovnha_promotion_facts *facts);
 /* Lists the nodes from which this one must not replicate. */

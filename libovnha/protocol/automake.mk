@@ -21,6 +21,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/liveness.c \
 	libovnha/protocol/liveness.h \
 	libovnha/protocol/majority.h \
+	libovnha/protocol/outdated.c \
+	libovnha/protocol/outdated.h \
 	libovnha/protocol/promotion.c \
 	libovnha/protocol/promotion.h \
 	libovnha/protocol/reason.c \

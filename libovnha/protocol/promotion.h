@@ -40,7 +40,7 @@ struct ovnha_node_report {
     char final_barrier[OVNHA_UUID_SIZE]; /* that ended its record's generation, or "" */
     bool serves;                         /* its record's generation */
     int64_t written_at_ms;        /* its databases' last write by its own clock, or 0 */
-    bool has_same_clock;          /* within OVNHA_SAME_CLOCK_MS (withdrawal.h) */
+    bool has_same_clock;          /* within OVNHA_SAME_CLOCK_MS (outdated.h) */
     enum ovnha_relation relation; /* of its history to this node's (dispute.h) */
 };
 

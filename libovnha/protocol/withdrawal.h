@@ -27,7 +27,7 @@ enum ovnha_withdrawal_cause {
     OVNHA_WITHDRAWN_LOG_GAP,
     OVNHA_WITHDRAWN_FEEDER_MISMATCH,
     OVNHA_WITHDRAWN_DIVERGED,
-    OVNHA_WITHDRAWN_OUTDATED,
+    OVNHA_WITHDRAWN_OUTDATED, /* outdated.h */
 
     OVNHA_WITHDRAWN_MAX_LAG, /* only while the standing is OVNHA_STANDING_BEHIND */
     OVNHA_N_WITHDRAWAL_CAUSES
@@ -92,23 +92,5 @@ bool ovnha_withdrawal_is_due(struct ovnha_withdrawal *withdrawal,
 void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal,
                             const struct ovnha_members *in_sync, const char *self,
                             const char *attachment, bool active_is_serving);
-
-/*
- * OVNHA_WITHDRAWN_OUTDATED.
- *
- * The active node cannot remove the other of two voters while that has no daemon, and
- * without a daemon the replica counts no lag.  It then needs the active node's report to
- * be promoted, and that report dates the last write.
- */
-
-struct ovnha_promotion_facts;
-
-/* Clocks that differ by more, or a report that took longer, date nothing. */
-#define OVNHA_SAME_CLOCK_MS 2000
-
-/* Whether this replica's last write, at `written_at_ms` or 0 if that is unknown, is more
- * than `max_lag_ms` older than that of the last active node. */
-bool ovnha_withdrawal_is_outdated(const struct ovnha_promotion_facts *facts,
-                                  int64_t written_at_ms, ovnha_msec max_lag_ms);
 
 #endif

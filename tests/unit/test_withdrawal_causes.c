@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/protocol/outdated.h"
 #include "libovnha/protocol/promotion.h"
 
 #define TOKEN "ff4c955f-39df-4cb8-a30a-626d762484c7"
@@ -114,14 +115,14 @@ static int set_up_outdated(void **state)
         "a", "id-a", &record, .written_at_ms = WRITTEN_AT_MS + LIMIT_MS + 1,
         .has_same_clock = true};
     assert_true(
-        ovnha_withdrawal_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
+        ovnha_replica_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
     return 0;
 }
 
 static void assert_is_not_outdated(void **state)
 {
     assert_false(
-        ovnha_withdrawal_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
+        ovnha_replica_is_outdated(&facts, facts.report[0].written_at_ms, LIMIT_MS));
     set_up_outdated(state);
 }
 

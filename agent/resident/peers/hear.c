@@ -14,7 +14,7 @@
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wall_clock.h"
-#include "libovnha/protocol/withdrawal.h"
+#include "libovnha/protocol/outdated.h"
 
 #define TEXT(member, key) ovnha_text_copy(member, sizeof(member), ovnha_json_string_or_empty(message, key))
 #define FLAG(key) json_is_true(json_object_get(message, key))

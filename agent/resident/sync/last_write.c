@@ -10,7 +10,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
-#include "libovnha/protocol/withdrawal.h"
+#include "libovnha/protocol/outdated.h"
 
 #define MS_PER_SECOND 1000
 
@@ -83,8 +83,8 @@ bool ovnha_sync_is_outdated(const struct resident *r,
     const ovnha_msec limit_ms = ovnha_resident_stall_limit(r);
 
     /* The second date may need the disk, so it is found only when it matters. */
-    if (!ovnha_withdrawal_is_outdated(facts, ovnha_sync_last_write_ms(r), limit_ms)) {
+    if (!ovnha_replica_is_outdated(facts, ovnha_sync_last_write_ms(r), limit_ms)) {
         return false;
     }
-    return ovnha_withdrawal_is_outdated(facts, find_latest_possible_write(r), limit_ms);
+    return ovnha_replica_is_outdated(facts, find_latest_possible_write(r), limit_ms);
 }

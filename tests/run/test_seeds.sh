@@ -34,6 +34,26 @@ is "each test takes each new seed" "$(seeds new 600 7 4)" \
 ok "a failure names the line to keep" grep -q 'failed-seeds: test_any_b 8$' output
 is "its command repeats it" "$(bash -c "$(sed -n 's/^# To repeat it: //p' output)")" "not ok 1 - nobody serves"
 
+readonly FAILED_NEW=tests/simulation/failed-new-seeds
+is "the next run begins with that seed" "$(seeds new 600 20 1)" \
+	"not ok 1 - test_any_b 8|ok 2 - test_any_a 20|1..2, exit code 1"
+is "it is kept once" "$(<"$FAILED_NEW")" "test_any_b 8"
+
+new_with_known() { # LINE
+	rm "$FAILED_NEW"
+	echo "$1" >list
+	OVNHA_TEST_KEPT_SEEDS=list seeds new 600 8 2
+}
+for test in test_any_b test_any_durable_b; do
+	is "a new seed shows a known fault of $test" "$(new_with_known "$test 3 TODO nobody serves")" \
+		"ok 1 - test_any_a 8|not ok 2 - test_any_b 8 # TODO nobody serves|1..2, exit code 0"
+done
+for line in 'test_any_a 3 TODO nobody serves' 'test_any_b 3 TODO too slow' 'test_any_b 3'; do
+	is "'$line' does not excuse it" "$(new_with_known "$line")" \
+		"ok 1 - test_any_a 8|not ok 2 - test_any_b 8|1..2, exit code 1"
+done
+rm "$FAILED_NEW"
+
 first_seed() {
 	seeds new 1 >/dev/null
 	sed -n 's/^ok 1 - test_any_a //p' output

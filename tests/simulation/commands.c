@@ -464,6 +464,7 @@ void assert_all_is_well_after_removals(void)
     for (size_t i = 0; i < n_hosts && !somebody_serves(); i++) {
         if (awaits_removed_voter(&hosts[i])) {
             print_message("#   %s awaits a removed node: accept-loss\n", hosts[i].name);
+            forgive_dropped_writes(&hosts[i]);
             assert_keeps_all(&hosts[i]);
             assert_true(accept_loss(&hosts[i]));
             pass(SETTLE_MS);

@@ -59,6 +59,7 @@ static void a_power_loss_of_all_takes_back_only_unseen_writes(void **state)
         power_off_all();
         for (size_t i = 0; i < n_hosts; i++) {
             assert_false(hosts[i].copy[0].write[newest]);
+            forgive_dropped_writes(&hosts[i]);
             assert_keeps_all(&hosts[i]);
             hosts[i].database_flush_ms = 0;
         }

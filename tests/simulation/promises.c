@@ -37,11 +37,17 @@ const struct host *must_serve;
 
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
-static bool is_seen[WRITES_MAX];                /* in the durable database */
-static bool was_dropped[DATABASES][WRITES_MAX]; /* by a power loss, in durable mode */
+static bool is_seen[WRITES_MAX]; /* in the durable database */
 static ovnha_msec acknowledged_at[WRITES_MAX];
 static ovnha_msec recorded_at, alone_at, known_at, quorate_at[HOSTS_MAX],
     may_restart_at[HOSTS_MAX];
+
+/* What the power losses of each host have dropped since its last promotion. */
+static struct dropped {
+    bool has_any;
+    bool write[DATABASES][WRITES_MAX];
+} dropped[HOSTS_MAX];
+static bool is_forgiven[DATABASES][WRITES_MAX];
 
 /* How new each host's record was at the last moment, and at its last attempt. */
 static struct kept {
@@ -187,9 +193,28 @@ void note_read(const struct host *active, unsigned version)
 
 void note_power_loss(const struct host *host, size_t db, const struct copy *left)
 {
+    struct dropped *own = &dropped[host - hosts];
+
+    own->has_any = true;
     for (int i = 0; i < n_written; i++) {
-        was_dropped[db][i] |= host->copy[db].write[i] && !left->write[i];
+        own->write[db][i] |= host->copy[db].write[i] && !left->write[i];
     }
+}
+
+/* A dropped write is lost only if its host is promoted before it has the write again. */
+void forgive_dropped_writes(const struct host *host)
+{
+    struct dropped *own = &dropped[host - hosts];
+
+    if (!own->has_any) {
+        return;
+    }
+    for (size_t db = 0; db < DATABASES; db++) {
+        for (int i = 0; i < n_written; i++) {
+            is_forgiven[db][i] |= own->write[db][i] && !host->copy[db].write[i];
+        }
+    }
+    memset(own, 0, sizeof *own);
 }
 
 /*
@@ -219,7 +244,7 @@ void assert_keeps_all(const struct host *host)
             if (db == 0 && is_seen[i]) {
                 fail_msg("%s lacks write %d, which a client has seen", host->name, i);
             }
-            if (is_to_be_kept[i] && !was_dropped[db][i]) {
+            if (is_to_be_kept[i] && !is_forgiven[db][i]) {
                 fail_msg("%s lacks write %d", host->name, i);
             }
             if (db == 0 && is_acknowledged[i]) {
@@ -332,9 +357,12 @@ static bool cannot_become_voter(const struct host *active, const struct host *ho
     if (can_store_state(host) || !active->helper) {
         return false;
     }
-    const char *id = host->helper ? host->helper->membership->id : "";
+    const struct ovnha_voters *voters = &active->helper->sync->record.voters;
 
-    return !ovnha_voters_have(&active->helper->sync->record.voters, host->name, id);
+    if (!host->helper) {
+        return !ovnha_voters_find(voters, host->name);
+    }
+    return !ovnha_voters_have(voters, host->name, host->helper->membership->id);
 }
 
 /* Most hosts know who takes writes, or are off: the others could be promoted without what
@@ -447,7 +475,7 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     if (!accepts_writes(host) || may_serve_as_to_quorum(host)) {
         quorate_at[host - hosts] = now;
     }
-    if (!host->helper || is_blocked(host) || is_in_maintenance) {
+    if (!host->helper || is_in_maintenance) {
         return; /* nobody sees to it */
     }
     if (now > quorate_at[host - hosts] + WITHOUT_QUORUM_MS) {
@@ -455,6 +483,9 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
+        if (is_blocked(host)) {
+            recorded_at = known_at = now; /* its daemon reacts late */
+        }
         recorded_at =
             is_recorded(host) || is_holding(host) || has_only_stalled_southbounds(host) ||
                     has_only_a_replica_without_daemon(host) || replicas_may_stay(host)
@@ -521,6 +552,9 @@ static void watch_all(void)
 
     note_generations();
     for (size_t i = 0; i < n_hosts; i++) {
+        if (accepts_writes(&hosts[i])) {
+            forgive_dropped_writes(&hosts[i]);
+        }
         watch_service(&hosts[i]);
         watch_writes(&hosts[i], &n_writable);
         watch_opening(&hosts[i]);
@@ -642,7 +676,8 @@ void begin(size_t n, unsigned seed)
     n_written = 0;
     write_every_ms = WRITE_MS;
     memset(is_seen, 0, sizeof is_seen);
-    memset(was_dropped, 0, sizeof was_dropped);
+    memset(dropped, 0, sizeof dropped);
+    memset(is_forgiven, 0, sizeof is_forgiven);
     memset(kept, 0, sizeof kept);
     memset(attempted, 0, sizeof attempted);
     clients_rest = clients_skip_southbound = false;

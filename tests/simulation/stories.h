@@ -79,6 +79,8 @@ void assert_gates_are_right(const struct host *active);
 void note_read(const struct host *active, unsigned version);
 /* ... and only `left` remains of the host's database `db`. */
 void note_power_loss(const struct host *host, size_t db, const struct copy *left);
+/* Call it when the host is promoted, or to judge it as if it were. */
+void forgive_dropped_writes(const struct host *host);
 /* What was acknowledged until now may be lost. */
 void accept_all_losses(void);
 /* history_stories.c: the last entry in the host's file; `from` may be NULL.  Returns its

@@ -34,8 +34,9 @@ struct moment {
     unsigned unreached;        /* the ports on which no replica is served */
     unsigned watched;          /* the ports on which a replica's failure is evidence */
     unsigned connected;
-    bool is_diagnosed; /* the active node can see a fault of its own */
-    bool blocks_votes; /* it cannot store a vote that the other of two nodes needs */
+    bool is_diagnosed;     /* the active node can see a fault of its own */
+    bool has_only_expired; /* that fault is an expired certificate, and nothing else */
+    bool blocks_votes;     /* it cannot store a vote that the other of two nodes needs */
     bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
 };
 
@@ -131,6 +132,10 @@ static const char *find_exception(enum property property, const struct sequence 
         if (is_unexplained && now->unreached & now->connected) {
             return "a move would cut the clients of a failing port";
         }
+        /* Certificates expire together (doc/development/mechanisms.md). */
+        if (now->has_only_expired && now->unreached & now->connected) {
+            return "connected clients might not return from an expired certificate";
+        }
         if (is_unexplained && has_tried_all(run, second)) {
             return "each node has failed its trial in this outage";
         }
@@ -184,12 +189,14 @@ static void note_faults(struct moment *now)
 {
     const struct host *host = now->active;
     const struct path *path = path_of(host);
+    const bool has_other_diagnosis =
+        !accepts_writes(host) || host->has_full_disk || host->write_ms ||
+        has_directory_fault(host) || path->lacks_carrier || path->taken & now->failing ||
+        (now->failing & RELAY &&
+         (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
 
-    now->is_diagnosed = !accepts_writes(host) || host->has_full_disk || host->write_ms ||
-                        has_directory_fault(host) || path->lacks_carrier ||
-                        path->has_expired || path->taken & now->failing ||
-                        (now->failing & RELAY &&
-                         (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
+    now->is_diagnosed = has_other_diagnosis || path->has_expired;
+    now->has_only_expired = path->has_expired && !has_other_diagnosis;
     now->has_hidden_fault =
         path->blocked || path->dropped || path->holds_expired || host->failing_step;
     now->blocks_votes = n_hosts == 2 && accepts_writes(host) && !host->has_full_disk &&

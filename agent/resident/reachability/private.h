@@ -144,6 +144,8 @@ void ovnha_attempts_reset(struct resident_port *port);
 void ovnha_verdicts_update(struct resident *r);
 void ovnha_verdict_check_clients(const struct resident *r, struct resident_port *port);
 void ovnha_verdict_reset(struct resident_port *port);
+/* Whether its failure is confirmed, and clients use it. */
+bool ovnha_port_is_outage(const struct resident_port *port);
 
 /* path.c */
 void ovnha_path_update(struct resident *r);
@@ -169,6 +171,8 @@ void ovnha_reports_compare_relays(struct resident *r);
 bool ovnha_reports_has_relay(const struct resident *r, size_t p);
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
 bool ovnha_reports_lacks_address(const struct resident *r, size_t p);
+/* Whether the relay of peer `p` does not respond to its own node. */
+bool ovnha_reports_has_busy_relay(const struct resident *r, size_t p);
 enum ovnha_client_path ovnha_reports_path(const struct resident *r, size_t p);
 /* Whether another node is active, and stays only for its connected clients. */
 bool ovnha_reports_active_is_doubtful(const struct resident *r);

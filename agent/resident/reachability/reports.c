@@ -205,6 +205,12 @@ bool ovnha_reports_has_relay(const struct resident *r, size_t p)
     return relay_state(r, ovnha_peers_at(r, p)->state.node) == OVNHA_RELAY_STATE_READY;
 }
 
+bool ovnha_reports_has_busy_relay(const struct resident *r, size_t p)
+{
+    return strcmp(ovnha_json_string_or_empty(fresh_report(r, p), "relay-state"),
+                  "busy") == 0;
+}
+
 /* The last report of a lost host must expire before the other relays notice the loss. */
 bool ovnha_reachability_peer_has_relay(const struct resident *r)
 {

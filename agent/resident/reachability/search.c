@@ -137,6 +137,33 @@ static bool successor_needs_relay(const struct resident *r)
     return true;
 }
 
+static bool is_outage_of_relay_alone(const struct resident_reachability *self)
+{
+    bool has_outage = false;
+
+    for (size_t i = 0; i < self->n_ports; i++) {
+        if (!ovnha_port_is_outage(&self->port[i])) {
+            continue;
+        }
+        if (!self->port[i].is_relay) {
+            return false;
+        }
+        has_outage = true;
+    }
+    return has_outage;
+}
+
+/* No fault of this node explains a relay that does not respond to its own node.  A move
+ * for the relay's port alone would gain nothing there, and a busy node keeps the role. */
+static bool lacks_relay(const struct resident *r, size_t p)
+{
+    if (successor_needs_relay(r)) {
+        return !ovnha_reports_has_relay(r, p);
+    }
+    return is_outage_of_relay_alone(r->reachability) &&
+           ovnha_reports_has_busy_relay(r, p);
+}
+
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
 {
     unsigned found = ovnha_impediment_if(ovnha_reachability_peer_trial(r, p).n_failed > 0,
@@ -153,9 +180,7 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
             found |= OVNHA_DOUBTS_TLS;
         }
     }
-    return found |
-           ovnha_impediment_if(successor_needs_relay(r) && !ovnha_reports_has_relay(r, p),
-                               OVNHA_LACKS_RELAY);
+    return found | ovnha_impediment_if(lacks_relay(r, p), OVNHA_LACKS_RELAY);
 }
 
 /*

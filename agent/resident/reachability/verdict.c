@@ -447,14 +447,14 @@ void ovnha_verdict_reset(struct resident_port *port)
  * Reports.
  */
 
-static bool is_outage(const struct resident_port *port)
+bool ovnha_port_is_outage(const struct resident_port *port)
 {
     return port->verdict.is_confirmed && !port->verdict.is_spare;
 }
 
 static enum ovnha_port_state reported_state(const struct resident_port *port)
 {
-    return port->verdict.state == OVNHA_PORT_NOT_SERVED && !is_outage(port)
+    return port->verdict.state == OVNHA_PORT_NOT_SERVED && !ovnha_port_is_outage(port)
                ? OVNHA_PORT_UNKNOWN
                : port->verdict.state;
 }
@@ -502,15 +502,15 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
     if (!worst || !ovnha_resident_may_acknowledge(r)) {
         return NULL;
     }
-    return json_pack("{s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:o*}", "failing", is_failing,
-                     "awaits-network", r->reachability->awaits_network, "no-address",
-                     worst->verdict.fault == OVNHA_FAULT_ADDRESS, "overloaded",
-                     worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
-                     worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED,
-                     "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS, "state",
-                     ovnha_port_state_names[reported_state(worst)], "address",
-                     worst->method, "error",
-                     is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
+    return json_pack(
+        "{s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:o*}", "failing", is_failing, "awaits-network",
+        r->reachability->awaits_network, "no-address",
+        worst->verdict.fault == OVNHA_FAULT_ADDRESS, "overloaded",
+        worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
+        worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED, "doubtful",
+        r->reachability->outage == OVNHA_STAY_CLIENTS, "state",
+        ovnha_port_state_names[reported_state(worst)], "address", worst->method, "error",
+        ovnha_port_is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
 }
 
 void ovnha_reachability_list_failed(struct resident *r,
@@ -520,7 +520,7 @@ void ovnha_reachability_list_failed(struct resident *r,
         const struct resident_port *port = &r->reachability->port[k];
         const size_t length = strlen(text);
 
-        if (is_outage(port)) {
+        if (ovnha_port_is_outage(port)) {
             snprintf(text + length, OVNHA_ANNOUNCEMENT_SIZE - length, "%s%s",
                      length ? " " : "", port->method);
         }

@@ -365,6 +365,20 @@ static bool cannot_become_voter(const struct host *active, const struct host *ho
     return !ovnha_voters_have(voters, host->name, host->helper->membership->id);
 }
 
+/* A voter that cannot store the state keeps its older one.  It still knows the generation
+ * from the active node's report, and refuses a promotion. */
+static bool knows_without_storing(const struct host *active, const struct host *host)
+{
+    if (can_store_state(host) || !host->helper) {
+        return false;
+    }
+    const struct resident_peer *peer = ovnha_resident_peer(host->helper, active->name);
+
+    return peer &&
+           peer->state.kept.generation.counter == kept[active - hosts].generation &&
+           ovnha_decision(host->helper)->verdict.candidacy == OVNHA_MAY_NOT;
+}
+
 /* Most hosts know who takes writes, or are off: the others could be promoted without what
  * he has. */
 static void watch_knowledge(const struct host *active)
@@ -374,6 +388,7 @@ static void watch_knowledge(const struct host *active)
     for (size_t i = 0; i < n_hosts; i++) {
         n += hosts[i].managed.role != ROLE_STOPPED &&
              !cannot_become_voter(active, &hosts[i]) &&
+             !knows_without_storing(active, &hosts[i]) &&
              kept[i].lineage == kept[active - hosts].lineage &&
              kept[i].generation < kept[active - hosts].generation;
     }

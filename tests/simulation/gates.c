@@ -243,12 +243,17 @@ static char *format_status(const struct host *host)
     return text;
 }
 
+/* Removed nodes with the address of a replica repeat its session in the list. */
 static void parse_ids(const char *text, json_int_t ids[HOSTS_MAX])
 {
-    for (size_t k = 0; k < HOSTS_MAX; k++) {
+    memset(ids, 0, HOSTS_MAX * sizeof *ids);
+    for (size_t n = 0; n < HOSTS_MAX && text && *text;) {
         char *end = NULL;
+        const json_int_t id = strtoll(text + (*text == ','), &end, 10);
 
-        ids[k] = text && *text ? strtoll(text + (*text == ','), &end, 10) : 0;
+        if (!is_listed(ids, id)) {
+            ids[n++] = id;
+        }
         text = end;
     }
 }

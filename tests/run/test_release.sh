@@ -67,7 +67,8 @@ check() { # [OPTION...]
 ends() { # DESCRIPTION EXIT-CODE TESTS-THAT-RAN [LINE-OF-THE-SUMMARY...]
 	local line
 	is "$1" "$code: $(xargs <ran)" "$2: $3"
-	for line in "${@:4}"; do ok "$1: the summary says '$line'" answers "*"$'\n'"$line*" tr -s ' ' <records/summary; done
+	# In a description, "#" would begin a directive.
+	for line in "${@:4}"; do ok "$1: the summary says '${line% #*}'" answers "*"$'\n'"$line*" tr -s ' ' <records/summary; done
 }
 
 # --- interruptions ------------------------------------------------------------------------------

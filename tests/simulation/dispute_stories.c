@@ -167,19 +167,24 @@ static void rebuild_with_foreign_node(void)
     install_image(b, foreign, NO_CIB);
 }
 
+/* The foreign node keeps its name, so it is the only voter of its own history. */
 static void a_new_cluster_waits_for_a_node_in_standby(void **state)
 {
+    const struct image *foreign = start_after_test_cluster(2);
+
     (void)state;
-    rebuild_with_foreign_node();
-    a->managed.is_standby = true;
+    power_off_all();
+    install_image(a, foreign, NO_CIB);
+    install_image(b, take_image(b), NO_CIB);
+    b->managed.is_standby = true;
     power_on_all();
     pass(SETTLE_MS);
-    assert_is_held(b, "awaits-nodes");
+    assert_is_held(a, "awaits-nodes");
 
-    a->managed.is_standby = false;
+    b->managed.is_standby = false;
     pass(STEP_MS);
     assert_all_wait();
-    assert_all_have(choose(a));
+    assert_all_have(choose(b));
 }
 
 static void a_new_cluster_keeps_the_data_of_a_node_without_a_state(void **state)

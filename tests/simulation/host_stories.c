@@ -281,6 +281,23 @@ static void in_maintenance_quorum_does_not_matter(void **state)
     assert_ptr_equal(the_active(), active);
 }
 
+/* The majority may promote one of the replicas, so they stay in the in-sync set. */
+static void an_active_node_without_quorum_keeps_its_state(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    is_in_maintenance = true;
+    pass(SETTLE_MS);
+    const struct ovnha_repl_state before = active->helper->sync->record;
+
+    cut_off(active);
+    pass(SETTLE_MS);
+    assert_true(accepts_writes(active));
+    assert_true(ovnha_repl_same(&active->helper->sync->record, &before));
+}
+
 /* The active node is then the only member left, and the other is known to be off. */
 static void a_replica_comes_back_while_a_host_is_lost(void **state)
 {
@@ -877,6 +894,7 @@ static const struct CMUnitTest stories[] = {
     STORY(of_two_hosts_the_last_one_goes_on),
     STORY(one_that_comes_back_yields_to_its_successor),
     STORY(in_maintenance_quorum_does_not_matter),
+    STORY(an_active_node_without_quorum_keeps_its_state),
     STORY(a_replica_comes_back_while_a_host_is_lost),
     STORY(one_that_was_cut_off_for_long_follows_its_successor),
     STORY(one_that_was_left_alone_serves_again_when_the_others_are_back),

@@ -25,7 +25,8 @@ ends() { # DESCRIPTION PASSED FAILED [TEXT...]
 	local text wanted=0
 	((!$3)) || wanted=1
 	is "$1" "$(tail -n 1 output), exit code $code" "$2 passed, $3 failed${skips:+, $skips skipped}, exit code $wanted"
-	for text in "${@:4}"; do ok "$1: it says '$text'" grep -F -- "$text" output; done
+	# In a description, "#" would begin a directive.
+	for text in "${@:4}"; do ok "$1: it says '${text% #*}'" grep -F -- "$text" output; done
 }
 
 silent() { # DESCRIPTION TEXT

@@ -273,10 +273,12 @@ static bool is_dispensable(const struct host *host)
 
 static void note_removed_id(struct host *host)
 {
+    const size_t used = strlen(host->removed_ids);
     char path[96];
 
     snprintf(path, sizeof path, "%s/lib/ovndb/member", host->directory);
-    (void)!ovnha_text_file_read(path, host->removed_id, sizeof host->removed_id, NULL);
+    (void)!ovnha_text_file_read(path, host->removed_ids + used,
+                                sizeof host->removed_ids - used, NULL);
 }
 
 bool remove_node(struct host *host)
@@ -433,7 +435,7 @@ void complete_cluster(void)
 static bool was_removed(const struct ovnha_voter *voter)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        if (voter->id[0] && strcmp(voter->id, hosts[i].removed_id) == 0) {
+        if (voter->id[0] && strstr(hosts[i].removed_ids, voter->id)) {
             return true;
         }
     }

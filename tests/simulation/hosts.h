@@ -147,7 +147,7 @@ struct host {
     bool lacks_pacemaker;  /* only that is stopped; has_left_running applies */
     bool is_removed;       /* from the cluster; it cannot be switched on */
     unsigned n_renames;
-    char removed_id[OVNHA_UUID_SIZE]; /* its voter ID at its last removal */
+    char removed_ids[16 * OVNHA_UUID_SIZE]; /* its voter ID at each removal */
     bool awaits_fencing;          /* it is off, but Pacemaker does not know that yet */
     ovnha_msec fenced_at;         /* or 0 */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */

@@ -143,6 +143,22 @@ static void set_reach(struct resident *r, struct resident_port *port,
     r->reachability->is_unsaved = true;
 }
 
+/* After a failed handshake.  If the port is served, this node does not wait until it is
+ * refuted: a fault of another port could move the role here in the meantime, and the
+ * former active node could then neither replicate nor get the role back. */
+static bool is_to_blame_for_tls(const struct resident_port *port)
+{
+    const struct ovnha_probe_result *last = &port->attempts.last;
+
+    if (port->reach == OVNHA_REACH_NEVER) {
+        return false;
+    }
+    if (last->distrusts_itself || last->is_own_fault) {
+        return true;
+    }
+    return port->reach == OVNHA_REACH_LOST || port->attempts.refuted_since;
+}
+
 static void learn(struct resident *r, struct resident_port *port)
 {
     const struct ovnha_probe_result *last = &port->attempts.last;
@@ -165,9 +181,7 @@ static void learn(struct resident *r, struct resident_port *port)
     } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && port->has_inherited_reach) {
         set_reach(r, port, OVNHA_REACH_NEVER); /* the clients may have another CA */
     } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && !port->is_relay) {
-        port->is_rejected = port->reach == OVNHA_REACH_LOST ||
-                            (port->reach != OVNHA_REACH_NEVER &&
-                             (last->distrusts_itself || last->is_own_fault));
+        port->is_rejected = is_to_blame_for_tls(port);
         ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED, "%s, on %s: %.200s",
                    last->distrusts_itself ? "its own CA file rejects its certificate"
                    : last->is_own_fault

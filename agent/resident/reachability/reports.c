@@ -157,15 +157,24 @@ void ovnha_reports_compare_relays(struct resident *r)
     const enum ovnha_relay_state own = ovnha_relay_state_parse(own_relay_state(r));
     struct resident_reachability *self = r->reachability;
     enum ovnha_relay_state best = OVNHA_RELAY_STATE_NONE;
+    bool has_cut_off_peer = false;
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const char *node = ovnha_peers_at(r, p)->state.node;
         const enum ovnha_relay_state state = relay_state(r, node);
 
+        /* No chassis would reach that relay, however current it is. */
+        if (ovnha_reports_path(r, p) == OVNHA_PATH_LOST) {
+            has_cut_off_peer = true;
+            continue;
+        }
         if (state > best && strcmp(node, record->active) != 0 &&
             ovnha_repl_is_current(record, node)) {
             best = state;
         }
+    }
+    if (has_cut_off_peer && best == OVNHA_RELAY_STATE_NONE) {
+        self->has_worse_relay = false; /* that peer may have had the better one */
     }
     self->has_worse_relay = ovnha_resident_lasts(
         &self->worse_since, ovnha_relay_is_worse(own, best, self->has_worse_relay),

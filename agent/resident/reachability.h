@@ -28,8 +28,11 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report);
 unsigned ovnha_reachability_impediments(const struct resident *r);
 struct ovnha_trial ovnha_reachability_trial(const struct resident *r);
 bool ovnha_reachability_has_failed_every_port(const struct resident *r);
+bool ovnha_reachability_has_diagnosed_trial(const struct resident *r);
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p);
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
+/* Whether this node passes the checks of a start.  Call on every turn. */
+void ovnha_reachability_note_readiness(struct resident *r, bool is_ready);
 /* The `is_withheld` of the peer's decision. */
 bool ovnha_reachability_is_withheld(const struct resident *r, size_t p);
 /* Whether a release would restore the score of `node`; and all such nodes, as the keys of

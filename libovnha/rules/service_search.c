@@ -9,6 +9,9 @@
 /* The outage is over when the active node has had no failing port for this long. */
 #define OVER_AFTER_MS 30000
 
+/* Long enough for a complete check of a node that has just been demoted. */
+#define READY_MS 10000
+
 static void note(ovnha_msec *since, bool is_so, ovnha_msec now)
 {
     if (!is_so) {
@@ -38,6 +41,35 @@ static void record_failure(struct ovnha_search *search,
     if (facts->n_failing > search->trial.n_failed) {
         search->trial.n_failed = facts->n_failing;
     }
+    const uint32_t n_unexplained = facts->n_failing - facts->n_diagnosed;
+
+    if (n_unexplained > search->n_unexplained) {
+        search->n_unexplained = n_unexplained;
+    }
+}
+
+bool ovnha_search_is_diagnosed(const struct ovnha_search *search)
+{
+    return search->trial.turn && search->trial.n_failed > search->n_unexplained;
+}
+
+/* The diagnosed fault has ended, and the active node has failed its own trial.  This
+ * counts only once, because a fault may show only while its node is active. */
+static void note_recovery(struct ovnha_search *search,
+                          const struct ovnha_search_facts *facts, ovnha_msec now)
+{
+    const bool is_needed = facts->n_failing && facts->n_failed;
+    const bool may_recover = ovnha_search_is_diagnosed(search) && !search->has_recovered;
+
+    note(&search->ready_since, facts->is_ready && !facts->is_active, now);
+    if (!is_needed || !may_recover) {
+        return;
+    }
+    if (has_lasted(search->ready_since, READY_MS, now)) {
+        search->has_recovered = true;
+        search->trial.n_failed = search->n_unexplained;
+        search->trial.turn = search->trial.n_failed ? search->trial.turn : 0;
+    }
 }
 
 /* A node that is promoted despite its trial is either the best one, or the choice of an
@@ -55,6 +87,7 @@ void ovnha_search_observe(struct ovnha_search *search,
                           const struct ovnha_search_facts *facts, ovnha_msec now)
 {
     note_role(search, facts->is_active);
+    note_recovery(search, facts, now);
     search->is_equal = facts->n_failed >= search->trial.n_failed;
     note(&search->failed_since, facts->is_active && facts->may_move, now);
     note(&search->served_since, facts->has_active && !facts->n_failing, now);
@@ -64,9 +97,10 @@ void ovnha_search_observe(struct ovnha_search *search,
     if (has_lasted(search->served_since, OVER_AFTER_MS, now)) {
         search->n_outages = facts->is_active ? 0 : search->n_outages;
         search->trial.turn = 0;
+        search->has_recovered = false;
         /* Without its path, a node that a constraint pulls back would fail again. */
         if (!ovnha_search_is_final(search) && !facts->has_lost_path) {
-            search->trial.n_failed = 0;
+            search->trial.n_failed = search->n_unexplained = 0;
         }
     }
 }

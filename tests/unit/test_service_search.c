@@ -49,6 +49,48 @@ static void the_number_of_failed_ports_only_rises(void **state)
     assert_int_equal(search.trial.n_failed, 2);
 }
 
+static void fail_diagnosed(uint32_t n, uint32_t n_diagnosed)
+{
+    observe((struct ovnha_search_facts){.is_active = true,
+                                        .n_failing = n,
+                                        .n_diagnosed = n_diagnosed,
+                                        .may_move = true},
+            5);
+}
+
+static void watch_a_failed_node(bool is_ready)
+{
+    observe(
+        (struct ovnha_search_facts){.n_failing = 1, .n_failed = 1, .is_ready = is_ready},
+        15);
+}
+
+static void a_recovery_leaves_the_unexplained_failures(void **state)
+{
+    (void)state;
+    fail_diagnosed(3, 2);
+    watch_a_failed_node(false);
+    assert_int_equal(search.trial.n_failed, 3);
+    assert_true(ovnha_search_is_diagnosed(&search));
+    watch_a_failed_node(true);
+    assert_int_equal(search.trial.n_failed, 1);
+    assert_false(ovnha_search_is_diagnosed(&search));
+}
+
+static void a_node_recovers_once_in_each_outage(void **state)
+{
+    (void)state;
+    for (int outage = 0; outage < 2; outage++) {
+        fail_diagnosed(2, 2);
+        watch_a_failed_node(true);
+        assert_int_equal(search.trial.n_failed, 0);
+        fail_diagnosed(2, 2);
+        watch_a_failed_node(true);
+        assert_int_equal(search.trial.n_failed, 2);
+        observe((struct ovnha_search_facts){.is_active = true}, 60);
+    }
+}
+
 static void a_trial_withholds_the_score_while_the_active_node_may_be_better(void **state)
 {
     (void)state;
@@ -103,6 +145,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(the_number_of_failed_ports_only_rises, set_up),
+        cmocka_unit_test_setup(a_recovery_leaves_the_unexplained_failures, set_up),
+        cmocka_unit_test_setup(a_node_recovers_once_in_each_outage, set_up),
         cmocka_unit_test_setup(
             a_trial_withholds_the_score_while_the_active_node_may_be_better, set_up),
         cmocka_unit_test_setup(a_trial_lasts_as_long_as_the_loss_of_the_path, set_up),

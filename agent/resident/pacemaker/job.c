@@ -18,6 +18,7 @@
 #include "agent/base/log_qb.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -221,6 +222,11 @@ static void recorded(bool refused, const char *text, void *aux)
  * again, and the other nodes may be unable to promote without this one's vote. */
 static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)
 {
+    /* The role is returning from a node that has served less. */
+    if (ovnha_reachability_has_diagnosed_trial(r) && !readiness->is_about_tls &&
+        !readiness->is_fatal) {
+        return false;
+    }
     return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
             ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
            ovnha_takeover_find(r, OVNHA_IS_NOT_READY) >= SUCCESSOR_PENDING;

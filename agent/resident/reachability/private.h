@@ -103,6 +103,7 @@ struct resident_reachability {
     bool is_unsaved; /* the path, or a port's reach or use has changed */
     struct ovnha_task saving;
 
+    bool is_ready; /* this node passes the checks of a start */
     struct ovnha_search search;
     char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE + 1]; /* that began the trial */
 };
@@ -166,6 +167,7 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
 /* The port of a relay on any other node; its number is 0 if there is none. */
 struct ovnha_relay_port ovnha_reports_relay(const struct resident *r);
 void ovnha_reports_compare_relays(struct resident *r);
+bool ovnha_reports_has_own_relay(const struct resident *r); /* that is current */
 /* Whether the relay of peer `p` is current, whether its servers may hold an expired
  * certificate, and whether it is active without the virtual IP. */
 bool ovnha_reports_has_relay(const struct resident *r, size_t p);
@@ -173,6 +175,7 @@ bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
 bool ovnha_reports_lacks_address(const struct resident *r, size_t p);
 /* Whether the relay of peer `p` does not respond to its own node. */
 bool ovnha_reports_has_busy_relay(const struct resident *r, size_t p);
+bool ovnha_reports_has_diagnosed_trial(const struct resident *r, size_t p);
 enum ovnha_client_path ovnha_reports_path(const struct resident *r, size_t p);
 /* Whether another node is active, and stays only for its connected clients. */
 bool ovnha_reports_active_is_doubtful(const struct resident *r);

@@ -71,10 +71,11 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                       "failed", port->has_failed_trial));
     }
     return json_pack(
-        "{s:s,s:s,s:b,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation", self->generation,
-        "path", ovnha_client_path_name(self->path), "doubtful",
+        "{s:s,s:s,s:b,s:I,s:I,s:b,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation",
+        self->generation, "path", ovnha_client_path_name(self->path), "doubtful",
         self->outage == OVNHA_STAY_CLIENTS, "turn", (json_int_t)self->search.trial.turn,
-        "failed", (json_int_t)self->search.trial.n_failed, "eligible",
+        "failed", (json_int_t)self->search.trial.n_failed, "diagnosed",
+        ovnha_search_is_diagnosed(&self->search), "eligible",
         ovnha_decision(r)->is_withheld, "no-address", self->outage == OVNHA_STAY_ADDRESS,
         "tls-doubt", ovnha_instance_may_hold_expired(r), "ports", ports, "relay-state",
         own_relay_state(r), "relay",
@@ -209,6 +210,11 @@ const char *ovnha_reachability_relay_hindrance(const struct resident *r)
                                                    : "its relay receives no changes";
 }
 
+bool ovnha_reports_has_own_relay(const struct resident *r)
+{
+    return ovnha_relay_state_parse(own_relay_state(r)) == OVNHA_RELAY_STATE_READY;
+}
+
 bool ovnha_reports_has_relay(const struct resident *r, size_t p)
 {
     return relay_state(r, ovnha_peers_at(r, p)->state.node) == OVNHA_RELAY_STATE_READY;
@@ -248,6 +254,11 @@ bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
 bool ovnha_reports_lacks_address(const struct resident *r, size_t p)
 {
     return has_value(fresh_report(r, p), "no-address", json_true());
+}
+
+bool ovnha_reports_has_diagnosed_trial(const struct resident *r, size_t p)
+{
+    return has_value(fresh_report(r, p), "diagnosed", json_true());
 }
 
 static bool is_current(const struct resident *r, size_t p)

@@ -28,6 +28,22 @@ static void note_failures(struct resident_reachability *self)
     }
 }
 
+/* The checks for the faults that find_fault() can diagnose. */
+static bool passes_checks(const struct resident *r)
+{
+    const bool needs_relay = ovnha_ports_relay(r->reachability) != NULL;
+
+    if (needs_relay && !ovnha_reports_has_own_relay(r)) {
+        return false;
+    }
+    return r->reachability->is_ready;
+}
+
+void ovnha_reachability_note_readiness(struct resident *r, bool is_ready)
+{
+    r->reachability->is_ready = is_ready;
+}
+
 void ovnha_search_update(struct resident *r)
 {
     struct resident_reachability *self = r->reachability;
@@ -35,6 +51,7 @@ void ovnha_search_update(struct resident *r)
         .is_active = is_active(r),
         .may_move = self->outage == OVNHA_MAY_MOVE &&
                     r->context->params.move_if_not_served && !ovnha_view_is_unmanaged(r),
+        .is_ready = passes_checks(r),
         .has_active = self->generation[0] != '\0',
         .has_lost_path = self->path == OVNHA_PATH_LOST};
 
@@ -56,8 +73,12 @@ void ovnha_search_update(struct resident *r)
         /* A node that fails a port which the first one served is worse for those clients,
          * however many other ports it serves. */
         if (state == OVNHA_PORT_NOT_SERVED) {
-            facts.n_failing +=
+            const uint32_t weight =
                 ovnha_reports_was_served_first(r, port) ? RESIDENT_PORTS_MAX + 1 : 1;
+
+            facts.n_failing += weight;
+            facts.n_diagnosed +=
+                port->verdict.fault == OVNHA_FAULT_DIAGNOSED ? weight : 0;
         }
     }
     ovnha_search_observe(&self->search, &facts, ovnha_now());
@@ -76,6 +97,11 @@ void ovnha_reachability_release(struct resident *r)
 struct ovnha_trial ovnha_reachability_trial(const struct resident *r)
 {
     return r->reachability->search.trial;
+}
+
+bool ovnha_reachability_has_diagnosed_trial(const struct resident *r)
+{
+    return ovnha_search_is_diagnosed(&r->reachability->search);
 }
 
 /* The verdicts end with the role, so a node that has given way goes by its trial. */
@@ -157,6 +183,9 @@ static bool is_outage_of_relay_alone(const struct resident_reachability *self)
  * for the relay's port alone would gain nothing there, and a busy node keeps the role. */
 static bool lacks_relay(const struct resident *r, size_t p)
 {
+    if (ovnha_reports_has_diagnosed_trial(r, p)) {
+        return false; /* its trial ranks it */
+    }
     if (successor_needs_relay(r)) {
         return !ovnha_reports_has_relay(r, p);
     }

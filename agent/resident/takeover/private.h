@@ -43,8 +43,9 @@ struct resident_readiness {
     bool had_active;    /* the daemon of the active node was present then */
     bool is_known;      /* the first check has ended, or is overdue */
     struct resident_checked checked;
-    unsigned impediment;        /* as the other nodes were told, or 0 */
+    unsigned impediment;        /* or 0 */
     struct ovnha_err hindrance; /* its cause */
+    bool is_measured;           /* this node's trial takes its place */
 };
 
 struct resident_takeover {

@@ -131,6 +131,21 @@ static const char *find_hindrance(const struct resident *r)
     return found ? found : "";
 }
 
+/* A node has given way for a taken port or for its relay, and its successor serves even
+ * less.  The role must be able to return, so the trial alone ranks this node.  That does
+ * not hold for TLS files or the state directory, from which it could not move again. */
+static bool is_measured_by_trial(const struct resident *r)
+{
+    const bool has_tls_fault = r->takeover->readiness.checked.host.is_about_tls ||
+                               *ovnha_instance_certificate_hindrance(r) ||
+                               ovnha_resident_rejected_by_tls(r);
+
+    if (has_tls_fault || *ovnha_storage_state_failure(r)) {
+        return false;
+    }
+    return ovnha_reachability_has_diagnosed_trial(r);
+}
+
 static void note_hindrance(struct resident *r)
 {
     struct resident_readiness *readiness = &r->takeover->readiness;
@@ -139,6 +154,8 @@ static void note_hindrance(struct resident *r)
         found[0] ? OVNHA_IS_NOT_READY
                  : ovnha_reachability_relay_impediment(r) & OVNHA_LACKS_RELAY;
 
+    ovnha_reachability_note_readiness(r, !found[0]);
+    readiness->is_measured = is_measured_by_trial(r);
     if (impediment == OVNHA_LACKS_RELAY) {
         found = ovnha_reachability_relay_hindrance(r);
     }

@@ -22,7 +22,7 @@ unsigned ovnha_takeover_readiness(const struct resident *r)
 {
     const struct resident_readiness *readiness = &r->takeover->readiness;
 
-    return readiness->impediment |
+    return (readiness->is_measured ? 0 : readiness->impediment) |
            ovnha_impediment_if(readiness->checked.host.is_fatal, OVNHA_IS_UNFIT) |
            ovnha_impediment_if(*ovnha_takeover_gate_obstacle(r), OVNHA_LACKS_GATE);
 }

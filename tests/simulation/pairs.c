@@ -9,8 +9,11 @@
 #include "faults.h"
 
 #include <assert.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "disks.h"
 #include "stories.h"
@@ -94,9 +97,10 @@ static bool has_hidden_fault(const struct host *host)
     return path->blocked || path->dropped || path->holds_expired;
 }
 
+/* A run outlasts a trial, or it could not show that the role fails to return. */
 static bool has_settled(int calm, bool has_moved)
 {
-    return calm >= (has_moved && !are_all_served() ? TRIAL : STILL);
+    return calm >= (has_moved && !are_all_served() ? TRIAL + 2 * SWITCHOVERS : STILL);
 }
 
 /* A `length` of 0 ends the run when nothing is going to change any more. */
@@ -184,26 +188,29 @@ static bool is_selected(const struct sequence *pair)
            strstr(name_fault(pair->fault[1].kind), text);
 }
 
-/* The role moves for Southbound to a node whose certificate no client accepts, and
- * Northbound stays unserved.  tests/field/test-fault-pairs reports it as a TODO. */
-static bool is_known_fault(const struct sequence *pair)
+/* Unlike abort(), this removes the hosts' directories. */
+static void exit_on_abort(int signal_number)
 {
-    const struct timed_fault *a = &pair->fault[0], *b = &pair->fault[1];
-
-    return a->kind == DROPPED_PORTS && a->hosts == 1 && a->ports == SB &&
-           b->kind == OTHER_CA && b->hosts == 2;
+    (void)signal_number;
+    exit(EXIT_FAILURE); // NOLINT(bugprone-signal-handler,cert-*): only abort() raises it
 }
 
-static bool is_acceptable(const struct sequence *pair)
+/* A broken promise ends its process, so each pair has one of its own. */
+static bool passes(const struct sequence *pair)
 {
-    if (is_never_worse(pair)) {
-        return true;
+    int status;
+
+    fflush(NULL);
+    const pid_t child = fork();
+
+    assert_true(child >= 0);
+    if (child == 0) {
+        setenv("CMOCKA_TEST_ABORT", "1", 1); /* or it would go on to the next test */
+        signal(SIGABRT, exit_on_abort);
+        exit(is_never_worse(pair) ? EXIT_SUCCESS : EXIT_FAILURE);
     }
-    if (is_known_fault(pair)) {
-        printf("# this is the known fault\n");
-        return true;
-    }
-    return false;
+    assert_int_equal(waitpid(child, &status, 0), child);
+    return status == 0;
 }
 
 static void test_pairs_of_faults(void **state)
@@ -229,12 +236,15 @@ static void test_pairs_of_faults(void **state)
                 continue;
             }
             printf("# pair %u\n", number);
-            print_sequence(&pair); /* first, because a broken promise ends the test */
-            n_bad += !is_acceptable(&pair);
+            print_sequence(&pair);
+            if (!passes(&pair)) {
+                printf("# pair %u has failed\n", number);
+                n_bad++;
+            }
             n_run++;
         }
     }
-    printf("# %u of %u pairs were run\n", n_run, number);
+    printf("# %u of %u pairs were run, and %u failed\n", n_run, number, n_bad);
     assert_int_not_equal(n_run, 0);
     assert_int_equal(n_bad, 0);
 }

@@ -31,6 +31,13 @@ bool ovnha_has_candidate(const struct ovnha_overview *o)
     return false;
 }
 
+/* A standby stops the node's daemon, and with it the vote that would end the outage. */
+static bool keeps_vote_away(const struct ovnha_overview *o,
+                            const struct ovnha_overview_node *node)
+{
+    return node->seen->standby && o->reason_code == OVNHA_REASON_AWAITS_VOTERS;
+}
+
 /* Whether the outage needs that node, if it is online. */
 static bool is_needed(const struct ovnha_overview *o, const struct ovnha_finding *outage,
                       const struct ovnha_overview_node *node)
@@ -40,12 +47,15 @@ static bool is_needed(const struct ovnha_overview *o, const struct ovnha_finding
                (strcmp(node->name, outage->node) == 0 ||
                 (node->in_sync && outage->kind == OVNHA_FINDING_SYNCHRONOUS_BLOCKED));
     }
-    return !ovnha_has_candidate(o) &&
-           (o->n_awaited > 0
-                ? is_unmanaged(node->seen) && ovnha_overview_awaits(o, node->name)
-                : (!node->seen->standby && ovnha_cli_score(node->seen->score) > 0) ||
-                      (node->in_sync &&
-                       node->reason_code != OVNHA_REASON_MAY_LACK_WRITES));
+    if (ovnha_has_candidate(o)) {
+        return false;
+    }
+    if (o->n_awaited > 0) {
+        return ovnha_overview_awaits(o, node->name) &&
+               (is_unmanaged(node->seen) || keeps_vote_away(o, node));
+    }
+    return (!node->seen->standby && ovnha_cli_score(node->seen->score) > 0) ||
+           (node->in_sync && node->reason_code != OVNHA_REASON_MAY_LACK_WRITES);
 }
 
 /* Pacemaker fences a lost node before anything else.  It also fences one that has left

@@ -92,17 +92,24 @@ static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **stat
 }
 
 /* One voter has stopped before, and the other stores the attempt but not the opening. */
-static void a_promotion_is_abandoned_when_most_voters_are_off(void **state)
+static void await_opening_after_standby(struct host *active, struct host *others[2])
 {
-    struct host *others[2], *active = start(others), *next = others[0];
+    const struct host *next = others[0];
 
-    (void)state;
     others[1]->managed.is_banned = active->managed.is_standby = true;
     while (!next->helper->roles->promotion.attempt_node[0] ||
            next->helper->roles->promoting) {
         pass(1);
     }
     assert_null(active->helper);
+}
+
+static void a_promotion_is_abandoned_when_most_voters_are_off(void **state)
+{
+    struct host *others[2], *active = start(others), *next = others[0];
+
+    (void)state;
+    await_opening_after_standby(active, others);
     const unsigned failed_before = n_failed_operations;
 
     power_off(others[1]);
@@ -115,6 +122,24 @@ static void a_promotion_is_abandoned_when_most_voters_are_off(void **state)
     active->managed.is_standby = false;
     assert_all_is_well();
     assert_int_equal(n_failed_operations, failed_before);
+}
+
+/* The other two could later form a majority without the writes of the only voter that is
+ * left, so it must wait.  `ovnha status` advises ending the standby. */
+static void a_standby_that_ends_restores_the_majority(void **state)
+{
+    struct host *others[2], *active = start(others), *next = others[0];
+
+    (void)state;
+    await_opening_after_standby(active, others);
+    power_off(others[1]);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    assert_int_equal(ovnha_decision(next->helper)->code, OVNHA_REASON_AWAITS_VOTERS);
+    assert_int_equal(ovnha_decision(next->helper)->verdict.n_awaited, 2);
+    active->managed.is_standby = false;
+    pass(SETTLE_MS);
+    assert_keeps_all(the_active());
 }
 
 /* With the attempt in the record, a crash would move the role. */
@@ -190,6 +215,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_node_does_not_serve_before_its_generation_counts),
     STORY(a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
     STORY(a_promotion_is_abandoned_when_most_voters_are_off),
+    STORY(a_standby_that_ends_restores_the_majority),
     STORY(a_loss_is_accepted_when_no_node_has_a_record),
     STORY(an_abandoned_attempt_leaves_the_record),
     STORY(an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),

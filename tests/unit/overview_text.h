@@ -311,8 +311,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
                      sizeof o->cluster.record.voters.voter[i].node, "node%zu", i + 1);
         }
     } else if (strcmp(word, "awaits") == 0) {
-        COPY(o->awaited[0], rest);
-        o->n_awaited = 1;
+        COPY(o->awaited[o->n_awaited], rest);
+        o->n_awaited++;
         snprintf(o->reason, sizeof o->reason, "is waiting for %.64s", rest);
         o->serving = false;
     } else if (strcmp(word, "vip") == 0) {
@@ -455,8 +455,11 @@ static void change(struct ovnha_overview *o, const char *changes)
             fail_msg("cannot understand '%s'", one);
         }
     }
-    o->reason_code = ovnha_reason_code(
-        strstr(o->reason, "may lack writes") ? "may-lack-writes" : "", o->reason);
+    const char *code = strstr(o->reason, "may lack writes")      ? "may-lack-writes"
+                       : strstr(o->reason, "waiting for voters") ? "awaits-voters"
+                                                                 : "";
+
+    o->reason_code = ovnha_reason_code(code, o->reason);
     for (size_t i = 0; i < o->n_nodes; i++) {
         o->node[i].reason_code = ovnha_reason_code("", o->node[i].reason);
     }

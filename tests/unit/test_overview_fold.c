@@ -224,6 +224,8 @@ static void test_cases(void **state)
     "Pacemaker replace it: "
 #define ONLY_NODE2 "in-sync node1 node2; node3 no-score; "
 #define WITHDRAWN  "reason may lack writes: it was cut off from the active node"
+#define ONE_VOTER                                                                        \
+    NO_ACTIVE "node1 no-score; awaits node2; awaits node3; reason is waiting for voters; "
 
 /* Outages, and a part of the next step that is printed first. */
 static const struct {
@@ -256,6 +258,9 @@ static const struct {
      "pcs constraint delete ban-1"},
     {"awaits node1; node1 stopped; node1 maintenance; node2 no-score; node3 no-score",
      "pcs node unmaintenance node1"},
+    {ONE_VOTER "node2 standby; node3 offline", "ovnha unstandby node2"},
+    {ONE_VOTER "node3 standby; node2 offline; node2 may-run", "ovnha unstandby node3"},
+    {ONE_VOTER "node2 offline; node3 offline", "pcs cluster start node2 node3"},
     {"node1 offline; node2 maintenance", "wait up to 60 s for the promotion"},
     {ONLY_NODE2 "node1 offline; node2 no-score; " WITHDRAWN, "pcs cluster start node1"},
     {"in-sync node1; node1 offline; node2 standby; node3 standby; no-reason",

@@ -427,6 +427,27 @@ static const char *find_unnamed_gate(const struct ovnha_overview *o,
     return NULL;
 }
 
+/* Neither waiting nor a standby restarts an instance that Pacemaker does not manage. */
+static void advise_on_restart(struct ovnha_findings *f, const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *node)
+{
+    const struct ovnha_cli_node *seen = node->seen;
+    const bool is_left_alone = seen->online && !seen->managed && !seen->blocked;
+
+    if (o->cluster.maintenance_mode || seen->maintenance || is_left_alone) {
+        ovnha_by_managing(f, &o->cluster, seen);
+        ovnha_advise(f, "Pacemaker restarts the instance in that mode only when it "
+                        "manages it again");
+        return;
+    }
+    ovnha_by_waiting_since(f, &o->cluster, node->awaits_mode_since, OVNHA_WAIT_S,
+                           "the restart of the resource",
+                           "upgrade ovnha on %.128s if its version lacks the parameter, "
+                           "and restart the instance: ovnha standby %.128s; ovnha "
+                           "unstandby %.128s",
+                           node->name, node->name, node->name);
+}
+
 static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
@@ -464,13 +485,7 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "the parameter synchronous is not in effect on %s (ovnha %s): "
                            "acknowledged writes can be lost while that node is active",
                            node->name, node->version);
-        ovnha_by_waiting_since(
-            f, &o->cluster, node->awaits_mode_since, OVNHA_WAIT_S,
-            "the restart of the resource",
-            "upgrade ovnha on %.128s if its "
-            "version lacks the parameter, and restart the instance: ovnha "
-            "standby %.128s; ovnha unstandby %.128s",
-            node->name, node->name, node->name);
+        advise_on_restart(f, o, node);
     }
 }
 

@@ -183,6 +183,30 @@ static void test_findings(void **state)
     }
 }
 
+static void test_an_unmanaged_instance_awaits_no_restart(void **state)
+{
+    static const char *const commands[] = {"pcs resource manage ovndb-clone",
+                                           "pcs node unmaintenance node3",
+                                           "pcs property set maintenance-mode=false"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        configure(SYNCHRONOUS);
+        struct ovnha_cli_node *active = &all->cluster.node[2];
+        size_t n = 0;
+
+        active->managed = false;
+        active->maintenance = i == 1;
+        all->cluster.maintenance_mode = i == 2;
+        report(NULL, REPLICA, 2);
+        assert_string_equal(found(), "critical synchronous-ignored node3; ");
+        while (findings.finding[n].kind != OVNHA_FINDING_SYNCHRONOUS_IGNORED) {
+            n++;
+        }
+        assert_string_equal(findings.finding[n].pcs, commands[i]);
+    }
+}
+
 static void test_healthy_output(void **state)
 {
     (void)state;
@@ -525,6 +549,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(test_findings, tear_down),
+        cmocka_unit_test_teardown(test_an_unmanaged_instance_awaits_no_restart,
+                                  tear_down),
         cmocka_unit_test_teardown(test_healthy_output, tear_down),
         cmocka_unit_test_teardown(test_output_without_a_replica, tear_down),
         cmocka_unit_test_teardown(test_blocked_by_a_replica, tear_down),

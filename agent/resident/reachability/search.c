@@ -203,12 +203,7 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
     if (!is_active(r)) {
         return found;
     }
-    for (size_t i = 0; i < r->reachability->n_ports; i++) {
-        if (r->reachability->port[i].verdict.has_tls_failure &&
-            ovnha_reports_doubts_tls(r, p)) {
-            found |= OVNHA_DOUBTS_TLS;
-        }
-    }
+    found |= ovnha_impediment_if(ovnha_reports_doubts_tls(r, p), OVNHA_DOUBTS_TLS);
     return found | ovnha_impediment_if(lacks_relay(r, p), OVNHA_LACKS_RELAY);
 }
 

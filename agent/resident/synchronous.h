@@ -28,6 +28,8 @@ void ovnha_synchronous_add_service_facts(const struct resident *r,
 bool ovnha_synchronous_is_recovering(const struct resident *r);
 /* Whether this node gave up its role because of a gate, and no node has served since. */
 bool ovnha_synchronous_has_failed(const struct resident *r);
+/* On the active node: whether the gate of a synchronous database is not running. */
+bool ovnha_synchronous_lacks_gate(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);

@@ -22,6 +22,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* One that nobody took up, for whatever reason: longer than a demote may take. */
 #define BARRIER_LASTS_MS (10 * 60 * 1000)
@@ -174,6 +175,13 @@ static bool some_may_yet_join(const struct resident *r)
     return (present && !current) || (joining && soon);
 }
 
+/* No replica can connect, and none can be removed.  No gate is restarted during a demote,
+ * so the clients would only wait for its timeout. */
+static bool is_barrier_stuck(const struct resident *r)
+{
+    return ovnha_synchronous_lacks_gate(r) && ovnha_sync_is_unsaved(r);
+}
+
 static void answer_barrier(struct resident *r)
 {
     if (!r->roles->handover.at_barrier) {
@@ -182,6 +190,9 @@ static void answer_barrier(struct resident *r)
     if (!ovnha_request_is_awaited(r->roles->handover.at_barrier)) {
         ovnha_resident_refuse(&r->roles->handover.at_barrier,
                               "the caller has disconnected");
+    } else if (is_barrier_stuck(r)) {
+        ovnha_resident_refuse(&r->roles->handover.at_barrier,
+                              "a gate is not running, so no replica can catch up");
     } else if (!r->roles->handover.barrier_is_out || !replicas_hold_barrier(r) ||
                some_may_yet_join(r)) {
         return;

@@ -55,6 +55,16 @@ bool ovnha_synchronous_is_recovering(const struct resident *r)
     return false;
 }
 
+bool ovnha_synchronous_lacks_gate(const struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        if (!r->synchronous->gate[g].connection.link) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ovnha_synchronous_has_failed(const struct resident *r)
 {
     return r->synchronous->has_failed;

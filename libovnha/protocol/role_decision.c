@@ -181,7 +181,9 @@ static void decide_service(struct turn *t)
     const struct ovnha_serving_facts *s = &f->service;
     const bool may_write = t->out->role >= OVNHA_NODE_WRITABLE;
     const bool serves = t->out->role >= OVNHA_NODE_SILENT;
-    const bool was_promoted = f->node.assigned == OVNHA_ROLE_ACTIVE;
+    /* A demote cannot note the new role if the runtime directory is full. */
+    const bool is_demoted = t->out->role == OVNHA_NODE_REPLICA && !f->awaits_quorum;
+    const bool was_promoted = f->node.assigned == OVNHA_ROLE_ACTIVE && !is_demoted;
     const bool lacks_quorum = may_write && s->lacks_quorum && !serves_without_quorum(f);
     const bool awaits_policy = f->awaits_view && f->now < s->membership_changed_at + POLICY_MS;
     const bool is_abandoned = s->abandoned_ms >= OVNHA_UNRECORDED_MS && !s->voter_is_storing &&

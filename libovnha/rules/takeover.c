@@ -19,9 +19,8 @@ enum effect {
 #define TRIALS (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)
 
 /* If no client can write here, a successor that may serve only some of them is better. */
-#define PARTIAL                                                                          \
-    (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_BLOCKS_REPLICAS |                      \
-     OVNHA_LACKS_FORECAST | TRIALS)
+#define SERVES_LESS (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | TRIALS)
+#define PARTIAL     (SERVES_LESS | OVNHA_BLOCKS_REPLICAS | OVNHA_LACKS_FORECAST)
 
 /* A node that has lost its path may only be kept from the ports by a firewall.  It is
  * worth a try only if no client is served at all: a move would otherwise end the reads
@@ -102,15 +101,27 @@ static unsigned outranked(enum ovnha_impediment motive,
                                OVNHA_FAILED_PROMOTION);
 }
 
+static unsigned find_tolerated(enum ovnha_impediment motive,
+                               const struct ovnha_contender *self)
+{
+    const unsigned tolerated = find_row(motive)->tolerated;
+
+    if (motive & TRIALS) {
+        return tolerated | ovnha_impediment_if(self->has_failed_every_port, NO_PATH);
+    }
+    /* Only its replication state cannot be saved, which no client notices yet. */
+    if (motive == OVNHA_IS_UNWRITABLE && self->serves_writes) {
+        return tolerated & ~SERVES_LESS;
+    }
+    return tolerated;
+}
+
 unsigned ovnha_takeover_obstacles(enum ovnha_impediment motive,
                                   const struct ovnha_contender *self,
                                   const struct ovnha_contender *peer)
 {
-    const bool serves_nobody = (motive & TRIALS) && self->has_failed_every_port;
-    const unsigned tolerated =
-        find_row(motive)->tolerated | ovnha_impediment_if(serves_nobody, NO_PATH);
-
-    return peer->impediments & ~tolerated & ~outranked(motive, self, peer);
+    return peer->impediments & ~find_tolerated(motive, self) &
+           ~outranked(motive, self, peer);
 }
 
 static int find_successor(const struct ovnha_takeover_facts *facts,

@@ -61,6 +61,7 @@ struct ovnha_contender {
     uint32_t failed_turn; /* the order of the failed promotions, from 1; or 0 */
     struct ovnha_trial trial;
     bool has_failed_every_port; /* that clients use, in that trial; only of this node */
+    bool serves_writes; /* it is active, and its databases are writable; likewise */
 };
 
 struct ovnha_takeover_facts {

@@ -2,6 +2,8 @@
 /* A node whose vote is needed either stores it or leaves. */
 #include "client_stories.h"
 
+#include <errno.h>
+
 #include "agent/host/operation/fencing_request.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
@@ -231,6 +233,42 @@ static void a_hung_state_directory_leaves_the_databases_writable(void **state)
     json_decref(files);
 }
 
+static void a_failed_voter_leaves_although_its_runtime_directory_is_full(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.errnum = EIO;
+    active->runtime_directory.errnum = ENOSPC;
+    await_service_by(replica, TAKEOVER_MS);
+}
+
+static void a_failed_voter_awaits_no_barrier_without_its_gate(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->state_directory.errnum = EIO;
+    active->cannot_start_gate = true;
+    kill_gate(active);
+    await_service_by(replica, CALL_MS / 4);
+}
+
+static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
+{
+    (void)state;
+    end_hosts();
+    begin_clients(2, 1, BOTH | RELAY);
+    write_every_ms = 1000;
+    clients.staying = BOTH | RELAY;
+    active = start(others);
+    path_of(others[0])->relay = RELAY_STOPPED;
+    pass(5000);
+    active->state_directory.errnum = EIO;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(are_all_served());
+    path_of(others[0])->relay = RELAY_SOUND;
+    await_service_by(others[0], TAKEOVER_MS);
+}
+
 static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
     CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
@@ -246,6 +284,9 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_slow_disk_fails_no_stop_after_an_outdated_request),
     CLIENT_STORY(a_hung_active_node_counts_as_no_voter),
     CLIENT_STORY(a_hung_state_directory_leaves_the_databases_writable),
+    CLIENT_STORY(a_failed_voter_leaves_although_its_runtime_directory_is_full),
+    CLIENT_STORY(a_failed_voter_awaits_no_barrier_without_its_gate),
+    CLIENT_STORY(a_failed_voter_serves_until_the_replica_has_its_relay),
 };
 
 const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

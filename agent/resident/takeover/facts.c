@@ -10,6 +10,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
@@ -81,6 +82,16 @@ static struct ovnha_contender of_peer(const struct resident *r, size_t p)
         .trial = ovnha_reachability_peer_trial(r, p)};
 }
 
+static bool serves_writes(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (*ovnha_storage_write_trouble(r, i)) {
+            return false;
+        }
+    }
+    return ovnha_resident_may_acknowledge(r);
+}
+
 static struct ovnha_contender of_self(const struct resident *r)
 {
     const uint32_t failed_turn = ovnha_sync_failed_turn(r);
@@ -95,7 +106,8 @@ static struct ovnha_contender of_self(const struct resident *r)
             ovnha_takeover_readiness(r) | ovnha_reachability_impediments(r),
         .failed_turn = failed_turn,
         .trial = ovnha_reachability_trial(r),
-        .has_failed_every_port = ovnha_reachability_has_failed_every_port(r)};
+        .has_failed_every_port = ovnha_reachability_has_failed_every_port(r),
+        .serves_writes = serves_writes(r)};
 }
 
 /* An older schema can rarely replicate from a newer one.  The data comes first, so a peer

@@ -271,8 +271,11 @@ static void apply_to_host(struct host *host, const bool has[])
     host->has_full_disk = has[FULL_DISK];
     host->write_ms = has[HUNG_DISK] ? FOR_GOOD * 1000 : 0;
     host->has_full_run = has[FULL_RUN];
-    host->state_directory = (struct directory_fault){
-        has[FAILED_STATE_DIRECTORY] ? EIO : 0, has[STALLED_STATE_DIRECTORY]};
+    /* A write cannot both fail at once and never return. */
+    host->state_directory =
+        has[FAILED_STATE_DIRECTORY]
+            ? (struct directory_fault){EIO, false}
+            : (struct directory_fault){0, has[STALLED_STATE_DIRECTORY]};
     host->runtime_directory = (struct directory_fault){
         has[FULL_RUNTIME_DIRECTORY] ? ENOSPC : 0, has[STALLED_RUNTIME_DIRECTORY]};
     host->failing_step = has[HUNG_DISK]           ? &starting

@@ -29,7 +29,7 @@
 
 struct moment {
     struct service service;
-    bool is_on_trial; /* a node was promoted lately, whose fault nothing could show */
+    bool is_on_trial; /* a node was promoted, whose fault nothing could show */
 };
 
 struct run_record {
@@ -97,6 +97,17 @@ static bool has_hidden_fault(const struct host *host)
     return path->blocked || path->dropped || path->holds_expired;
 }
 
+/* A node that has lost its disk has to leave, and cannot take the role back if the
+ * promotion reveals a fault of the other node. */
+static bool has_no_way_back(const struct host *first)
+{
+    const struct host *other = &hosts[first == hosts];
+    const bool has_lost_disk = first->write_ms || first->state_directory.errnum;
+    const bool fails_promotion = other->failing_step && !other->write_ms;
+
+    return has_lost_disk && (has_hidden_fault(other) || fails_promotion);
+}
+
 /* A run outlasts a trial, or it could not show that the role fails to return. */
 static bool has_settled(int calm, bool has_moved)
 {
@@ -126,7 +137,9 @@ static void run_pair(const struct sequence *pair, bool may_move, int length,
         const bool is_tried = active != first && has_hidden_fault(active);
 
         trial += is_tried;
-        run->moment[run->n] = (struct moment){service_now(), is_tried && trial <= TRIAL};
+        const bool is_on_trial = (is_tried && trial <= TRIAL) || has_no_way_back(first);
+
+        run->moment[run->n] = (struct moment){service_now(), is_on_trial};
     }
     tear_down_clients(NULL);
 }

@@ -247,6 +247,10 @@ static void a_failed_voter_awaits_no_barrier_without_its_gate(void **state)
     (void)state;
     start_durable(2);
     active->state_directory.errnum = EIO;
+    for (int ms = 0; !active->managed.calling || active->world.score > 0; ms++) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(1);
+    }
     active->cannot_start_gate = true;
     kill_gate(active);
     await_service_by(replica, CALL_MS / 4);
@@ -260,8 +264,7 @@ static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
     write_every_ms = 1000;
     clients.staying = BOTH | RELAY;
     active = start(others);
-    path_of(others[0])->relay = RELAY_STOPPED;
-    pass(5000);
+    path_of(others[0])->relay = RELAY_CUT_OFF;
     active->state_directory.errnum = EIO;
     assert_int_equal(moves_in(SETTLE_MS), 0);
     assert_true(are_all_served());

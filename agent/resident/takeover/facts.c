@@ -17,6 +17,9 @@
 
 #define TAKING_OVER_MS 3000
 
+/* For a replica to look at its relay, and to send a heartbeat. */
+#define UNHURRIED_MS 3000
+
 /* The CIB changes during a move, which a forecast would slow down. */
 #define PREPARE_MS 3000
 
@@ -92,6 +95,21 @@ static bool serves_writes(const struct resident *r)
     return ovnha_resident_may_acknowledge(r);
 }
 
+/* A node that still serves is in no hurry, and the role could not return to it.  It lets
+ * the replicas find the faults that have begun at the same time. */
+static bool is_unwritable(const struct resident *r)
+{
+    const ovnha_msec since = r->takeover->unwritable_since;
+
+    if (!*ovnha_resident_write_trouble(r)) {
+        return false;
+    }
+    if (!serves_writes(r)) {
+        return true;
+    }
+    return since && ovnha_deadline_passed(since + UNHURRIED_MS, ovnha_now());
+}
+
 static struct ovnha_contender of_self(const struct resident *r)
 {
     const uint32_t failed_turn = ovnha_sync_failed_turn(r);
@@ -100,7 +118,7 @@ static struct ovnha_contender of_self(const struct resident *r)
         .impediments =
             ovnha_impediment_if(failed_turn > 0, OVNHA_FAILED_PROMOTION) |
             ovnha_impediment_if(ovnha_peers_is_outdated(r), OVNHA_IS_OUTDATED) |
-            ovnha_impediment_if(*ovnha_resident_write_trouble(r), OVNHA_IS_UNWRITABLE) |
+            ovnha_impediment_if(is_unwritable(r), OVNHA_IS_UNWRITABLE) |
             ovnha_impediment_if(ovnha_synchronous_has_failed(r), OVNHA_FAILED_GATE) |
             ovnha_impediment_if(ovnha_takeover_lacks_carrier(r), OVNHA_LACKS_CARRIER) |
             ovnha_takeover_readiness(r) | ovnha_reachability_impediments(r),
@@ -206,6 +224,8 @@ void ovnha_takeover_prepare(struct resident *r)
     struct resident_takeover *self = r->takeover;
     const struct cib_version before = self->version;
 
+    (void)ovnha_resident_lasts(&self->unwritable_since, *ovnha_resident_write_trouble(r),
+                               0);
     if (!ovnha_resident_is_serving(r) ||
         !ovnha_deadline_passed(self->prepare_due, ovnha_now())) {
         return;

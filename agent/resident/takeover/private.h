@@ -58,6 +58,7 @@ struct resident_takeover {
     bool is_in_advance;
     struct cib_version forecast_version, version; /* the latter before the last pause */
     ovnha_msec prepare_due;
+    ovnha_msec unwritable_since; /* or 0 */
 };
 
 enum forecast_age {

@@ -256,6 +256,19 @@ static void a_failed_voter_awaits_no_barrier_without_its_gate(void **state)
     await_service_by(replica, CALL_MS / 4);
 }
 
+static void a_node_gives_way_only_after_its_gate_is_back_or_given_up(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 4; k++) {
+        start_durable(2);
+        active->has_full_disk = k < 2;
+        active->state_directory.errnum = k < 2 ? 0 : EIO;
+        active->cannot_start_gate = k % 2;
+        kill_gate(active);
+        await_service_by(replica, TAKEOVER_MS);
+    }
+}
+
 static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
 {
     (void)state;
@@ -289,6 +302,7 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_state_directory_leaves_the_databases_writable),
     CLIENT_STORY(a_failed_voter_leaves_although_its_runtime_directory_is_full),
     CLIENT_STORY(a_failed_voter_awaits_no_barrier_without_its_gate),
+    CLIENT_STORY(a_node_gives_way_only_after_its_gate_is_back_or_given_up),
     CLIENT_STORY(a_failed_voter_serves_until_the_replica_has_its_relay),
 };
 

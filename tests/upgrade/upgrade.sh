@@ -158,10 +158,30 @@ restart_old_sync_once() { # HOST
 	sleep 5 # timer: the warning is absent until the new child has read the file
 }
 
+# As the changelog says.  Later versions let a replica's ovn-northd wait for its lock.  With OVN 25.03,
+# 0.1.0 restarts that process paused, and reports it in one monitor.
+clean_up_old_northd_once() { # HOST
+	local marker=$scratch/northd-cleaned.$1
+	[[ ! -e $marker && $(ovnha "$1" --version) == "ovnha 0.1.0" ]] || return 0
+	xml_says "//failures/failure[@node='$1' and starts-with(@exitreason, 'ovn-northd is standby:')]" || return 0
+	touch "$marker"
+	on "$1" crm_resource --cleanup --resource "$RESOURCE" --node "$1"
+}
+
 all_agree() {
 	local host
 	all_tell_the_same && return
-	for host in $(hosts); do restart_old_sync_once "$host"; done
+	for host in $(hosts); do
+		restart_old_sync_once "$host"
+		clean_up_old_northd_once "$host"
+	done
+	return 1
+}
+
+all_in_order() {
+	local host
+	in_order && return
+	for host in $(hosts); do clean_up_old_northd_once "$host"; done
 	return 1
 }
 
@@ -197,7 +217,7 @@ is_synchronous() { # DESCRIPTION
 
 is_well() { # DESCRIPTION
 	ok "[outage] $1: writes are acknowledged" writer_goes_on
-	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
+	ok_within "$LIMIT" "$1: all is in order, no failed action" all_in_order
 	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_agree
 	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
 	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change

@@ -91,6 +91,7 @@ struct resident_reachability {
     ovnha_msec judge_due;
     enum ovnha_outage_verdict outage;               /* on the active node */
     bool awaits_network;                            /* likewise */
+    bool is_ready;                                  /* by the checks of a start */
     enum ovnha_client_path path;                    /* of this node */
     struct resident_report report[OVNHA_NODES_MAX]; /* by the index of the peer */
 
@@ -103,7 +104,6 @@ struct resident_reachability {
     bool is_unsaved; /* the path, or a port's reach or use has changed */
     struct ovnha_task saving;
 
-    bool is_ready; /* this node passes the checks of a start */
     struct ovnha_search search;
     char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE + 1]; /* that began the trial */
 };

@@ -161,9 +161,9 @@ restart_old_sync_once() { # HOST
 # As the changelog says.  Later versions let a replica's ovn-northd wait for its lock.  With OVN 25.03,
 # 0.1.0 restarts that process paused, and reports it in one monitor.
 clean_up_old_northd_once() { # HOST
-	local marker=$scratch/northd-cleaned.$1
+	local marker=$scratch/northd-cleaned.$1 failures="//failures/failure[@node='$1']"
 	[[ ! -e $marker && $(ovnha "$1" --version) == "ovnha 0.1.0" ]] || return 0
-	xml_says "//failures/failure[@node='$1' and starts-with(@exitreason, 'ovn-northd is standby:')]" || return 0
+	xml_says "count($failures) = 1 and starts-with($failures/@exitreason, 'ovn-northd is standby:')" || return 0
 	touch "$marker"
 	on "$1" crm_resource --cleanup --resource "$RESOURCE" --node "$1"
 }

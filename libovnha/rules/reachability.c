@@ -80,6 +80,9 @@ enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
     if (tally.failed || (tally.has_worked && fails_locally(facts))) {
         return OVNHA_PORT_NOT_SERVED;
     }
+    if (facts->lacks_carrier) {
+        return OVNHA_PORT_UNKNOWN;
+    }
     return facts->own.attempt == OVNHA_ATTEMPT_SERVED && !tally.pending
                ? OVNHA_PORT_SERVED
                : OVNHA_PORT_UNKNOWN;

@@ -46,6 +46,7 @@ struct ovnha_service_facts {
     bool was_served;     /* a replica was, in this generation */
     bool is_unused;      /* no client has ever been served, on any port */
     bool doubts_path;    /* of the active node to the clients (client_path.h) */
+    bool lacks_carrier;  /* the active node, whose own attempts succeed without one */
 };
 
 /* A database has the last of the states of its ports. */

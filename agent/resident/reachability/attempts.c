@@ -7,6 +7,7 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/readiness_check.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/takeover.h"
 
 #define EVERY_MS 3000
 
@@ -163,11 +164,13 @@ static void learn(struct resident *r, struct resident_port *port)
 {
     const struct ovnha_probe_result *last = &port->attempts.last;
     const struct ovnha_witness own = ovnha_reports_own_witness(r, port);
-    const bool is_refuted =
-        ovnha_resident_lasts(&port->attempts.refuted_since,
-                             ovnha_attempt_has_failed(own.attempt) &&
-                                 ovnha_reports_state(r, port) == OVNHA_PORT_SERVED,
-                             REFUTED_MS);
+    /* The active node ignores the failures of a node without a carrier, so its verdict
+     * does not refute them. */
+    const bool has_failed =
+        ovnha_attempt_has_failed(own.attempt) && !ovnha_takeover_doubts_carrier(r);
+    const bool is_refuted = ovnha_resident_lasts(
+        &port->attempts.refuted_since,
+        has_failed && ovnha_reports_state(r, port) == OVNHA_PORT_SERVED, REFUTED_MS);
 
     set_reach(r, port,
               ovnha_reach_after(&own, ovnha_resident_may_acknowledge(r), is_refuted));

@@ -94,6 +94,7 @@ struct resident_peer {
     bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
     char schema[OVNHA_DB_MAX][RESIDENT_VERSION_SIZE];
+    ovnha_msec replaced_at; /* its promotion failed, and another node then served; or 0 */
     struct resident_peer_beat beat;
     struct resident_lag lag;
 };
@@ -268,8 +269,10 @@ bool ovnha_peer_has_stamp(const struct resident_peer *peer, size_t i, uint64_t s
 void ovnha_resident_carry_replicas(struct resident *r, bool continues,
                                    const char *barrier, struct ovnha_repl_state *opened);
 
-/* A node serves, so earlier failed promotions no longer matter. */
-void ovnha_peers_forget_failures(struct resident *r);
+/* Call while a node serves.  A failed promotion then no longer decides who goes next, but
+ * remains a reason not to give way to that node: an impediment of peer `p`. */
+void ovnha_peers_settle_failures(struct resident *r);
+unsigned ovnha_peers_failure_impediments(const struct resident *r, size_t p);
 
 /* The active node's end of the streams.  These may wait briefly for a replica gate. */
 

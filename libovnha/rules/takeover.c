@@ -19,7 +19,7 @@ enum effect {
 #define TRIALS (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)
 
 /* If no client can write here, a successor that may serve only some of them is better. */
-#define SERVES_LESS (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | TRIALS)
+#define SERVES_LESS (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | TRIALS | OVNHA_FAILED_EARLIER)
 #define PARTIAL     (SERVES_LESS | OVNHA_BLOCKS_REPLICAS | OVNHA_LACKS_FORECAST)
 
 /* A node that has lost its path may only be kept from the ports by a firewall.  It is
@@ -28,9 +28,14 @@ enum effect {
 #define NO_PATH  OVNHA_LACKS_PATH
 #define FALLBACK (PARTIAL | NO_PATH)
 
+/* A node that keeps running would otherwise give way again as soon as the role is back,
+ * so only the other motives need no pause after a failed promotion. */
+#define AT_ONCE (PARTIAL | OVNHA_JUST_FAILED)
+
 /* No node serves after a failed promotion or a loss, so any promotable node will do. */
 #define WAITING                                                                          \
-    (FALLBACK | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW | OVNHA_IS_NOT_READY)
+    (AT_ONCE | NO_PATH | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW |          \
+     OVNHA_IS_NOT_READY)
 
 #define NEVER       OVNHA_SCORE_NEVER
 #define LAST_CHOICE OVNHA_SCORE_LAST_CHOICE
@@ -48,7 +53,7 @@ static const struct row {
     {OVNHA_IS_ABSENT,        NONE,      0,                  WAITING,  "is absent"},
     {OVNHA_IS_UNMANAGED,     NONE,      0,                  0,        "is unmanaged"},
     {OVNHA_IS_BANNED,        NONE,      0,                  0,        "is banned"},
-    {OVNHA_IS_STOPPED,       NONE,      0,                  PARTIAL,  "is stopped"},
+    {OVNHA_IS_STOPPED,       NONE,      0,                  AT_ONCE,  "is stopped"},
     {OVNHA_IS_OUT_OF_SYNC,   NONE,      0,                  0,        "is out of sync"},
     {OVNHA_IS_LAGGING,       NONE,      0,                  0,        "is resynchronizing"},
     {OVNHA_IS_SLOW,          NONE,      0,                  0,        "is behind"},
@@ -57,16 +62,18 @@ static const struct row {
     {OVNHA_LACKS_GATE,       LOWERS,    NEVER,              0,        "cannot start its gate"},
     {OVNHA_IS_UNFIT,         LOWERS,    NEVER,              0,        "cannot be promoted"},
     {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              PARTIAL,  "cannot write"},
-    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              PARTIAL,  "has a failing gate"},
+    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              AT_ONCE,  "has a failing gate"},
     {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              FALLBACK, "has no steady carrier"},
     {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,        "did not serve clients either"},
-    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        PARTIAL,  "is not ready to serve"},
+    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        AT_ONCE,  "is not ready to serve"},
     {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,        "has no current relay"},
     {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,        "did not serve clients either"},
     {OVNHA_LACKS_PATH,       LOWERS,    OVNHA_SCORE_NO_PATH, 0,       "has lost its path to the clients"},
     {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "is behind"},
     {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,        "has no current relay"},
-    {OVNHA_IS_UPGRADED,      LOWERS,    UPGRADED,           PARTIAL,  "has a newer schema"},
+    {OVNHA_IS_UPGRADED,      LOWERS,    UPGRADED,           AT_ONCE,  "has a newer schema"},
+    {OVNHA_FAILED_EARLIER,   NONE,      0,                  0,        "failed its last promotion"},
+    {OVNHA_JUST_FAILED,      NONE,      0,                  0,        "failed its last promotion"},
     {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,        "may hold an expired TLS certificate"},
     {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,        "cannot be reached on its replication ports"},
     {OVNHA_LACKS_SCORE,      NONE,      0,                  0,        "has no promotion score"},
@@ -107,7 +114,8 @@ static unsigned find_tolerated(enum ovnha_impediment motive,
     const unsigned tolerated = find_row(motive)->tolerated;
 
     if (motive & TRIALS) {
-        return tolerated | ovnha_impediment_if(self->has_failed_every_port, NO_PATH);
+        return tolerated | ovnha_impediment_if(self->has_failed_every_port,
+                                               NO_PATH | OVNHA_FAILED_EARLIER);
     }
     /* Only its replication state cannot be saved, which no client notices yet. */
     if (motive == OVNHA_IS_UNWRITABLE && self->serves_writes) {

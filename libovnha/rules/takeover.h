@@ -54,6 +54,8 @@ enum ovnha_impediment {
     OVNHA_FAILED_GATE = 1 << 24,
     OVNHA_FAILED_CLIENTS = 1 << 25, /* now, a moment ago, or twice in a row */
     OVNHA_WAS_TRIED = 1 << 26,      /* earlier in an outage that has not ended */
+    OVNHA_FAILED_EARLIER = 1 << 28, /* its promotion, and another node has served since */
+    OVNHA_JUST_FAILED = 1 << 29,    /* ... but only for a moment */
 };
 
 struct ovnha_contender {

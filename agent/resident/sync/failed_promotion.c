@@ -143,7 +143,7 @@ void ovnha_sync_watch_promotion(struct resident *r)
     const bool is_promoting = ovnha_resident_is_promoting(r);
 
     if (is_served(r)) {
-        ovnha_peers_forget_failures(r);
+        ovnha_peers_settle_failures(r);
         if (failure->is_noted) {
             *failure = (struct resident_failure){.is_noted = false};
             ovnha_sync_set_flag(r, OVNHA_STATE_PROMOTION, false);

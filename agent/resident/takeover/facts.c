@@ -84,7 +84,8 @@ static struct ovnha_contender of_peer(const struct resident *r, size_t p)
             ovnha_impediment_if(peer->state.leaves, OVNHA_IS_STOPPED) |
             ovnha_impediment_if(!has_score, OVNHA_LACKS_SCORE) | of_data(r, peer) |
             ovnha_impediment_if(peer->beat.failed_turn > 0, OVNHA_FAILED_PROMOTION) |
-            peer->impediments | ovnha_reachability_peer_impediments(r, p),
+            ovnha_peers_failure_impediments(r, p) | peer->impediments |
+            ovnha_reachability_peer_impediments(r, p),
         .failed_turn = peer->beat.failed_turn,
         .trial = ovnha_reachability_peer_trial(r, p)};
 }

@@ -12,6 +12,7 @@
 #include <cmocka.h>
 
 #include <ovnha/spawn.h>
+#include <ovnha/stall.h>
 #include <ovnha/text.h>
 
 #include "agent/host/operation/operation.h"
@@ -324,6 +325,17 @@ static void run_program(void *aux)
     }
 }
 
+/* A server that starts on a hung disk blocks, so the start cannot fail at once.  The
+ * agent waits until its timeout; the time to recognize a hang is a lower bound. */
+static int blocked_ms(const struct host *host, const char *action)
+{
+    const struct ovnha_step *failing = host->failing_step;
+    const bool cannot_start = failing && failing->kind == OVNHA_STEP_START_SERVER;
+    const bool is_hung = cannot_start && host->write_ms >= OVNHA_HUNG_MS;
+
+    return is_hung && strcmp(action, "start") == 0 ? OVNHA_HUNG_MS : 0;
+}
+
 static void call(struct host *host, const char *action)
 {
     host->managed.calling = action;
@@ -333,7 +345,7 @@ static void call(struct host *host, const char *action)
     if (is_kept_in_history(&host->managed)) {
         record_result(host, false); /* as pending */
     }
-    later_on(host, PROGRAM_MS, run_program, host);
+    later_on(host, PROGRAM_MS + blocked_ms(host, action), run_program, host);
 }
 
 void retry_call(struct host *host)

@@ -170,6 +170,17 @@ static int count_worse(const struct run_record *run, const struct run_record *un
     return worse;
 }
 
+/* The replica must take over from a hung disk, because the databases come first.  If it
+ * has no working relay, that port alone may be served worse. */
+static bool is_excused(const struct sequence *pair, unsigned port)
+{
+    const struct timed_fault *disk = &pair->fault[0], *relay = &pair->fault[1];
+    const bool active_hangs = disk->kind == HUNG_DISK && hits(disk, &hosts[0]);
+    const bool replica_lacks_relay = is_of_relay(relay) && hits(relay, &hosts[1]);
+
+    return port == RELAY && active_hangs && replica_lacks_relay;
+}
+
 static bool is_never_worse(const struct sequence *pair)
 {
     static const char *const names[N_PORTS] = {"nb", "sb", "privileged", "relay"};
@@ -184,7 +195,7 @@ static bool is_never_worse(const struct sequence *pair)
     for (unsigned i = 0; i < N_PORTS; i++) {
         const int worse = count_worse(&run, &unmoved, 1U << i);
 
-        if (worse > SWITCHOVERS) {
+        if (worse > SWITCHOVERS && !is_excused(pair, 1U << i)) {
             printf("# %s is served worse than by doing nothing, for %d of %d s\n",
                    names[i], worse, run.n);
             is_good = false;

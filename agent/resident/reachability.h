@@ -33,6 +33,8 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
 /* Whether this node passes the checks of a start.  Call on every turn. */
 void ovnha_reachability_note_readiness(struct resident *r, bool is_ready);
+/* Whether the other nodes are told that this one has no steady carrier. */
+void ovnha_reachability_note_carrier(struct resident *r, bool is_lacking);
 /* The `is_withheld` of the peer's decision. */
 bool ovnha_reachability_is_withheld(const struct resident *r, size_t p);
 /* Whether a release would restore the score of `node`; and all such nodes, as the keys of

@@ -7,7 +7,6 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/readiness_check.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/takeover.h"
 
 #define EVERY_MS 3000
 
@@ -167,7 +166,7 @@ static void learn(struct resident *r, struct resident_port *port)
     /* The active node ignores the failures of a node without a carrier, so its verdict
      * does not refute them. */
     const bool has_failed =
-        ovnha_attempt_has_failed(own.attempt) && !ovnha_takeover_doubts_carrier(r);
+        ovnha_attempt_has_failed(own.attempt) && !r->reachability->lacks_carrier;
     const bool is_refuted = ovnha_resident_lasts(
         &port->attempts.refuted_since,
         has_failed && ovnha_reports_state(r, port) == OVNHA_PORT_SERVED, REFUTED_MS);
@@ -228,6 +227,11 @@ void ovnha_attempts_run(struct resident *r, struct resident_port *port)
                               ovnha_now())) {
         start(r, port);
     }
+}
+
+void ovnha_reachability_note_carrier(struct resident *r, bool is_lacking)
+{
+    r->reachability->lacks_carrier = is_lacking;
 }
 
 /* An abandoned attempt over TLS ends its ovsdb-client, which a killed one could not. */

@@ -92,6 +92,7 @@ struct resident_reachability {
     enum ovnha_outage_verdict outage;               /* on the active node */
     bool awaits_network;                            /* likewise */
     bool is_ready;                                  /* by the checks of a start */
+    bool lacks_carrier;                             /* as the other nodes were told */
     enum ovnha_client_path path;                    /* of this node */
     struct resident_report report[OVNHA_NODES_MAX]; /* by the index of the peer */
 

@@ -15,7 +15,6 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/synchronous.h"
-#include "agent/resident/takeover.h"
 #include "libovnha/base/socket_diag.h"
 
 /* Longer than a virtual IP needs to follow a promotion. */
@@ -268,7 +267,7 @@ static void gather(const struct resident *r, struct resident_port *port,
                                           .is_unused = is_unused(r)};
     const bool has_failed = ovnha_attempt_has_failed(facts->own.attempt);
 
-    facts->lacks_carrier = ovnha_takeover_doubts_carrier(r);
+    facts->lacks_carrier = r->reachability->lacks_carrier;
     facts->doubts_path = r->reachability->path != OVNHA_PATH_PRESUMED;
     if (port->rows.lacks_files && facts->own.reach == OVNHA_REACH_NEVER) {
         facts->own.reach = OVNHA_REACH_LOCAL; /* no earlier success is needed as proof */

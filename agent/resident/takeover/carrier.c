@@ -32,6 +32,7 @@ void ovnha_takeover_watch_carrier(struct resident *r)
                               ovnha_interface_is_down(&carrier->interface),
                           is_active(r), now);
     carrier->is_doubtful = ovnha_carrier_is_doubtful(&carrier->history, now);
+    ovnha_reachability_note_carrier(r, carrier->is_doubtful);
     if (carrier->is_doubtful != was_doubtful) {
         qb_log(carrier->is_doubtful ? LOG_WARNING : LOG_NOTICE,
                "%s, the interface of the virtual IP, %s", carrier->interface.name,

@@ -28,7 +28,9 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report);
 unsigned ovnha_reachability_impediments(const struct resident *r);
 struct ovnha_trial ovnha_reachability_trial(const struct resident *r);
 bool ovnha_reachability_has_failed_every_port(const struct resident *r);
-bool ovnha_reachability_has_diagnosed_trial(const struct resident *r);
+/* Whether this node's trial ranks it in place of `impediment`, which is
+ * OVNHA_LACKS_RELAY or OVNHA_IS_NOT_READY. */
+bool ovnha_reachability_has_measured(const struct resident *r, unsigned impediment);
 unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p);
 struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
 /* Whether this node passes the checks of a start.  Call on every turn. */

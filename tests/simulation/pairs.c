@@ -94,18 +94,20 @@ static bool has_hidden_fault(const struct host *host)
 {
     const struct path *path = path_of(host);
 
-    return path->blocked || path->dropped || path->holds_expired;
+    return path->blocked || path->dropped;
 }
 
-/* A node that has lost its disk has to leave, and cannot take the role back if the
- * promotion reveals a fault of the other node. */
+/* A node that has lost its disk gives way, and cannot take the role back if the promotion
+ * reveals a fault that the other node could not see as a replica. */
 static bool has_no_way_back(const struct host *first)
 {
     const struct host *other = &hosts[first == hosts];
     const bool has_lost_disk = first->write_ms || first->state_directory.errnum;
     const bool fails_promotion = other->failing_step && !other->write_ms;
+    const bool had_time_to_see = path_of(other)->is_blind && !first->write_ms;
+    const bool has_unseen_fault = has_hidden_fault(other) && !had_time_to_see;
 
-    return has_lost_disk && (has_hidden_fault(other) || fails_promotion);
+    return has_lost_disk && (has_unseen_fault || fails_promotion);
 }
 
 /* A run outlasts a trial, or it could not show that the role fails to return. */

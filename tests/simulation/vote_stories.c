@@ -285,6 +285,17 @@ static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
     await_service_by(others[0], TAKEOVER_MS);
 }
 
+static void a_failed_voter_stays_if_the_replica_has_just_lost_its_path(void **state)
+{
+    (void)state;
+    start_durable(2);
+    path_of(replica)->is_blind = true;
+    path_of(replica)->dropped = ALL_PORTS;
+    active->state_directory.errnum = EIO;
+    assert_int_equal(moves_in(2 * (ovnha_msec)SETTLE_MS), 0);
+    assert_true(are_all_served());
+}
+
 static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
     CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
@@ -304,6 +315,7 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_failed_voter_awaits_no_barrier_without_its_gate),
     CLIENT_STORY(a_node_gives_way_only_after_its_gate_is_back_or_given_up),
     CLIENT_STORY(a_failed_voter_serves_until_the_replica_has_its_relay),
+    CLIENT_STORY(a_failed_voter_stays_if_the_replica_has_just_lost_its_path),
 };
 
 const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -223,8 +223,8 @@ static void recorded(bool refused, const char *text, void *aux)
 static bool refusal_helps(struct resident *r, const struct ovnha_readiness *readiness)
 {
     /* The role is returning from a node that has served less. */
-    if (ovnha_reachability_has_diagnosed_trial(r) && !readiness->is_about_tls &&
-        !readiness->is_fatal) {
+    if (ovnha_reachability_has_measured(r, OVNHA_IS_NOT_READY) &&
+        !readiness->is_about_tls && !readiness->is_fatal) {
         return false;
     }
     return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||

@@ -165,7 +165,8 @@ void ovnha_reports_compare_relays(struct resident *r)
         const enum ovnha_relay_state state = relay_state(r, node);
 
         /* No chassis would reach that relay, however current it is. */
-        if (ovnha_reports_path(r, p) == OVNHA_PATH_LOST) {
+        if (ovnha_reports_path(r, p) == OVNHA_PATH_LOST &&
+            self->path != OVNHA_PATH_LOST) {
             has_cut_off_peer = true;
             continue;
         }

@@ -99,9 +99,32 @@ struct ovnha_trial ovnha_reachability_trial(const struct resident *r)
     return r->reachability->search.trial;
 }
 
-bool ovnha_reachability_has_diagnosed_trial(const struct resident *r)
+static bool has_failed_kind_of_port(const struct resident_reachability *self,
+                                    bool is_relay)
 {
-    return ovnha_search_is_diagnosed(&r->reachability->search);
+    for (size_t i = 0; i < self->n_ports; i++) {
+        if (self->port[i].has_failed_trial && self->port[i].is_relay == is_relay) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_sound_successor(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_peers_at(r, p) == ovnha_resident_serving_peer(r)) {
+            return !ovnha_reachability_peer_trial(r, p).n_failed;
+        }
+    }
+    return false;
+}
+
+bool ovnha_reachability_has_measured(const struct resident *r, unsigned impediment)
+{
+    return ovnha_search_is_diagnosed(&r->reachability->search) &&
+           has_failed_kind_of_port(r->reachability, impediment == OVNHA_LACKS_RELAY) &&
+           !has_sound_successor(r);
 }
 
 /* The verdicts end with the role, so a node that has given way goes by its trial. */

@@ -17,8 +17,8 @@
 
 #define TAKING_OVER_MS 3000
 
-/* For a replica to look at its relay, and to send a heartbeat. */
-#define UNHURRIED_MS 3000
+/* For a replica to find that it has lost its path to the clients, and to say so. */
+#define UNHURRIED_MS 25000
 
 /* The CIB changes during a move, which a forecast would slow down. */
 #define PREPARE_MS 3000
@@ -229,8 +229,6 @@ void ovnha_takeover_prepare(struct resident *r)
     struct resident_takeover *self = r->takeover;
     const struct cib_version before = self->version;
 
-    (void)ovnha_resident_lasts(&self->unwritable_since, *ovnha_resident_write_trouble(r),
-                               0);
     if (!ovnha_resident_is_serving(r) ||
         !ovnha_deadline_passed(self->prepare_due, ovnha_now())) {
         return;

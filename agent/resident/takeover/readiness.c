@@ -17,6 +17,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
 
 #define EVERY_MS 5000
 #define CHECK_MS 3000
@@ -134,7 +135,7 @@ static const char *find_hindrance(const struct resident *r)
 /* A node has given way for a taken port or for its relay, and its successor serves even
  * less.  The role must be able to return, so the trial alone ranks this node.  That does
  * not hold for TLS files or the state directory, from which it could not move again. */
-static bool is_measured_by_trial(const struct resident *r)
+static bool is_measured_by_trial(const struct resident *r, unsigned impediment)
 {
     const bool has_tls_fault = r->takeover->readiness.checked.host.is_about_tls ||
                                *ovnha_instance_certificate_hindrance(r) ||
@@ -143,7 +144,7 @@ static bool is_measured_by_trial(const struct resident *r)
     if (has_tls_fault || *ovnha_storage_state_failure(r)) {
         return false;
     }
-    return ovnha_reachability_has_diagnosed_trial(r);
+    return impediment && ovnha_reachability_has_measured(r, impediment);
 }
 
 static void note_hindrance(struct resident *r)
@@ -153,9 +154,9 @@ static void note_hindrance(struct resident *r)
     const unsigned impediment =
         found[0] ? OVNHA_IS_NOT_READY
                  : ovnha_reachability_relay_impediment(r) & OVNHA_LACKS_RELAY;
+    const bool is_measured = is_measured_by_trial(r, impediment);
 
-    ovnha_reachability_note_readiness(r, !found[0]);
-    readiness->is_measured = is_measured_by_trial(r);
+    ovnha_reachability_note_readiness(r, !found[0] && !*ovnha_takeover_gate_obstacle(r));
     if (impediment == OVNHA_LACKS_RELAY) {
         found = ovnha_reachability_relay_hindrance(r);
     }
@@ -164,8 +165,9 @@ static void note_hindrance(struct resident *r)
                impediment ? "not ready to serve: " : "ready to serve again", found);
     }
     ovnha_text_copy(readiness->hindrance.text, sizeof readiness->hindrance.text, found);
-    if (impediment != readiness->impediment) {
+    if (impediment != readiness->impediment || is_measured != readiness->is_measured) {
         readiness->impediment = impediment;
+        readiness->is_measured = is_measured;
         ovnha_resident_tell(r);
     }
 }
@@ -189,6 +191,8 @@ void ovnha_takeover_watch_readiness(struct resident *r)
         }
     }
     note_hindrance(r);
+    (void)ovnha_resident_lasts(&r->takeover->unwritable_since,
+                               *ovnha_resident_write_trouble(r), 0);
 }
 
 const char *ovnha_takeover_hindrance(const struct resident *r)

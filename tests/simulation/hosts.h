@@ -355,6 +355,7 @@ extern bool keeps_monitors; /* is_in_maintenance stands for an unmanaged resourc
 bool needs_demote(struct host *host); /* before a stop */
 extern bool ignores_negative_scores;  /* there are no such moves */
 unsigned count_role_changes(void);
+extern unsigned hosts_with_failed_promotion; /* a set, which the reader clears */
 void begin_pacemaker(void);
 void forget_host(struct host *host); /* it was lost */
 void retry_call(struct host *host);  /* its helper died */

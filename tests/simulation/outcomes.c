@@ -34,7 +34,8 @@ struct moment {
     unsigned unreached;        /* the ports on which no replica is served */
     unsigned watched;          /* the ports on which a replica's failure is evidence */
     unsigned connected;
-    bool is_diagnosed;     /* the active node can see a fault of its own */
+    unsigned failed_promotions; /* the hosts on which one has failed in this second */
+    bool is_diagnosed;          /* the active node can see a fault of its own */
     bool has_only_expired; /* that fault is an expired certificate, and nothing else */
     bool blocks_votes;     /* it cannot store a vote that the other of two nodes needs */
     bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
@@ -105,6 +106,21 @@ static bool has_tried_all(const struct run_record *run, int second)
     return tried == (1U << n_hosts) - 1;
 }
 
+/* While some clients are served, a failed promotion is not repeated (doc/concepts.md). */
+static bool awaits_repair(const struct run_record *run, int second)
+{
+    const struct service *service = &run->moment[second].service;
+    unsigned failed = 0;
+
+    if (!service->staying && !service->arriving) {
+        return false;
+    }
+    for (int s = second; s >= 0 && run->moment[s].failing; s--) {
+        failed |= run->moment[s].failed_promotions;
+    }
+    return failed >> (run->able - hosts) & 1;
+}
+
 /* Returns why `property` need not hold at `second`, or NULL. */
 static const char *find_exception(enum property property, const struct sequence *sequence,
                                   const struct run_record *run, int second)
@@ -138,6 +154,9 @@ static const char *find_exception(enum property property, const struct sequence 
         }
         if (is_unexplained && has_tried_all(run, second)) {
             return "each node has failed its trial in this outage";
+        }
+        if (awaits_repair(run, second)) {
+            return "its promotion has failed in this outage";
         }
         if (is_unexplained && now->has_hung_relay) {
             return "a relay that hangs cannot be told from a busy one";
@@ -212,6 +231,7 @@ static struct moment pass_second(const struct moment *before, int second,
 {
     const unsigned changes = count_role_changes(), moves = n_voluntary_moves;
 
+    hosts_with_failed_promotion = 0;
     pass(1000);
     struct moment now = {
         .service = service_now(),
@@ -221,6 +241,7 @@ static struct moment pass_second(const struct moment *before, int second,
                 ? second
                 : before->moved_at,
         .calm = count_role_changes() != changes ? 0 : before->calm + 1,
+        .failed_promotions = hosts_with_failed_promotion,
     };
 
     now.failing = (clients.staying & ~now.service.staying) |

@@ -27,7 +27,7 @@
 #define EXPIRY_MS 1000
 
 bool has_fencing, is_in_maintenance, keeps_monitors, ignores_negative_scores;
-unsigned n_voluntary_moves, n_failed_operations;
+unsigned n_voluntary_moves, n_failed_operations, hosts_with_failed_promotion;
 int promoted_max;
 bool fencing_fails;
 
@@ -151,6 +151,7 @@ static void take_result(struct host *host, enum ovnha_ocf code)
         managed->role = ROLE_PROMOTED;
         managed->rests_on_monitor = false;
         managed->is_to_recover = !worked;
+        hosts_with_failed_promotion |= worked ? 0 : 1U << (host - hosts);
         tell_others(host);
     } else if (strcmp(action, "demote") == 0) {
         managed->role = ROLE_STARTED;

@@ -189,6 +189,8 @@ static void decide_service(struct turn *t)
     const bool is_abandoned = s->abandoned_ms >= OVNHA_UNRECORDED_MS && !s->voter_is_storing &&
                               f->now >= t->memory->exempt_at + OVNHA_UNRECORDED_MS;
     const bool would_go = serves && t->successor;
+    /* The role cannot return to a node that has left, so it leaves only if no client can write. */
+    const bool has_to_go = would_go && t->must_go;
     const struct row *row = first((const struct row[]){
         /* Nothing would tell this node when the others continue without it. */
         {"corosync-lost", s->lacks_corosync && may_write && !f->is_unmanaged, OVNHA_SERVING_STOPS,
@@ -213,11 +215,11 @@ static void decide_service(struct turn *t)
          .text = "has lost quorum, and is reading no-quorum-policy"},
         /* Its start fails, so the instance stays stopped and counts as off. */
         {"leaves-failed", f->vote.disk == OVNHA_STATE_DISK_FAILED &&
-                          (was_promoted ? would_go && t->can_leave : f->record->voters.n == 2),
+                          (was_promoted ? has_to_go && t->can_leave : f->record->voters.n == 2),
          OVNHA_SERVING_LEAVES, .text = "must be stopped, because it cannot store its vote"},
         /* Its start may succeed, and the vote would then be needed again. */
         {"leaves-hung", f->vote.disk == OVNHA_STATE_DISK_HUNG && t->can_leave && !f->is_unmanaged &&
-                        !f->lacks_fencing && ((would_go && t->must_go) || t->is_in_way),
+                        !f->lacks_fencing && (has_to_go || t->is_in_way),
          OVNHA_SERVING_LEAVES, .text = "must be fenced, because it cannot store its vote"},
         {"cannot-vote", would_go && t->is_needed && f->vote.disk != OVNHA_STATE_DISK_WORKS,
          OVNHA_SERVING_STAYS, "it cannot store the vote that %s needs for a promotion",

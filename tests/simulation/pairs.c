@@ -97,17 +97,14 @@ static bool has_hidden_fault(const struct host *host)
     return path->blocked || path->dropped;
 }
 
-/* A node that has lost its disk gives way, and cannot take the role back if the promotion
- * reveals a fault that the other node could not see as a replica. */
+/* A node whose disks hang is fenced, and cannot take the role back if the promotion
+ * reveals a fault of the other node. */
 static bool has_no_way_back(const struct host *first)
 {
     const struct host *other = &hosts[first == hosts];
-    const bool has_lost_disk = first->write_ms || first->state_directory.errnum;
     const bool fails_promotion = other->failing_step && !other->write_ms;
-    const bool had_time_to_see = path_of(other)->is_blind && !first->write_ms;
-    const bool has_unseen_fault = has_hidden_fault(other) && !had_time_to_see;
 
-    return has_lost_disk && (has_unseen_fault || fails_promotion);
+    return first->write_ms && (has_hidden_fault(other) || fails_promotion);
 }
 
 /* A run outlasts a trial, or it could not show that the role fails to return. */

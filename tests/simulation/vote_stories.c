@@ -239,6 +239,7 @@ static void a_failed_voter_leaves_although_its_runtime_directory_is_full(void **
     start_durable(2);
     active->state_directory.errnum = EIO;
     active->runtime_directory.errnum = ENOSPC;
+    path_of(active)->lacks_carrier = true;
     await_service_by(replica, TAKEOVER_MS);
 }
 
@@ -247,6 +248,7 @@ static void a_failed_voter_awaits_no_barrier_without_its_gate(void **state)
     (void)state;
     start_durable(2);
     active->state_directory.errnum = EIO;
+    path_of(active)->lacks_carrier = true;
     for (int ms = 0; !active->managed.calling || active->world.score > 0; ms++) {
         assert_in_range(ms, 0, SETTLE_MS);
         pass(1);
@@ -261,7 +263,7 @@ static void a_node_gives_way_only_after_its_gate_is_back_or_given_up(void **stat
     (void)state;
     for (int k = 0; k < 4; k++) {
         start_durable(2);
-        active->has_full_disk = k < 2;
+        active->has_full_disk = true;
         active->state_directory.errnum = k < 2 ? 0 : EIO;
         active->cannot_start_gate = k % 2;
         kill_gate(active);
@@ -269,15 +271,15 @@ static void a_node_gives_way_only_after_its_gate_is_back_or_given_up(void **stat
     }
 }
 
-static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
+static void a_failed_voter_serves_until_a_replica_has_its_relay(void **state)
 {
     (void)state;
     end_hosts();
-    begin_clients(2, 1, BOTH | RELAY);
+    begin_clients(3, 1, BOTH | RELAY);
     write_every_ms = 1000;
     clients.staying = BOTH | RELAY;
     active = start(others);
-    path_of(others[0])->relay = RELAY_CUT_OFF;
+    path_of(others[0])->relay = path_of(others[1])->relay = RELAY_CUT_OFF;
     active->state_directory.errnum = EIO;
     assert_int_equal(moves_in(SETTLE_MS), 0);
     assert_true(are_all_served());
@@ -285,15 +287,25 @@ static void a_failed_voter_serves_until_the_replica_has_its_relay(void **state)
     await_service_by(others[0], TAKEOVER_MS);
 }
 
-static void a_failed_voter_stays_if_the_replica_has_just_lost_its_path(void **state)
+/* The role could not return if the replica had a fault that only a promotion reveals. */
+static void a_failed_voter_stays_until_it_has_to_go(void **state)
 {
     (void)state;
-    start_durable(2);
-    path_of(replica)->is_blind = true;
-    path_of(replica)->dropped = ALL_PORTS;
-    active->state_directory.errnum = EIO;
-    assert_int_equal(moves_in(2 * (ovnha_msec)SETTLE_MS), 0);
-    assert_true(are_all_served());
+    for (int k = 0; k < 4; k++) {
+        start_durable(2);
+        active->state_directory.errnum = EIO;
+        assert_int_equal(moves_in(SETTLE_MS), 0);
+        assert_true(are_all_served());
+        assert_row(active, "cannot-vote");
+        active->managed.is_banned = k == 0;
+        active->managed.is_standby = k == 1;
+        if (k == 2) {
+            kill_server(active, 0);
+        } else if (k == 3) {
+            power_off(active);
+        }
+        await_service_by(replica, TAKEOVER_MS);
+    }
 }
 
 static const struct CMUnitTest stories[] = {
@@ -314,8 +326,8 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_failed_voter_leaves_although_its_runtime_directory_is_full),
     CLIENT_STORY(a_failed_voter_awaits_no_barrier_without_its_gate),
     CLIENT_STORY(a_node_gives_way_only_after_its_gate_is_back_or_given_up),
-    CLIENT_STORY(a_failed_voter_serves_until_the_replica_has_its_relay),
-    CLIENT_STORY(a_failed_voter_stays_if_the_replica_has_just_lost_its_path),
+    CLIENT_STORY(a_failed_voter_serves_until_a_replica_has_its_relay),
+    CLIENT_STORY(a_failed_voter_stays_until_it_has_to_go),
 };
 
 const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -68,7 +68,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
 {
     const struct ovnha_cli_node *node = ovnha_cli_cluster_promoted(cluster);
     struct ovnha_findings findings = {0};
-    char active[OVNHA_NODE_SIZE] = "", question[2 * OVNHA_NODE_SIZE + 160];
+    char active[OVNHA_NODE_SIZE] = "", statement[2 * OVNHA_NODE_SIZE + 160];
 
     if (!node) {
         return ovnha_cli_complain(work, "not done: there is no active node to demote");
@@ -93,13 +93,12 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
             work,
             "not done: the preliminary checks failed; fix the errors or use --force");
     }
-    snprintf(question, sizeof question,
-             "%s will be demoted and banned from promotion until 'ovnha clear %s'. %s. "
-             "Continue?",
+    snprintf(statement, sizeof statement,
+             "%s will be demoted and banned from promotion until 'ovnha clear %s', and %s",
              node->name, node->name,
-             served ? "Another node will take over"
-                    : "The databases may be left WITHOUT AN ACTIVE NODE");
-    if (!ovnha_cli_confirm(work, question)) {
+             served ? "another node will take over"
+                    : "the databases may be left WITHOUT AN ACTIVE NODE");
+    if (!ovnha_cli_confirm(work, statement)) {
         return EXIT_CRITICAL;
     }
     /* Pacemaker chooses the successor, so each candidate counts as a target. */

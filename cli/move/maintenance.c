@@ -53,18 +53,24 @@ static bool await_stop(struct ovnha_cli_work *work, const char *node)
     return done;
 }
 
+struct departure {
+    const char *node;
+    bool is_requested; /* Pacemaker was told to put the node in standby */
+};
+
 /* `code` is that of the switchover, if there was one. */
 static int leave(struct ovnha_cli_work *work, int code, void *aux)
 {
-    const char *node = aux;
+    struct departure *departure = aux;
+    const char *node = departure->node;
 
     if (ovnha_cli_interrupted()) {
-        ovnha_cli_tell(work, "interrupted: %s was not put in standby", node);
         return EXIT_UNKNOWN;
     }
     if (code != EXIT_OK && code != EXIT_WARNING) {
         return code;
     }
+    departure->is_requested = true;
     const int set = set_standby(work, node, true);
 
     if (set != EXIT_OK) {
@@ -127,11 +133,17 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
                                      : fine && !ovnha_cli_accepts(work, &findings)) {
         return EXIT_CRITICAL;
     }
-    const struct ovnha_cli_sequel sequel = {leave, (void *)node->name};
+    struct departure departure = {.node = node->name};
+    const struct ovnha_cli_sequel sequel = {leave, &departure};
+    const int code = node->role == OVNHA_CLI_PROMOTED
+                         ? ovnha_cli_move_away(work, cluster, node->name, &sequel)
+                         : leave(work, EXIT_OK, &departure);
 
-    return node->role == OVNHA_CLI_PROMOTED
-               ? ovnha_cli_move_away(work, cluster, node->name, &sequel)
-               : leave(work, EXIT_OK, sequel.aux);
+    if (!departure.is_requested) {
+        ovnha_cli_tell(work, "%s%s was not put in standby",
+                       ovnha_cli_interrupted() ? "interrupted: " : "", node->name);
+    }
+    return code;
 }
 
 static bool accepts_preferences(struct ovnha_cli_work *work,
@@ -185,7 +197,8 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
     if (set != EXIT_OK) {
         return set;
     }
-    ovnha_cli_tell(work, "%s is no longer in standby", node->name);
+    ovnha_cli_tell(work, "%s %s in standby", node->name,
+                   node->standby ? "is no longer" : "was not");
     if (!node->online && !await_online(work, node->name)) {
         ovnha_cli_complain(work, "%s is offline: start the cluster services on that node",
                            node->name);

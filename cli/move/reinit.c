@@ -376,7 +376,7 @@ static int reinitialize(struct ovnha_cli_work *work,
     struct reinit reinit = {.work = work, .before = cluster, .node = name};
     struct ovnha_findings findings = {0};
     const char *resource = cluster->db->id;
-    char question[NAME_SIZE];
+    char statement[NAME_SIZE];
 
     if (!node || strpbrk(name, "<>&\"")) {
         return ovnha_cli_complain(
@@ -397,8 +397,8 @@ static int reinitialize(struct ovnha_cli_work *work,
     if (!allowed) {
         return ovnha_cli_complain(work, "not done: the preliminary checks failed");
     }
-    snprintf(question, sizeof question, "Reinitialize %s?", node->name);
-    return ovnha_cli_confirm(work, question) ? rebuild(&reinit, node) : EXIT_CRITICAL;
+    snprintf(statement, sizeof statement, "%s will be reinitialized", node->name);
+    return ovnha_cli_confirm(work, statement) ? rebuild(&reinit, node) : EXIT_CRITICAL;
 }
 
 int ovnha_cli_reinit(const struct ovnha_cli *cli)

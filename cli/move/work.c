@@ -299,7 +299,7 @@ bool ovnha_cli_tell_findings(struct ovnha_cli_work *work,
     return findings->worst != OVNHA_CRITICAL;
 }
 
-bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question)
+bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *statement)
 {
     char answer[16] = "";
 
@@ -307,11 +307,11 @@ bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question)
         return true;
     }
     if (work->json || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
-        ovnha_cli_complain(work, "not done: %s Confirm with --yes.", question);
+        ovnha_cli_complain(work, "not done: %s; to continue, use --yes", statement);
         return false;
     }
     ovnha_activity_hide();
-    printf("%s [y/N] ", question);
+    printf("%s; continue? [y/N] ", statement);
     fflush(stdout);
     if (fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y')) {
         return true;
@@ -328,7 +328,7 @@ bool ovnha_cli_accepts(struct ovnha_cli_work *work,
         return false;
     }
     return findings->worst == OVNHA_FINE ||
-           ovnha_cli_confirm(work, "The preliminary checks reported warnings. Continue?");
+           ovnha_cli_confirm(work, "the preliminary checks reported warnings");
 }
 
 /*

@@ -60,7 +60,7 @@ bool ovnha_cli_accepts(struct ovnha_cli_work *work,
                        const struct ovnha_findings *findings);
 
 /* Asks on a terminal, for what --yes would say; false, and said how, where nobody can. */
-bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question);
+bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *statement);
 
 bool ovnha_cli_interrupted(void);
 

@@ -201,7 +201,7 @@ says 3 "invalid --timeout '99999999999999999999'" --timeout 99999999999999999999
 says 3 "invalid --timeout '9223372036854776'" --timeout 9223372036854776 switchover
 says 3 "the cluster has no resource 'vip'" --resource vip promote
 says 0 "node1 can serve clients without node3" --dry-run maintenance on node3
-says 2 "node3 will be demoted and banned from promotion until .ovnha clear node3.*--yes" demote
+says 2 "node3 will be demoted and banned from promotion until .ovnha clear node3[^?]*; to continue, use --yes" demote
 says 2 "the active node is node3, not node1" --yes demote node1
 if [[ -e /etc/default/ovn-central ]]; then
 	printf '%s\r\n' '# OVN_CTL_OPTS=--none' ' OVN_CTL_OPTS="--ovn-northd-n-threads=4"' >"$work/options"

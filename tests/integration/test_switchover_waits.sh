@@ -156,7 +156,7 @@ unstandby_after() { # EXIT-REASON: of a monitor on node1, which is stopped
 		s|<status |<failures>$failure</failures>&|" "$data/plain.crm_mon.xml" >"$work/mon"
 	: >"$work/crm_resource"
 	start unstandby node1
-	ends "unstandby after '$1'" 0 "node1 is in sync"
+	ends "unstandby after '$1'" 0 "node1 was not in standby*node1 is in sync"
 }
 
 unstandby_after "nb cannot replicate: Sample is missing"
@@ -176,7 +176,7 @@ cat >"$answers/status" <<'JSON'
 JSON
 : >"$work/crm_attribute"
 start_move standby node3
-ends "[outage] standby fails if the role has returned" 2 "not served there on tcp:VIP:6641*has returned to node3"
+ends "[outage] standby fails if the role has returned" 2 "not served there on tcp:VIP:6641*has returned to node3*node3 was not put in standby"
 is "[outage] and leaves the node in service" "$(<"$work/crm_attribute")" ""
 
 # The role returns while the command waits for the service.

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "agent/host/checks/tls_check.h"
+#include "cli/view/judge.h"
 #include "cli/view/vip.h"
 
 void ovnha_check_files(const struct ovnha_doctor_facts *facts,
@@ -156,6 +157,12 @@ void ovnha_check_reachability(const struct ovnha_doctor_facts *facts,
             ovnha_advise(findings,
                          "the virtual IP (resource %s) is stopped: see ovnha status",
                          vip->id);
+        } else if (ovnha_is_routing_error(port->why)) {
+            ovnha_advise(findings,
+                         "check this node's connection to the %s, then whether a "
+                         "firewall rejects TCP port %s",
+                         port->replicas ? "other nodes" : "clients' network",
+                         strrchr(port->url, ':') + 1);
         } else {
             ovnha_advise(
                 findings, "open TCP port %s for the %s in the firewall of every node",

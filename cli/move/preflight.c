@@ -305,7 +305,10 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         left += strcmp(other->name, node) != 0 && other->online &&
                 ovnha_members_find(&cluster->record.in_sync, other->name);
     }
-    if (server[0] && f->worst != OVNHA_CRITICAL) {
+    const struct ovnha_cli_node *remaining = ovnha_cli_cluster_node(cluster, server);
+    const bool has_path = remaining && remaining->path == OVNHA_PATH_PRESUMED;
+
+    if (has_path && f->worst != OVNHA_CRITICAL) {
         ovnha_say(f, OVNHA_FINE,
                   "%s can serve clients without %s; remaining nodes in sync: %zu", server,
                   node, left);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/takeover.h"
 
 static const char *find_standby(const struct ovnha_overview *o)
 {
@@ -16,13 +17,36 @@ static const char *find_standby(const struct ovnha_overview *o)
     return NULL;
 }
 
+/* A replica that could take over, and is not known to fail its clients too; or NULL. */
+static const char *find_successor(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+        const bool has_failed = node->gave_way[0] && !node->gave_way_earlier;
+
+        if (node->has_lost_path || has_failed) {
+            continue;
+        }
+        if (ovnha_cli_could_take_over(&o->cluster, node->seen)) {
+            return node->name;
+        }
+    }
+    return NULL;
+}
+
 /* The role cannot return to a node in standby, and only an administrator may end that. */
 static void by_restoring_path(struct ovnha_findings *f, const struct ovnha_overview *o,
                               const struct ovnha_overview_node *node)
 {
+    const char *successor = find_successor(o);
     const char *standby = find_standby(o);
 
-    if (standby) {
+    if (successor) {
+        ovnha_advise(f,
+                     "%.64s had lost its path to the clients; check its connection to "
+                     "their network, or move the role now: ovnha switchover %.64s",
+                     node->name, successor);
+    } else if (standby) {
         ovnha_advise(f,
                      "repair the connection of %.64s to the clients' network, or let the "
                      "role return: ovnha unstandby %.64s",
@@ -111,6 +135,7 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
 {
     enum ovnha_severity severity = OVNHA_WARNING;
     const char *state = "it is promoted only if no other node can be";
+    const bool lacks_route = ovnha_is_routing_error(node->gave_way);
 
     if (node->gave_way_earlier) {
         severity = OVNHA_FINE;
@@ -126,6 +151,12 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
                        node->gave_way, state);
     ovnha_advise(f, "on %.64s, check the firewall and any TLS files: nft list ruleset",
                  node->name);
+    if (lacks_route) {
+        ovnha_advise(f,
+                     "check the connection of %.64s to the clients' network, then its "
+                     "firewall: nft list ruleset",
+                     node->name);
+    }
     if (node->has_lost_path) {
         ovnha_advise(f, "check the connection of %.64s to the clients' network",
                      node->name);
@@ -134,11 +165,12 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
         ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
     }
     if (node->gave_way_for_good) {
-        ovnha_advise(
-            f,
-            "it has failed twice in a row; check its firewall and any TLS files, "
-            "then: crm_resource --restart --resource %.128s --node %.64s",
-            o->top, node->name);
+        ovnha_advise(f,
+                     "it has failed twice in a row; check its %s, "
+                     "then: crm_resource --restart --resource %.128s --node %.64s",
+                     lacks_route ? "connection to the clients' network and its firewall"
+                                 : "firewall and any TLS files",
+                     o->top, node->name);
     }
 }
 

@@ -2,6 +2,7 @@
 /* What more than one command asks of the cluster. */
 #include "judge.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "bundle.h"
@@ -670,4 +671,9 @@ void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severit
                      "otherwise remove the preference",
                      location->node);
     }
+}
+
+bool ovnha_is_routing_error(const char *text)
+{
+    return strstr(text, strerror(EHOSTUNREACH)) || strstr(text, strerror(ENETUNREACH));
 }

@@ -129,4 +129,8 @@ bool ovnha_is_left_behind(const char *constraint);
 void ovnha_find_degraded(struct ovnha_findings *f, enum ovnha_finding_kind kind,
                          const struct ovnha_cli_failure *failure);
 
+/* Whether the error in `text` is that a host or a network is unreachable.  A firewall
+ * that rejects packets can cause that too. */
+bool ovnha_is_routing_error(const char *text);
+
 #endif

@@ -69,3 +69,28 @@ enum ovnha_outage_verdict ovnha_outage_judge(const struct ovnha_outage_facts *fa
     }
     return verdict && veto ? veto : verdict;
 }
+
+const char *ovnha_outage_explain(enum ovnha_outage_verdict verdict, bool has_lost_path)
+{
+    static const char *const reasons[] = {
+        [OVNHA_NO_OUTAGE] = "",
+        [OVNHA_STAY_LOAD] =
+            "a server or relay is busy or at its limit, and a move would only make all clients load again",
+        [OVNHA_STAY_TLS] =
+            "another node may have the same TLS fault, and then neither clients nor replicas could reconnect",
+        [OVNHA_STAY_ROWS] =
+            "every node has the same Connection and SSL rows: check them with get-connection and get-ssl",
+        [OVNHA_STAY_NEW] =
+            "no other host has reached the port yet, so a move would not help",
+        [OVNHA_STAY_CLIENTS] =
+            "connected clients are served, and might not be able to return after a move",
+        [OVNHA_STAY_ADDRESS] =
+            "the virtual IP is not on this node, which is for Pacemaker to recover",
+        [OVNHA_MAY_MOVE] = "",
+    };
+
+    if (verdict == OVNHA_STAY_NEW && has_lost_path) {
+        return "it had lost its path to the clients, and is waiting to see whether another host reaches it";
+    }
+    return reasons[verdict];
+}

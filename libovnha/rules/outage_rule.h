@@ -54,4 +54,7 @@ bool ovnha_outage_awaits_network(const struct ovnha_outage_facts *facts);
 
 enum ovnha_outage_verdict ovnha_outage_judge(const struct ovnha_outage_facts *facts);
 
+/* Why the role stays, or "".  `has_lost_path` is about the active node. */
+const char *ovnha_outage_explain(enum ovnha_outage_verdict verdict, bool has_lost_path);
+
 #endif

@@ -332,6 +332,51 @@ static void test_replicas_that_have_lost_their_path(void **state)
     memset(&findings, 0, sizeof findings);
 }
 
+static const char *advise_on_clients(void)
+{
+    memset(&findings, 0, sizeof findings);
+    ovnha_find_unserved_clients(&findings, &overview);
+    assert_true(findings.n > 0);
+    return findings.finding[0].advice;
+}
+
+static void test_an_active_node_that_has_lost_its_path(void **state)
+{
+    (void)state;
+    all_is_well(&overview);
+    overview.node[0].has_lost_path = true;
+    strcpy(overview.node[0].db[0].service.state, "not-served");
+    strcpy(overview.node[0].db[0].service.address, "tcp:192.0.2.10:6641");
+    assert_says(advise_on_clients(), "node1 had lost its path to the clients");
+    assert_says(advise_on_clients(), "ovnha switchover node2");
+
+    overview.node[1].has_lost_path = true;
+    assert_says(advise_on_clients(), "ovnha switchover node3");
+
+    strcpy(overview.node[2].gave_way, "tcp:192.0.2.10:6641: Connection refused");
+    assert_null(strstr(advise_on_clients(), "switchover"));
+
+    overview.node[2].gave_way[0] = '\0';
+    overview.cluster.node[2].standby = true;
+    assert_says(advise_on_clients(), "ovnha unstandby node3");
+    memset(&findings, 0, sizeof findings);
+}
+
+static void test_a_node_that_gave_way_without_a_route(void **state)
+{
+    (void)state;
+    all_is_well(&overview);
+    strcpy(overview.node[1].gave_way, "tcp:192.0.2.10:6641: Connection refused");
+    assert_says(advise_on_clients(), "check the firewall and any TLS files");
+
+    strcpy(overview.node[1].gave_way, "tcp:192.0.2.10:6641: No route to host");
+    assert_says(advise_on_clients(), "connection of node2 to the clients' network, then");
+
+    overview.node[1].gave_way_for_good = true;
+    assert_says(advise_on_clients(), "check its connection to the clients' network");
+    memset(&findings, 0, sizeof findings);
+}
+
 static void test_a_replica_whose_vote_is_needed(void **state)
 {
     (void)state;
@@ -391,6 +436,8 @@ int main(void)
         cmocka_unit_test(test_each_reason_is_an_obstacle),
         cmocka_unit_test(test_status_and_the_metric_agree),
         cmocka_unit_test(test_replicas_that_have_lost_their_path),
+        cmocka_unit_test(test_an_active_node_that_has_lost_its_path),
+        cmocka_unit_test(test_a_node_that_gave_way_without_a_route),
         cmocka_unit_test(test_a_replica_whose_vote_is_needed),
         cmocka_unit_test(test_whose_data_is_better),
     };

@@ -563,6 +563,17 @@ static void test_this_node(void **state)
     expect("firewall, clients", "warning reachability; ");
     assert_non_null(strstr(findings.finding[0].advice, "firewall"));
     ovnha_cli_cluster_free(&cluster);
+    strcpy(host.port[0].why, "No route to host");
+    examine_running(running, good, &host);
+    has("no route", findings.finding[0].advice,
+        "check this node's connection to the clients' network, then");
+    ovnha_cli_cluster_free(&cluster);
+    strcpy(host.port[0].why, "Network is unreachable");
+    host.port[0].replicas = true;
+    examine_running(running, good, &host);
+    has("no network", findings.finding[0].advice,
+        "check this node's connection to the other nodes, then");
+    ovnha_cli_cluster_free(&cluster);
     free(running);
     host = well;
     host.token_ms = 100;

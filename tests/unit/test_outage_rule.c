@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -104,9 +105,21 @@ static void a_diagnosed_fault_does_not_wait_for_the_network(void **state)
     assert_verdict(MAY_MOVE);
 }
 
+static void a_lost_path_is_named_while_the_role_stays(void **state)
+{
+    (void)state;
+    assert_non_null(
+        strstr(ovnha_outage_explain(OVNHA_STAY_NEW, false), "would not help"));
+    assert_non_null(strstr(ovnha_outage_explain(OVNHA_STAY_NEW, true), "lost its path"));
+    assert_null(strstr(ovnha_outage_explain(OVNHA_STAY_NEW, true), "would not help"));
+    assert_non_null(strstr(ovnha_outage_explain(OVNHA_STAY_TLS, true), "TLS fault"));
+    assert_string_equal(ovnha_outage_explain(OVNHA_NO_OUTAGE, true), "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lost_path_is_named_while_the_role_stays),
         cmocka_unit_test_setup(an_unexplained_fault_moves_the_role_if_nothing_can_be_lost,
                                set_up),
         cmocka_unit_test_setup(the_clients_of_any_failing_port_keep_the_role, set_up),

@@ -5,7 +5,7 @@
  *   a cluster in words (cluster_words.h)
  *   --                    and what it is later
  *   ? move [NODE] | leave NODE | redundancy NODE | judge NODE | sync NODE | events
- *     | restart | awaited NODE
+ *     | restart | awaited NODE | server NODE (who is said to serve without it)
  *   > what comes out, line by line: of a preflight, what is not fine
  */
 #include <setjmp.h>
@@ -128,6 +128,15 @@ static void ask(const struct world *first, const struct world *later, char *ques
 
         ovnha_cli_preflight_leave(&cluster, node, &findings);
         add_findings(out, &findings);
+    } else if (strcmp(what, "server") == 0) {
+        struct ovnha_findings findings = {0};
+
+        ovnha_cli_preflight_leave(&cluster, node, &findings);
+        for (size_t i = 0; i < findings.n; i++) {
+            if (strstr(findings.finding[i].text, "can serve clients")) {
+                add(out, findings.finding[i].text);
+            }
+        }
     } else if (strcmp(what, "redundancy") == 0) {
         struct ovnha_findings findings = {0};
 

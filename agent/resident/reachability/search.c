@@ -249,26 +249,11 @@ json_t *ovnha_reachability_list_withheld(const struct resident *r)
 
 const char *ovnha_reachability_reason_to_stay(const struct resident *r)
 {
-    static const char *const reasons[OVNHA_MAY_MOVE] = {
-        [OVNHA_NO_OUTAGE] = "",
-        [OVNHA_STAY_LOAD] =
-            "a server or relay is busy or at its limit, and a move would only make all clients load again",
-        [OVNHA_STAY_TLS] =
-            "another node may have the same TLS fault, and then neither clients nor replicas could reconnect",
-        [OVNHA_STAY_ROWS] =
-            "every node has the same Connection and SSL rows: check them with get-connection and get-ssl",
-        [OVNHA_STAY_NEW] =
-            "no other host has reached the port yet, so a move would not help",
-        [OVNHA_STAY_CLIENTS] =
-            "connected clients are served, and might not be able to return after a move",
-        [OVNHA_STAY_ADDRESS] =
-            "the virtual IP is not on this node, which is for Pacemaker to recover",
-    };
     const enum ovnha_outage_verdict outage =
         is_active(r) ? r->reachability->outage : OVNHA_NO_OUTAGE;
 
     if (outage != OVNHA_MAY_MOVE) {
-        return reasons[outage];
+        return ovnha_outage_explain(outage, r->reachability->path == OVNHA_PATH_LOST);
     }
     return !r->context->params.move_if_not_served ? "move_if_not_served is off"
            : ovnha_view_is_unmanaged(r)           ? "the resource is unmanaged"

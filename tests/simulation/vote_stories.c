@@ -73,6 +73,16 @@ static void a_hung_voter_is_fenced_if_no_flush_returns(void **state)
     assert_false(active->is_on);
 }
 
+static void a_hung_voter_is_fenced_although_its_runtime_directory_is_full(void **state)
+{
+    (void)state;
+    start_durable(2);
+    active->write_ms = FOR_GOOD * 1000;
+    active->runtime_directory.errnum = ENOSPC;
+    await_service_by(replica, TAKEOVER_MS);
+    assert_false(active->is_on);
+}
+
 static void a_hung_voter_is_fenced_if_it_has_no_carrier(void **state)
 {
     (void)state;
@@ -312,6 +322,7 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
     CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
     CLIENT_STORY(a_hung_voter_is_fenced_if_no_flush_returns),
+    CLIENT_STORY(a_hung_voter_is_fenced_although_its_runtime_directory_is_full),
     CLIENT_STORY(a_hung_voter_is_fenced_if_it_has_no_carrier),
     CLIENT_STORY(a_hung_voter_is_not_fenced_if_its_disk_returns_in_time),
     CLIENT_STORY(a_hung_voter_is_fenced_if_an_administrator_moves_the_role),

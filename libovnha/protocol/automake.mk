@@ -25,6 +25,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/outdated.h \
 	libovnha/protocol/promotion.c \
 	libovnha/protocol/promotion.h \
+	libovnha/protocol/quorum_site.c \
+	libovnha/protocol/quorum_site.h \
 	libovnha/protocol/reason.c \
 	libovnha/protocol/reason.h \
 	libovnha/protocol/reinit_request.c \
@@ -39,4 +41,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/voters.c \
 	libovnha/protocol/voters.h \
 	libovnha/protocol/withdrawal.c \
-	libovnha/protocol/withdrawal.h
+	libovnha/protocol/withdrawal.h \
+	libovnha/protocol/witness.c \
+	libovnha/protocol/witness.h

@@ -35,6 +35,10 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/provider.h \
 	agent/cluster/quorum.c \
 	agent/cluster/quorum.h \
+	agent/cluster/quorum_settings.c \
+	agent/cluster/quorum_settings.h \
+	agent/cluster/witness_session.c \
+	agent/cluster/witness_session.h \
 	agent/cluster/node_lookup.c \
 	agent/cluster/node_lookup.h \
 	agent/cluster/relocation.c \

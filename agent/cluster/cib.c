@@ -14,6 +14,7 @@
 #include "agent/cib/bans.h"
 #include "agent/cib/managed.h"
 #include "agent/cib/node_status.h"
+#include "agent/cib/resources.h"
 #include "agent/cib/xml.h"
 #include "cib_copy.h"
 #include "forecast.h"
@@ -90,6 +91,20 @@ enum ovnha_result ovnha_cib_take_snapshot(struct ovnha_cib *cib, struct ovnha_er
     return result;
 }
 
+static const char *find_property(const struct ovnha_cib *cib, const char *name)
+{
+    const struct ovnha_config *config = &cib->copy.config;
+
+    if (strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0) {
+        return ovnha_promoted_max(config, cib->resource);
+    }
+    if (strcmp(name, OVNHA_CIB_REQUIRES) == 0) {
+        return ovnha_config_meta(
+            config, ovnha_resource_find(config->resources, cib->resource), "requires");
+    }
+    return ovnha_config_property(config, name);
+}
+
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err)
 {
@@ -105,9 +120,7 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
         return read;
     }
     const enum ovnha_result result = read_config(cib, name, err);
-    const char *text = strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0
-                           ? ovnha_promoted_max(&cib->copy.config, cib->resource)
-                           : ovnha_config_property(&cib->copy.config, name);
+    const char *text = find_property(cib, name);
 
     snprintf(value, size, "%s", text ? text : "");
     return result;

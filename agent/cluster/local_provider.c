@@ -14,6 +14,7 @@
 #include "quorum.h"
 #include "ring.h"
 #include "saved_cib.h"
+#include "witness_session.h"
 
 /* Long enough for a resolver to try several unresponsive servers, several times. */
 #define REFRESH_MS "120000"
@@ -129,6 +130,18 @@ static bool local_ring_dispatch(const struct ovnha_provider *p)
 static bool local_ring_lacks_quorum(const struct ovnha_provider *p)
 {
     return local_of(p)->ring && ovnha_ring_lacks_quorum(local_of(p)->ring);
+}
+
+static uint64_t local_witness_session(const struct ovnha_provider *p, uint16_t port)
+{
+    (void)p;
+    return ovnha_witness_session(port);
+}
+
+static bool local_witness_has_voted(const struct ovnha_provider *p)
+{
+    (void)p;
+    return ovnha_witness_has_voted();
 }
 
 static enum ovnha_result local_look_up_nodes(const struct ovnha_provider *p, int ms,
@@ -273,6 +286,8 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .ring_untrack = local_ring_untrack,
     .ring_dispatch = local_ring_dispatch,
     .ring_lacks_quorum = local_ring_lacks_quorum,
+    .witness_session = local_witness_session,
+    .witness_has_voted = local_witness_has_voted,
     .read_nodes = ovnha_nodes_read,
     .look_up_nodes = local_look_up_nodes,
     .refresh_nodes = local_refresh_nodes,

@@ -7,6 +7,7 @@
 #include "agent/base/log.h"
 #include "cib.h"
 #include "corosync.h"
+#include "quorum_settings.h"
 
 /* Without Pacemaker's word corosync's names do. */
 static json_t *ask_pacemaker(const struct ovnha_context *context)
@@ -68,8 +69,12 @@ enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool ag
 {
     struct ovnha_listed_nodes listed;
     struct ovnha_cluster_nodes nodes, before;
+    struct ovnha_quorum_settings quorum;
     enum ovnha_result result = ovnha_corosync_nodes(&listed, err);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_quorum_settings_read(&quorum, err);
+    }
     if (result != OVNHA_OK) {
         return result;
     }
@@ -77,11 +82,13 @@ enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool ag
 
     if (is_first) { /* there must be a result even if the CIB does not respond */
         ovnha_nodes_name(&listed, NULL, context->invocation->node, &nodes);
+        nodes.quorum = quorum;
         (void)!ovnha_nodes_write(context, &nodes, NULL);
     }
     json_t *names = ask_pacemaker(context);
 
     ovnha_nodes_name(&listed, names, context->invocation->node, &nodes);
+    nodes.quorum = quorum;
     json_decref(names);
     if (!is_first) {
         ovnha_nodes_complete(&nodes, &before);

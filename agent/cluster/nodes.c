@@ -182,6 +182,29 @@ static bool read_node(json_t *json, struct ovnha_cluster_node *node)
     return ovnha_text_copy(node->name, sizeof node->name, name);
 }
 
+#define QUORUM_LAYOUT "{s:b,s:b,s:b,s:b,s:i}"
+
+static void read_quorum(json_t *json, struct ovnha_quorum_settings *quorum)
+{
+    int device, algorithm, exception, votes, port;
+
+    if (json_unpack(json, QUORUM_LAYOUT, "device", &device, "other-algorithm", &algorithm,
+                    "exception", &exception, "other-votes", &votes, "port", &port) == 0) {
+        *quorum = (struct ovnha_quorum_settings){.has_device = device,
+                                                 .has_other_algorithm = algorithm,
+                                                 .has_exception = exception,
+                                                 .has_other_votes = votes,
+                                                 .port = (uint16_t)port};
+    }
+}
+
+static json_t *write_quorum(const struct ovnha_quorum_settings *quorum)
+{
+    return json_pack(QUORUM_LAYOUT, "device", quorum->has_device, "other-algorithm",
+                     quorum->has_other_algorithm, "exception", quorum->has_exception,
+                     "other-votes", quorum->has_other_votes, "port", quorum->port);
+}
+
 static bool read_nodes(json_t *json, struct ovnha_cluster_nodes *nodes)
 {
     json_t *list;
@@ -196,6 +219,7 @@ static bool read_nodes(json_t *json, struct ovnha_cluster_nodes *nodes)
             return false;
         }
     }
+    read_quorum(json_object_get(json, "quorum"), &nodes->quorum);
     return nodes->n > 0;
 }
 
@@ -245,7 +269,8 @@ enum ovnha_result ovnha_nodes_write(const struct ovnha_context *context,
     for (size_t i = 0; i < nodes->n; i++) {
         json_array_append_new(list, write_node(&nodes->node[i]));
     }
-    json_t *json = json_pack("{s:i,s:o}", "format", NODES_FORMAT, "nodes", list);
+    json_t *json = json_pack("{s:i,s:o,s:o}", "format", NODES_FORMAT, "nodes", list,
+                             "quorum", write_quorum(&nodes->quorum));
 
     result = ovnha_state_write_json(OVNHA_STATE_NODES, context->paths.nodes, json,
                                     JSON_INDENT(1), err);

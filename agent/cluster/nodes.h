@@ -9,6 +9,7 @@
 #include <ovnha/facts.h>
 
 #include "agent/base/context.h"
+#include "libovnha/protocol/quorum_site.h"
 
 /* The nodes of the cluster: corosync says which there are and over which links they talk,
  * Pacemaker what they are called.
@@ -49,6 +50,7 @@ struct ovnha_cluster_node {
 struct ovnha_cluster_nodes {
     size_t n;
     struct ovnha_cluster_node node[OVNHA_NODES_MAX];
+    struct ovnha_quorum_settings quorum; /* all zero in a file of an earlier version */
 };
 
 /* Where a node reports that it listens for replicas.  That contradicts this node's

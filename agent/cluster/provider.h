@@ -65,6 +65,9 @@ typedef void ovnha_quorum_callback(bool quorate, uint64_t ring, const uint32_t *
 /* Likewise: the promoted-max of the resource, or "". */
 #define OVNHA_CIB_PROMOTED_MAX "#promoted-max"
 
+/* Likewise: its meta attribute "requires", or "". */
+#define OVNHA_CIB_REQUIRES "#requires"
+
 /* The limit for one call to the CIB manager.  A busy one can take many seconds, and a
  * call that is given up and repeated only adds to its work. */
 #define OVNHA_CIB_CALL_MS 60000
@@ -131,6 +134,12 @@ struct ovnha_provider_class {
     /* True only if that is certain, so false while the ring is not tracked.  Does not
      * block: a later call may know more. */
     bool (*ring_lacks_quorum)(const struct ovnha_provider *p);
+
+    /* This host's session with the witness at `port` (protocol/witness.h).  NULL in a
+     * bundle, like the next function. */
+    uint64_t (*witness_session)(const struct ovnha_provider *p, uint16_t port);
+    /* Whether the quorum device casts its vote here.  False if that is unknown. */
+    bool (*witness_has_voted)(const struct ovnha_provider *p);
 
     /* The result of the last lookup of the configured nodes, or OVNHA_ERR_MISSING. */
     enum ovnha_result (*read_nodes)(const struct ovnha_context *context,

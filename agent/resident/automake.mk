@@ -53,6 +53,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/membership/membership.c \
 	agent/resident/membership/nodes.c \
 	agent/resident/membership/private.h \
+	agent/resident/membership/witness.c \
 	agent/resident/messages.h \
 	agent/resident/messages/group.c \
 	agent/resident/messages/heartbeat.c \
@@ -116,6 +117,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/verify.h \
 	agent/resident/reporting/waits.c \
 	agent/resident/reporting/where.c \
+	agent/resident/reporting/witness.c \
 	agent/resident/resident.h \
 	agent/resident/roles.h \
 	agent/resident/roles/accept.c \

@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
 
 #include "agent/resident/base.h"
+#include "libovnha/protocol/witness.h"
 
 /* The cluster as Corosync describes it: nodes and quorum; and this node's voter ID. */
 
@@ -51,6 +52,26 @@ void ovnha_resident_check_ring(struct resident *r);
 bool ovnha_membership_awaits_provider(struct resident *r);
 /* Whether the node is a Corosync member, with or without a daemon. */
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid);
+
+/* The witness of a quorum device (protocol/witness.h). */
+
+/* The members that Corosync determines. */
+struct ovnha_quorum_site ovnha_membership_site(const struct resident *r);
+const struct ovnha_witness_state *ovnha_membership_witness(const struct resident *r);
+/* The session that a heartbeat announces, or 0. */
+uint64_t ovnha_membership_witness_session(const struct resident *r);
+/* Whether this node could continue if its peer were lost now. */
+bool ovnha_membership_shares_witness(const struct resident *r);
+/* Call on every turn. */
+void ovnha_membership_watch_witness(struct resident *r);
+void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool is_own);
+/* Call on every turn, after acting on the decision.  Restores the quorum that an
+ * interruption has taken. */
+void ovnha_membership_end_interruption(struct resident *r);
+/* For the next daemon.  `ring` applies if an earlier version has stored no `json`. */
+json_t *ovnha_membership_witness_to_json(const struct resident *r);
+void ovnha_membership_recall_witness(struct resident *r, const json_t *json,
+                                     uint64_t ring);
 
 /* The list of nodes. */
 

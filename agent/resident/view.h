@@ -37,6 +37,7 @@ struct resident_view {
     char no_quorum_policy[32];           /* "" means the default, stop */
     char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
     bool promotes_several;               /* promoted-max is above 1 */
+    bool requires_quorum;                /* its meta attribute "requires" is "quorum" */
     bool knows_score;
     long score; /* of this node, or 0 if it has none */
     size_t n_nodes;
@@ -66,6 +67,8 @@ bool ovnha_view_is_in_maintenance(const struct resident *r, const char *name);
 bool ovnha_view_has_rival(const struct resident *r);
 /* Whether fencing is disabled.  False on a single node, where no vote depends on it. */
 bool ovnha_view_lacks_fencing(const struct resident *r);
+/* Why the promotion waits for fencing, if it does. */
+enum ovnha_quorum_obstacle ovnha_view_quorum_obstacle(const struct resident *r);
 /* The node that OVN's own agent promoted last, if this is the first start; or "". */
 const char *ovnha_view_former_active(const struct resident *r);
 

@@ -36,6 +36,8 @@ static const struct {
         "is off: it was removed from the cluster"},
     [OVNHA_EVIDENCE_ASSUMED] = {OVNHA_LIVENESS_OFF, "assumed",
         "counts as off: it is absent, and Pacemaker is configured not to fence it"},
+    [OVNHA_EVIDENCE_OUTVOTED] = {OVNHA_LIVENESS_OFF, "outvoted",
+        "counts as off until it is fenced: it is absent, and the quorum device votes for this node"},
 };
 /* clang-format on */
 
@@ -69,7 +71,8 @@ static bool is_unknown(enum ovnha_evidence evidence)
 
 bool ovnha_evidence_is_final(enum ovnha_evidence evidence)
 {
-    return is_off(evidence) && evidence != OVNHA_EVIDENCE_ASSUMED;
+    return is_off(evidence) && evidence != OVNHA_EVIDENCE_ASSUMED &&
+           evidence != OVNHA_EVIDENCE_OUTVOTED;
 }
 
 /*
@@ -313,6 +316,9 @@ enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node
     }
     if (membership->is_absent && is_exempt_from_fencing(node)) {
         return OVNHA_EVIDENCE_ASSUMED;
+    }
+    if (membership->is_absent && membership->is_outvoted) {
+        return OVNHA_EVIDENCE_OUTVOTED;
     }
     return node->evidence;
 }

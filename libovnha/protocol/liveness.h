@@ -42,7 +42,8 @@ enum ovnha_evidence {
     /* Off, for as long as the configuration says so.  These come last, and are never
      * part of the knowledge. */
     OVNHA_EVIDENCE_REMOVED,
-    OVNHA_EVIDENCE_ASSUMED, /* it is absent, and Pacemaker does not fence it */
+    OVNHA_EVIDENCE_ASSUMED,  /* it is absent, and Pacemaker does not fence it */
+    OVNHA_EVIDENCE_OUTVOTED, /* it is absent, and will be fenced later (witness.h) */
     OVNHA_N_EVIDENCES
 };
 
@@ -117,6 +118,7 @@ bool ovnha_liveness_wants_fencing(const struct ovnha_node_knowledge *node);
 struct ovnha_node_membership {
     bool is_removed; /* it is not in the node list */
     bool is_absent;  /* it is no member, and the CIB was read since that changed */
+    bool is_outvoted; /* this node has the witness, and the site follows the quorum */
 };
 
 enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node,
@@ -124,8 +126,8 @@ enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node
 
 enum ovnha_liveness ovnha_evidence_liveness(enum ovnha_evidence evidence);
 
-/* Whether the node is off by more than an assumption.  Without fencing, an absent node
- * may be running in another partition. */
+/* Whether the node is off by more than an assumption.  Until it is fenced, an absent
+ * node may be running in another partition. */
 bool ovnha_evidence_is_final(enum ovnha_evidence evidence);
 
 /* A fixed word for files, and the end of a sentence that begins with the node's name. */

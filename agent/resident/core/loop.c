@@ -119,6 +119,7 @@ static void keep_servers(struct resident *r)
 static void learn_of_others(struct resident *r)
 {
     ovnha_resident_check_ring(r);
+    ovnha_membership_watch_witness(r);
     ovnha_sync_review_peers(r);
     ovnha_takeover_watch_carrier(r);
     ovnha_takeover_watch_readiness(r);
@@ -193,6 +194,7 @@ void ovnha_resident_turn(struct resident *r)
     const bool busy = keep_record(r);
 
     answer(r);
+    ovnha_membership_end_interruption(r);
     if (!r->core->exit.votes_until) {
         tidy_up(r);
     }

@@ -27,7 +27,39 @@ static void quorum_changed(bool quorate, uint64_t ring, const uint32_t *members,
     r->membership->n_members = n < OVNHA_NODES_MAX ? n : OVNHA_NODES_MAX;
     memcpy(r->membership->member, members, r->membership->n_members * sizeof *members);
     r->membership->events->members_changed(r);
-    set_quorate(r, quorate);
+    r->membership->is_reported_quorate = quorate;
+    if (ovnha_membership_is_interrupted(r, quorate)) {
+        r->membership->is_interrupted = true;
+        if (quorate) {
+            qb_log(LOG_WARNING, "the other node may have continued alone, because this "
+                                "node has not kept its connection to the quorum "
+                                "device's witness: acting as after a loss of quorum");
+        }
+    }
+    set_quorate(r, quorate && !r->membership->is_interrupted);
+}
+
+/* However brief the interruption was, a node that serves or is about to must stop. */
+static bool has_acted_on_interruption(const struct resident *r)
+{
+    const enum ovnha_serving service = ovnha_decision(r)->service;
+
+    if (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r)) {
+        return false;
+    }
+    return service != OVNHA_SERVING_WAITS && service != OVNHA_SERVING_PAUSES &&
+           service != OVNHA_SERVING_STOPS;
+}
+
+void ovnha_membership_end_interruption(struct resident *r)
+{
+    if (!r->membership->is_interrupted || !has_acted_on_interruption(r)) {
+        return;
+    }
+    r->membership->is_interrupted = false;
+    if (r->membership->is_reported_quorate) {
+        set_quorate(r, true);
+    }
 }
 
 static int32_t quorum_readable(int32_t fd, int32_t events, void *aux)

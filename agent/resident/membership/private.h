@@ -14,9 +14,18 @@ struct resident_nodes {
     struct ovnha_task lookup;
 };
 
+struct resident_witness {
+    struct ovnha_witness_state state;
+    uint64_t session; /* the present one, once it has carried a vote */
+    ovnha_msec search_at;
+};
+
 struct resident_membership {
     const struct resident_cluster_events *events;
     enum ovnha_tristate quorate;
+    bool is_reported_quorate;
+    bool is_interrupted; /* so it has no quorum until it has acted on that */
+    struct resident_witness witness;
     ovnha_msec changed_at;
     bool without_corosync;
     uint64_t ring;
@@ -28,5 +37,8 @@ struct resident_membership {
     struct ovnha_cluster_nodes configured;
     struct resident_nodes nodes; /* updates `configured` */
 };
+
+/* Takes Corosync's report on the members that are already stored. */
+bool ovnha_membership_is_interrupted(struct resident *r, bool quorate);
 
 #endif

@@ -41,6 +41,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         return;
     }
     if (ovnha_resident_hear_beat(r, nodeid, message)) {
+        ovnha_membership_hear_witness(r, json_object_get(message, "beat"), is_own);
         for (size_t p = 0; p < ovnha_peers_count(r) && !is_own; p++) {
             if (ovnha_peers_at(r, p)->nodeid == nodeid) {
                 ovnha_reachability_hear(

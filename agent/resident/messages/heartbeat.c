@@ -3,6 +3,7 @@
 #include "agent/resident/messages.h"
 
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
@@ -19,6 +20,18 @@ static bool stays_away(const struct resident *r)
     return ovnha_sync_has_withdrawn(r) || !ovnha_instance_can_replicate(r);
 }
 
+/* A node that has never seen its session could not tell that it has missed anything. */
+static json_t *describe_witness(const struct resident *r)
+{
+    const uint64_t session = ovnha_membership_witness_session(r);
+    const bool follows = ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
+
+    if (!session && !ovnha_membership_witness(r)->shared) {
+        return NULL;
+    }
+    return json_pack("{s:I,s:b}", "session", (json_int_t)session, "follows", follows);
+}
+
 /* The members of a heartbeat that cannot wait for the next one. */
 static json_t *make_urgent(const struct resident *r)
 {
@@ -32,6 +45,7 @@ static json_t *make_urgent(const struct resident *r)
         {"asks-proof", json_boolean(ovnha_decision(r)->asks_for_proofs)},
         {"proof", json_boolean(ovnha_storage_has_proof(r))},
         {"claim", json_integer((json_int_t)ovnha_pacemaker_claim(r))},
+        {"witness", describe_witness(r)},
         {NULL, NULL}});
 }
 

@@ -115,11 +115,18 @@ static bool is_view_current(const struct resident *r)
     return ovnha_view(r)->read_at >= ovnha_membership_changed_at(r);
 }
 
+static bool outvotes_peer(const struct resident *r)
+{
+    return ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM &&
+           ovnha_witness_outvotes_peer(ovnha_membership_witness(r));
+}
+
 static void judge(const struct resident *r, struct resident_peer *peer)
 {
     const struct ovnha_node_membership membership = {
         .is_removed = is_removed(r, peer),
-        .is_absent = !may_be_member(r, peer) && is_view_current(r)};
+        .is_absent = !may_be_member(r, peer) && is_view_current(r),
+        .is_outvoted = outvotes_peer(r)};
     const enum ovnha_evidence evidence =
         ovnha_liveness_judge(&peer->knowledge, &membership);
 
@@ -142,7 +149,11 @@ bool ovnha_peers_instance_is_off(const struct resident *r, const char *node)
 {
     const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
-    return peer && ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_OFF;
+    /* An unmanaged instance keeps serving without quorum, so it must be fenced. */
+    if (!peer || peer->state.evidence == OVNHA_EVIDENCE_OUTVOTED) {
+        return false;
+    }
+    return ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_OFF;
 }
 
 static bool is_unknown_voter(const struct resident *r, const struct resident_peer *peer)

@@ -293,6 +293,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {"spare-port", ovnha_reachability_describe_spare(r)},
         {"stays", ovnha_reporting_reason_to_stay(r)},
         {"unknown-nodes", ovnha_peers_unknown_to_json(r)},
+        {"witness", ovnha_reporting_witness(r)},
         {"lacks-address", json_boolean(!ovnha_takeover_had_address(r))},
         {"flush-ms", json_integer(ovnha_storage_synced_now(r, 0).flush_ms)},
         {"last-backup", json_integer(ovnha_last_backup_read(r->context->paths.record))},

@@ -173,6 +173,8 @@ json_t *ovnha_reporting_held_nodes(const struct resident *r);
 
 /* {"promotion-ms", "resync-ms"}: for how long each wait has made no progress. */
 json_t *ovnha_reporting_waits(const struct resident *r);
+/* NULL without a quorum device. */
+json_t *ovnha_reporting_witness(const struct resident *r);
 
 /* {"ms", "failing"} on the active node, and otherwise null. */
 json_t *ovnha_reporting_northd_stall(const struct resident *r);

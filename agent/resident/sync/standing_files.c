@@ -72,6 +72,7 @@ static json_t *listing_to_json(const struct resident *r)
         {"recent", recent},
         {"lag", json_integer(standing->lag_ms)},
         {"at", json_integer(at)},
+        {"witness", ovnha_membership_witness_to_json(r)},
         {NULL, NULL}});
 }
 
@@ -169,6 +170,8 @@ static void recall_listing(struct resident *r, const json_t *listing)
     const ovnha_msec at = number(listing, "at");
 
     standing->ring = (uint64_t)number(listing, "ring");
+    ovnha_membership_recall_witness(r, json_object_get(listing, "witness"),
+                                    standing->ring);
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         standing->server[i] = (pid_t)json_integer_value(
             json_array_get(json_object_get(listing, "servers"), i));

@@ -2,6 +2,8 @@
 /* Reads the cluster view, and swaps the replication state, through a provider. */
 #include "private.h"
 
+#include <strings.h>
+
 #include <ovnha/text.h>
 
 #include "agent/base/scalar.h"
@@ -71,6 +73,18 @@ static bool is_in_file(const struct ovnha_provider *p,
     return p->ops->saved_is_unmanaged(p, view->node[0].name);
 }
 
+/* No bundle follows the quorum, so its proxy is not asked. */
+static bool requires_quorum(const struct ovnha_provider *p)
+{
+    char value[16] = "";
+
+    if (p->context->invocation->proxied) {
+        return false;
+    }
+    (void)!p->ops->get_property(p, OVNHA_CIB_REQUIRES, value, sizeof value, NULL);
+    return strcasecmp(value, "quorum") == 0;
+}
+
 /* The versions are read first, so that they are not newer than the rest.  The proxies of
  * earlier releases lack the properties that begin with '#'. */
 static enum ovnha_result read_view(const struct ovnha_provider *p,
@@ -107,6 +121,7 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     view->score = ovnha_parse_score(score);
     (void)!p->ops->get_property(p, OVNHA_CIB_PROMOTED_MAX, max, sizeof max, NULL);
     view->promotes_several = ovnha_parse_score(max) > 1;
+    view->requires_quorum = requires_quorum(p);
     view->maintenance.is_on = view->node[0].is_unmanaged;
     view->maintenance.is_in_file = is_in_file(p, &request->view.maintenance, view);
     return read_record(p, view, err);

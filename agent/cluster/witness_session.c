@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Identifies this host's TCP connection to the witness, and finds whether it votes. */
+#include "witness_session.h"
+
+#include <sys/socket.h>
+
+#include <corosync/votequorum.h>
+
+#include "agent/loop/task.h"
+#include "libovnha/base/socket_diag.h"
+
+#define VOTE_MS      200
+#define VOTE_LIMIT_S 5
+
+struct search {
+    uint16_t port;
+    uint64_t session;
+};
+
+/* The kernel counts its cookies up from 1.  Another program's connection to that port
+ * changes the sum, which can only add doubt. */
+static bool add_socket(const struct ovnha_socket *socket, void *aux)
+{
+    struct search *search = aux;
+    const uint32_t *cookie = socket->message->id.idiag_cookie;
+
+    if (socket->remote_port == search->port) {
+        search->session += (uint64_t)cookie[1] << 32U | cookie[0];
+    }
+    return true;
+}
+
+uint64_t ovnha_witness_session(uint16_t port)
+{
+    static const unsigned char families[] = {AF_INET, AF_INET6};
+    struct search search = {.port = port};
+
+    for (size_t i = 0; i < sizeof families; i++) {
+        struct ovnha_diag_question question;
+
+        ovnha_diag_ask_for(&question, families[i], OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
+        question.request.id.idiag_dport = htons(port);
+        ovnha_diag_query(&question, add_socket, &search);
+    }
+    return search.session;
+}
+
+static enum ovnha_result ask_for_vote(const struct ovnha_task_call *call)
+{
+    struct votequorum_info info = {0};
+    votequorum_handle_t votequorum;
+
+    (void)call;
+    if (votequorum_initialize(&votequorum, NULL) != CS_OK) {
+        return OVNHA_ERR_UNAVAILABLE;
+    }
+    const cs_error_t error = votequorum_getinfo(votequorum, 0, &info);
+
+    votequorum_finalize(votequorum);
+    if (error != CS_OK) {
+        return OVNHA_ERR_UNAVAILABLE;
+    }
+    return info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE ? OVNHA_OK : OVNHA_ERR_MISSING;
+}
+
+/* A call to Corosync has no time limit, so a child makes it. */
+bool ovnha_witness_has_voted(void)
+{
+    static const struct ovnha_task_class class = {
+        .name = "ovnha-votes", .run = ask_for_vote, .limit_s = VOTE_LIMIT_S};
+    struct ovnha_task task = {0};
+    struct ovnha_task_outcome outcome;
+
+    if (ovnha_task_start(&task, &class, NULL, NULL) != OVNHA_OK) {
+        return false;
+    }
+    (void)ovnha_task_wait(&task, VOTE_MS);
+    if (!ovnha_task_take(&task, &outcome, NULL)) {
+        ovnha_task_kill(&task);
+        return false;
+    }
+    return outcome.result == OVNHA_OK;
+}

@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Passes the events of a site with a witness to protocol/witness. */
+#include "private.h"
+
+#include <qb/qblog.h>
+
+#include "libovnha/base/json_member.h"
+
+/* Each search walks all TCP connections of the host. */
+#define SEARCH_EVERY_MS 450
+
+struct ovnha_quorum_site ovnha_membership_site(const struct resident *r)
+{
+    return (struct ovnha_quorum_site){.n_nodes = r->membership->configured.n,
+                                      .quorum = r->membership->configured.quorum,
+                                      .is_bundled = r->context->invocation->proxied,
+                                      .no_quorum_policy = ""};
+}
+
+static bool has_witness(const struct resident *r)
+{
+    const struct ovnha_quorum_site site = ovnha_membership_site(r);
+
+    return ovnha_quorum_has_witness(&site);
+}
+
+static uint64_t find_session(const struct resident *r)
+{
+    const uint16_t port = r->membership->configured.quorum.port;
+
+    return r->cluster->ops->witness_session(r->cluster, port ? port : OVNHA_WITNESS_PORT);
+}
+
+/*
+ * Events.
+ */
+
+/* A session ends, too, when the quorum device is removed from the configuration. */
+void ovnha_membership_watch_witness(struct resident *r)
+{
+    struct resident_witness *witness = &r->membership->witness;
+
+    if (!has_witness(r)) {
+        witness->session = witness->state.shared = 0;
+        return;
+    }
+    if (!ovnha_deadline_passed(witness->search_at, ovnha_now())) {
+        return;
+    }
+    witness->search_at = ovnha_deadline_after(ovnha_now(), SEARCH_EVERY_MS);
+    const uint64_t found = find_session(r);
+
+    if (found == witness->session) {
+        return;
+    }
+    if (witness->session) {
+        qb_log(LOG_NOTICE, "the connection to the quorum device's witness has ended");
+        ovnha_resident_look_up_nodes(r);
+    }
+    witness->session = 0;
+    if (!found || ovnha_membership_is_alone(r)) {
+        return;
+    }
+    if (r->cluster->ops->witness_has_voted(r->cluster)) {
+        witness->session = found;
+    }
+}
+
+void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool is_own)
+{
+    struct ovnha_witness_state *state = &r->membership->witness.state;
+    const json_t *member = json_object_get(beat, "witness");
+    const uint64_t before = state->shared;
+
+    if (is_own) {
+        const json_t *session = json_object_get(member, "session");
+
+        ovnha_witness_own_beat(state, (uint64_t)json_integer_value(session));
+        return;
+    }
+    ovnha_witness_peer_beat(state, json_is_true(json_object_get(member, "follows")));
+    if (state->shared != before) {
+        qb_log(LOG_INFO, "the connection to the quorum device's witness is confirmed");
+        ovnha_resident_wake(r);
+    }
+}
+
+/* A host on which the session cannot be seen relies on Corosync's reports alone, and its
+ * peer waits for fencing.  A node that no other could succeed has nothing to doubt. */
+bool ovnha_membership_is_interrupted(struct resident *r, bool quorate)
+{
+    struct resident_witness *witness = &r->membership->witness;
+    const bool is_alone = ovnha_membership_is_alone(r);
+    const bool is_decisive = is_alone && has_witness(r);
+    const struct ovnha_witness_report report = {.ring = r->membership->ring,
+                                                .is_alone = is_alone,
+                                                .is_quorate = quorate,
+                                                .session =
+                                                    is_decisive ? find_session(r) : 0};
+    const bool was_seen = report.session || witness->session || witness->state.shared;
+
+    if (!ovnha_witness_is_interrupted(&witness->state, &report)) {
+        return false;
+    }
+    if (!is_decisive || !was_seen) {
+        return false;
+    }
+    return !ovnha_repl_has_only(ovnha_sync_record(r), ovnha_instance_node(r));
+}
+
+/*
+ * The result.
+ */
+
+uint64_t ovnha_membership_witness_session(const struct resident *r)
+{
+    return r->membership->witness.session;
+}
+
+bool ovnha_membership_shares_witness(const struct resident *r)
+{
+    const struct resident_witness *witness = &r->membership->witness;
+
+    return witness->session && witness->session == witness->state.shared;
+}
+
+const struct ovnha_witness_state *ovnha_membership_witness(const struct resident *r)
+{
+    return &r->membership->witness.state;
+}
+
+/*
+ * The next daemon.
+ */
+
+json_t *ovnha_membership_witness_to_json(const struct resident *r)
+{
+    const struct ovnha_witness_state *state = ovnha_membership_witness(r);
+
+    return ovnha_json_object((const struct ovnha_json_member[]){
+        {"ring", json_integer((json_int_t)state->ring)},
+        {"shared", json_integer((json_int_t)state->shared)},
+        {"peer-follows", json_boolean(state->peer_follows)},
+        {NULL, NULL}});
+}
+
+void ovnha_membership_recall_witness(struct resident *r, const json_t *json,
+                                     uint64_t ring)
+{
+    const json_t *own_ring = json_object_get(json, "ring");
+
+    r->membership->witness.state = (struct ovnha_witness_state){
+        .ring = own_ring ? (uint64_t)json_integer_value(own_ring) : ring,
+        .shared = (uint64_t)json_integer_value(json_object_get(json, "shared")),
+        .peer_follows = json_is_true(json_object_get(json, "peer-follows"))};
+}

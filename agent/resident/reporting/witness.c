@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reports whether this node could continue with the vote of the quorum device. */
+#include "private.h"
+
+#include "agent/resident/membership.h"
+#include "agent/resident/view.h"
+
+json_t *ovnha_reporting_witness(const struct resident *r)
+{
+    if (!ovnha_membership_site(r).quorum.has_device) {
+        return NULL;
+    }
+    return json_pack("{s:s,s:b,s:b}", "obstacle",
+                     ovnha_quorum_obstacle_name(ovnha_view_quorum_obstacle(r)), "shared",
+                     ovnha_membership_shares_witness(r), "peer-follows",
+                     ovnha_membership_witness(r)->peer_follows);
+}

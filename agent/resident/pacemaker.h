@@ -19,6 +19,8 @@ void ovnha_pacemaker_stop_attributes(struct resident *r);
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r);
 /* Whether Pacemaker has told the running operation that it will promote no node. */
 bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
+/* Whether its last operation has shown notify=false. */
+bool ovnha_pacemaker_is_unnotified(const struct resident *r);
 /* The number of operations that are running or queued. */
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether this instance was promoted, and has been neither demoted nor stopped since. */

@@ -273,6 +273,9 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
         (invocation->expected == OVNHA_ROLE_ACTIVE) ==
             (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
 
+    if (variable(OVNHA_ORDER_VARIABLE, environment)) {
+        r->pacemaker->calls.is_unnotified = invocation->unnotified;
+    }
     if (invocation->is_probe ? r->pacemaker->calls.is_stopping
                              : is_routine && ovnha_resident_waits_to_load(r)) {
         say_how_it_is(r, invocation, request);

@@ -18,6 +18,11 @@ bool ovnha_pacemaker_promotes_no_node(const struct resident *r)
     return nodes && !nodes[strspn(nodes, " ")];
 }
 
+bool ovnha_pacemaker_is_unnotified(const struct resident *r)
+{
+    return r->pacemaker->calls.is_unnotified;
+}
+
 size_t ovnha_pacemaker_n_calls(const struct resident *r)
 {
     return r->pacemaker->calls.n;

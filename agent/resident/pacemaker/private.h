@@ -49,6 +49,7 @@ struct resident_calls {
     /* forgotten_role.c */
     bool was_demoted; /* a demote has ended since the last promote, even in failure */
     bool has_yielded; /* ... or has begun because of a claim */
+    bool is_unnotified;
     struct ovnha_task reminder;
     ovnha_msec remind_at;
     unsigned n_reminders; /* in a row */

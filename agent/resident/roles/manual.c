@@ -31,6 +31,14 @@ static bool has_missed_promotion(const struct resident *r)
                   ovnha_sync_record(r)->active) != 0;
 }
 
+static bool awaits_notification(const struct resident *r)
+{
+    const ovnha_msec until = ovnha_decision_memory(r)->generation_seen_at + NOTIFIED_MS;
+
+    return !ovnha_pacemaker_is_unnotified(r) &&
+           !ovnha_deadline_passed(until, ovnha_now());
+}
+
 /* A node in maintenance beside a managed active is left alone. */
 static bool may_follow(const struct resident *r)
 {
@@ -49,9 +57,7 @@ void ovnha_resident_follow_recorded_active(struct resident *r)
     if (ovnha_pacemaker_n_calls(r) > 0 || !ovnha_resident_may_begin(r) ||
         strcmp(ovnha_decision_memory(r)->generation,
                ovnha_sync_record(r)->generation.uuid) != 0 ||
-        !ovnha_deadline_passed(ovnha_decision_memory(r)->generation_seen_at + NOTIFIED_MS,
-                               now) ||
-        !ovnha_deadline_passed(r->roles->follow_at, now) ||
+        awaits_notification(r) || !ovnha_deadline_passed(r->roles->follow_at, now) ||
         ovnha_view_await(r) == OVNHA_UNKNOWN) {
         return;
     }

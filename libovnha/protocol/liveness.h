@@ -116,8 +116,8 @@ bool ovnha_liveness_wants_fencing(const struct ovnha_node_knowledge *node);
 
 /* The node in Corosync at present. */
 struct ovnha_node_membership {
-    bool is_removed; /* it is not in the node list */
-    bool is_absent;  /* it is no member, and the CIB was read since that changed */
+    bool is_removed;  /* it is not in the node list */
+    bool is_absent;   /* it is no member, and the CIB was read since that changed */
     bool is_outvoted; /* this node has the witness, and the site follows the quorum */
 };
 

@@ -28,16 +28,16 @@ static bool has_kept_vote(const struct ovnha_witness_state *witness,
     if (report->ring == witness->ring) {
         return true;
     }
-    /* The vote may have left and returned while no daemon was running. */
-    if (!witness->is_watched) {
-        return false;
-    }
     return report->session != 0 && report->session == witness->shared;
 }
 
 bool ovnha_witness_is_interrupted(struct ovnha_witness_state *witness,
                                   const struct ovnha_witness_report *report)
 {
+    /* The vote may have left and returned while no daemon was running. */
+    if (!witness->is_watched && report->ring != witness->ring) {
+        witness->shared = 0;
+    }
     const bool is_interrupted = report->is_alone && !has_kept_vote(witness, report);
 
     if (report->is_alone) {

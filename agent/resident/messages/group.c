@@ -22,6 +22,23 @@
  * report means nothing. */
 #define GROUP_SETTLES_MS 1000
 
+/* The heartbeat of a peer that has rejoined can precede its state, which may show that it
+ * has continued alone. */
+static void hear_witness(struct resident *r, uint32_t nodeid, const json_t *beat)
+{
+    if (nodeid == ovnha_peers_group(r)->self) {
+        ovnha_membership_hear_witness(r, beat, true);
+        return;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        if (peer->nodeid == nodeid && peer->state.present) {
+            ovnha_membership_hear_witness(r, beat, false);
+        }
+    }
+}
+
 static void heard(uint32_t nodeid, json_t *message, void *aux)
 {
     struct resident *r = aux;
@@ -41,7 +58,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
         return;
     }
     if (ovnha_resident_hear_beat(r, nodeid, message)) {
-        ovnha_membership_hear_witness(r, json_object_get(message, "beat"), is_own);
+        hear_witness(r, nodeid, json_object_get(message, "beat"));
         for (size_t p = 0; p < ovnha_peers_count(r) && !is_own; p++) {
             if (ovnha_peers_at(r, p)->nodeid == nodeid) {
                 ovnha_reachability_hear(

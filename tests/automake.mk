@@ -101,6 +101,7 @@ unit_tests = \
 	tests/unit/test_history_relation \
 	tests/unit/test_publication \
 	tests/unit/test_quorum \
+	tests/unit/test_quorum_site \
 	tests/unit/test_record \
 	tests/unit/test_record_file \
 	tests/unit/test_recovery \
@@ -303,7 +304,8 @@ model_tests = \
 	tests/model/test_holder \
 	tests/model/test_lag \
 	tests/model/test_liveness \
-	tests/model/test_model
+	tests/model/test_model \
+	tests/model/test_witness
 tests_model_test_holder_SOURCES = \
 	tests/model/absence.c \
 	tests/model/absence.h \
@@ -429,7 +431,10 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/view.c \
 	tests/simulation/volume_stories.c \
 	tests/simulation/vote_stories.c \
-	tests/simulation/withdrawal_stories.c
+	tests/simulation/withdrawal_stories.c \
+	tests/simulation/witness.c \
+	tests/simulation/witness.h \
+	tests/simulation/witness_stories.c
 # Every parser, with damaged texts.  The fuzzers also run under libFuzzer: tests/fuzz/README.md.
 fuzzers = \
 	tests/fuzz/test_fuzz \

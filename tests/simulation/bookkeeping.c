@@ -6,6 +6,8 @@
 
 #include <ovnha/text.h>
 
+#include "witness.h"
+
 /* When two copies meet, the higher version wins. */
 struct node_state {
     unsigned version;
@@ -29,7 +31,7 @@ static unsigned counter;
 
 bool runs_pacemaker(const struct host *host)
 {
-    return host->is_on && !host->is_outside && !host->lacks_pacemaker;
+    return host->is_on && !host->is_outside && !host->lacks_pacemaker && !is_away(host);
 }
 
 static struct node_state *state_of(const struct host *at, const struct host *node)
@@ -126,19 +128,24 @@ void record_fencing(const struct host *target)
     }
 }
 
+bool is_expected_by(const struct host *at, const struct host *target)
+{
+    const enum ovnha_node_entry entry = state_of(at, target)->entry;
+
+    return entry == OVNHA_NODE_EXPECTED || entry == OVNHA_NODE_UNSEEN;
+}
+
 /* Pacemaker fences an absent node that it expects or has never seen.  Unless a scenario
  * sets `awaits_fencing`, that takes no time for a host that has no power. */
 static bool is_fenced_at_once(const struct host *at, const struct host *target)
 {
-    const enum ovnha_node_entry entry = state_of(at, target)->entry;
-
-    if (!has_fencing || is_in_maintenance) {
+    if (!has_fencing || has_witness || is_in_maintenance) {
         return false;
     }
     if (target->is_on || target->awaits_fencing || target->is_removed) {
         return false;
     }
-    return entry == OVNHA_NODE_EXPECTED || entry == OVNHA_NODE_UNSEEN;
+    return is_expected_by(at, target);
 }
 
 void update_bookkeeping(void)

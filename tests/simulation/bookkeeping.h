@@ -21,6 +21,9 @@ void record_shutdown(const struct host *host);
 /* A fencing device has succeeded, or an administrator has confirmed that it is off. */
 void record_fencing(const struct host *target);
 
+/* Whether the Pacemaker of `at` would fence `target` if that were absent. */
+bool is_expected_by(const struct host *at, const struct host *target);
+
 /* These change the copy of `at`, the host on which the command runs. */
 void erase_results(const struct host *at, const struct host *node);
 void erase_node_entry(const struct host *at, const struct host *node);

@@ -10,10 +10,12 @@
 #include "agent/host/database/disk_probe.h"
 #include "agent/state/writer.h"
 #include "stories.h"
+#include "witness.h"
 
 bool is_blocked(const struct host *host)
 {
-    return host->awaits_runtime_directory && host->runtime_directory.is_stalled;
+    return is_paused(host) ||
+           (host->awaits_runtime_directory && host->runtime_directory.is_stalled);
 }
 
 bool can_store_state(const struct host *host)

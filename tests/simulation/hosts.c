@@ -25,6 +25,7 @@
 #include "agent/loop/loop_timer.h"
 #include "disks.h"
 #include "images.h"
+#include "witness.h"
 
 #define NEVER INT64_MAX
 
@@ -439,6 +440,7 @@ void power_off(struct host *host)
     const bool was_on = host->is_on;
 
     host->is_on = false;
+    reset_witness_link(host);
     forget_host(host);
     kill_helper(host);
     clear_memory(host);
@@ -513,6 +515,7 @@ void heal(void)
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].side = 0;
     }
+    reconnect_hosts();
     regroup();
 }
 
@@ -685,6 +688,7 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
     for (uint32_t i = 0; i < n_hosts; i++) {
         begin_host(&hosts[i], i + 1);
     }
+    begin_witness();
     begin_pacemaker();
 }
 

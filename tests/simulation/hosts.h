@@ -20,8 +20,8 @@
  * loop, power and network; servers.c OVN's databases and replication; gates.c the gates
  * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations;
  * bookkeeping.h Pacemaker's records of the nodes; clients.h the path of the clients;
- * disks.h durable mode and the faults of disks.  Files are real, in one directory for
- * each host. */
+ * disks.h durable mode and the faults of disks; witness.h the quorum device.  Files are
+ * real, in one directory for each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -185,6 +185,7 @@ struct host {
     const struct ovnha_step *failing_step; /* each step of this kind and database fails */
     bool is_old;                           /* its helper says what version 0.1.0 says */
     int protocol;                          /* ... or speaks another one; 0: it does not */
+    bool ignores_witness;                  /* its heartbeats do, like those of 1.3.0 */
     pid_t pid[DATABASES];
     unsigned session[DATABASES]; /* counts those of a replica, and ... */
     pid_t source[DATABASES];     /* ... with whom the last one is */
@@ -332,6 +333,8 @@ void restore_view(struct host *host);
 extern const struct ovnha_provider_class simulated_provider;
 /* The network or a host's power has changed. */
 void regroup(void);
+/* Corosync reports on its present ring again. */
+void report_quorum(void);
 /* Somebody puts back the whole configuration, as it was before the last change. */
 void set_back_cib(struct host *host);
 /* The same with the configuration of another cluster. */

@@ -17,6 +17,7 @@
 
 #include "agent/host/operation/operation.h"
 #include "bookkeeping.h"
+#include "witness.h"
 
 #define LOOK_MS    50
 #define PROGRAM_MS 10 /* for the OCF program to begin */
@@ -75,6 +76,9 @@ static void tell_others(const struct host *promoted)
     for (size_t i = 0; i < n_hosts; i++) {
         if (has_two_quorums() && !is_reached(promoted, &hosts[i])) {
             continue;
+        }
+        if (requires_quorum) {
+            continue; /* that site has notify=false */
         }
         if (&hosts[i] != promoted && hosts[i].managed.role == ROLE_STARTED) {
             ovnha_text_copy(hosts[i].managed.notify_of, OVNHA_NODE_SIZE, promoted->name);
@@ -199,6 +203,8 @@ static json_t *environment_of(const struct host *host)
 
     json_object_update(environment, added);
     json_object_set_new(environment, OVNHA_ORDER_VARIABLE, json_string("1"));
+    json_object_set_new(environment, "OCF_RESKEY_CRM_meta_notify",
+                        json_string(requires_quorum ? "false" : "true"));
     json_decref(added);
     return environment;
 }
@@ -460,6 +466,9 @@ static bool is_unclean(const struct host *host)
     if (host->managed.has_failed_stop) {
         return true;
     }
+    if (has_witness) {
+        return false; /* see run_watchdogs() */
+    }
     if (host->is_outside || host->lacks_pacemaker || host->awaits_fencing) {
         return host->awaits_fencing ||
                (host->has_left_running && !host->is_in_maintenance && !is_in_maintenance);
@@ -499,7 +508,7 @@ static void fence(void *aux)
 /* Nobody is promoted beside one that may still serve. */
 static bool is_somebody_unclean(void)
 {
-    bool is = false;
+    bool is = has_witness && has_fencing && run_watchdogs();
 
     for (size_t i = 0; i < n_hosts && has_fencing; i++) {
         if (is_unclean(&hosts[i])) {

@@ -11,6 +11,7 @@
 #include "agent/state/record_file.h"
 #include "disks.h"
 #include "lineages.h"
+#include "witness.h"
 
 #define WRITE_MS 100
 
@@ -480,7 +481,8 @@ static bool has_missed_end_of_maintenance(const struct host *host)
 
 static bool may_serve_as_to_quorum(const struct host *host)
 {
-    return is_quorate(host) || is_blocked(host) || has_missed_end_of_maintenance(host);
+    return is_quorate(host) || is_blocked(host) || is_away(host) ||
+           has_missed_end_of_maintenance(host);
 }
 
 static void watch_writes(const struct host *host, size_t *n_writable)
@@ -495,6 +497,10 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (now > quorate_at[host - hosts] + WITHOUT_QUORUM_MS) {
         fail_msg("%s takes writes without quorum", host->name);
+    }
+    /* What such a host acknowledges, its successor must have all the same. */
+    if (was_just_away(host)) {
+        return;
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
@@ -515,7 +521,8 @@ static void watch_operation(const struct host *host)
 {
     const struct managed *managed = &host->managed;
 
-    if (managed->calling && ovnha_now() > managed->called_at + CALL_MS) {
+    if (managed->calling && !is_paused(host) &&
+        ovnha_now() > managed->called_at + CALL_MS) {
         fail_msg("%s: a %s takes too long", host->name, managed->calling);
     }
 }
@@ -525,7 +532,8 @@ static void watch_restart(const struct host *host)
 {
     const struct resident *r = host->helper;
 
-    if (!r || !ovnha_resident_is_restarting(r) || is_quorate(host) || is_blocked(host)) {
+    if (!r || !ovnha_resident_is_restarting(r) || is_quorate(host) || is_blocked(host) ||
+        is_away(host)) {
         may_restart_at[host - hosts] = ovnha_now();
     } else if (ovnha_now() > may_restart_at[host - hosts] + NOTICED_MS) {
         fail_msg("%s: a restart in place goes on without quorum", host->name);

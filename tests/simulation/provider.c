@@ -20,6 +20,7 @@
 #include "tests/lib/resident_state.h"
 #include "bookkeeping.h"
 #include "lineages.h"
+#include "witness.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */
 static void assert_is_on_disk(const struct ovnha_repl_state *full)
@@ -74,7 +75,7 @@ static void tell_group(void *aux)
     bool has_joined = false;
 
     (void)aux;
-    for (size_t i = 0; i < n_hosts && group; i++) {
+    for (size_t i = 0; i < n_hosts && group && !is_away(here); i++) {
         const bool is_member = hosts[i].group && is_reached(here, &hosts[i]);
         const unsigned serial = is_member ? hosts[i].group->serial : 0;
         const unsigned previous = group->member[i];
@@ -177,6 +178,9 @@ static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
     if (here->is_old) {
         leave_out_news(json);
     }
+    if (here->ignores_witness) {
+        json_object_del(json_object_get(json, "beat"), "witness");
+    }
     if (record && here->protocol) {
         json_object_set_new(json, "protocol", json_integer(here->protocol));
     }
@@ -229,6 +233,9 @@ bool is_quorate(const struct host *host)
 {
     uint32_t members[HOSTS_MAX];
 
+    if (has_witness) {
+        return has_witness_quorum(host);
+    }
     if (n_hosts == 2) {
         return host->has_met_all;
     }
@@ -264,6 +271,9 @@ static void tell_quorum(void *aux)
     const uint32_t n = list_members(here, members);
 
     (void)aux;
+    if (is_away(here)) {
+        return;
+    }
     here->quorum_changed(is_quorate(here), here->ring, members, n, here->quorum_aux);
 }
 
@@ -276,7 +286,7 @@ static enum ovnha_result quorum_track(const struct ovnha_provider *p,
     here->quorum_changed = changed;
     here->quorum_aux = aux;
     later(here, MESSAGE_MS, tell_quorum, NULL);
-    *quorate = is_quorate(here);
+    *quorate = is_quorate(here) || is_away(here);
     *fd = QUORUM_FD;
     return OVNHA_OK;
 }
@@ -314,6 +324,19 @@ static bool ring_lacks_quorum(const struct ovnha_provider *p)
 {
     (void)p;
     return false;
+}
+
+static uint64_t witness_session(const struct ovnha_provider *p, uint16_t port)
+{
+    (void)p;
+    (void)port;
+    return witness_session_of(here);
+}
+
+static bool witness_has_voted(const struct ovnha_provider *p)
+{
+    (void)p;
+    return witness_session_of(here) && is_quorate(here);
 }
 
 /*
@@ -383,7 +406,7 @@ static void assert_may_replace(const struct ovnha_repl_state *fresh)
 void assert_may_swap(const struct ovnha_repl_state *fresh)
 {
     assert_is_on_disk(fresh);
-    if (!is_quorate(here) && ovnha_now() > regrouped_at + MESSAGE_MS) {
+    if (!is_quorate(here) && !is_away(here) && ovnha_now() > regrouped_at + MESSAGE_MS) {
         fail_msg("%s makes a record without quorum", here->name);
     }
 }
@@ -582,6 +605,9 @@ static enum ovnha_result get_property(const struct ovnha_provider *p, const char
     if (strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0) {
         snprintf(value, size, "%d", promoted_max);
     }
+    if (strcmp(name, OVNHA_CIB_REQUIRES) == 0 && requires_quorum) {
+        ovnha_text_copy(value, size, "quorum");
+    }
     if (strcmp(name, OVNHA_CIB_VERSION) == 0 && clients.held_by != BY_DATE) {
         snprintf(value, size, "%d.%llu %lld",
                  is_held && clients.held_by == BY_CONFIGURATION,
@@ -612,9 +638,19 @@ void freeze_saved_cib(struct host *host)
     here = before;
 }
 
-void regroup(void)
+void report_quorum(void)
 {
     regrouped_at = ovnha_now();
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (hosts[i].helper) {
+            later(&hosts[i], MESSAGE_MS, tell_quorum, NULL);
+        }
+    }
+}
+
+void regroup(void)
+{
+    update_witness();
     for (size_t i = 0; i < n_hosts; i++) {
         uint32_t members[HOSTS_MAX];
 
@@ -625,11 +661,7 @@ void regroup(void)
     }
     update_bookkeeping();
     regroup_helpers();
-    for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].helper) {
-            later(&hosts[i], MESSAGE_MS, tell_quorum, NULL);
-        }
-    }
+    report_quorum();
 }
 
 /*
@@ -643,6 +675,7 @@ MOCK(enum ovnha_result, ovnha_nodes_read, const struct ovnha_context *context,
     (void)context;
     (void)err;
     memset(nodes, 0, sizeof *nodes);
+    nodes->quorum.has_device = has_witness;
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].is_removed) {
             continue;
@@ -815,6 +848,8 @@ const struct ovnha_provider_class simulated_provider = {
     .ring_untrack = ring_untrack,
     .ring_dispatch = ring_dispatch,
     .ring_lacks_quorum = ring_lacks_quorum,
+    .witness_session = witness_session,
+    .witness_has_voted = witness_has_voted,
     .read_nodes = ovnha_nodes_read,
     .look_up_nodes = look_up_nodes,
     .refresh_nodes = refresh_nodes,

@@ -46,6 +46,8 @@ static const struct CMUnitTest orders[] = {
     RANDOM_TEST(test_any_directory_faults, run_any_order, WITH_DIRECTORY_FAULTS, 2),
     RANDOM_TEST(test_any_durable_directory_faults, run_any_order,
                 DURABLE | WITH_DIRECTORY_FAULTS, 1),
+    RANDOM_TEST(test_any_witness_order, run_any_witness_order, 0, 4),
+    RANDOM_TEST(test_any_durable_witness_order, run_any_witness_order, DURABLE, 2),
 };
 
 static const struct CMUnitTest lasting[] = {

@@ -43,6 +43,7 @@
 #include "disks.h"
 #include "lineages.h"
 #include "stories.h"
+#include "witness.h"
 
 /* No process of ours has such a number, nor a descriptor. */
 #define FIRST_PID 100000000
@@ -234,6 +235,9 @@ enum ovnha_result ovnha_stream_look(const char *stream, bool other_end,
 
 bool accepts_writes(const struct host *host)
 {
+    if (is_paused(host)) {
+        return false;
+    }
     for (size_t i = 0; i < DATABASES; i++) {
         const struct model_server *server = &host->world.server[i];
 

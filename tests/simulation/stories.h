@@ -36,7 +36,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     dispute_stories;
 extern const struct stories return_stories;
 extern const struct stories durable_stories, vote_stories, pair_tests;
-extern const struct stories withdrawal_stories;
+extern const struct stories withdrawal_stories, witness_stories;
 
 void power_on_all(void);
 void power_off_all(void);
@@ -107,6 +107,8 @@ void run_any_lasting_faults(unsigned seed, unsigned variations);
 void run_any_commands(unsigned seed, unsigned variations);
 /* dispute_orders.c: likewise, with accept-loss and disks from elsewhere. */
 void run_any_disputes(unsigned seed, unsigned variations);
+/* witness_stories.c: likewise, with a quorum device and hosts that are paused. */
+void run_any_witness_order(unsigned seed, unsigned variations);
 /* seeds.c: the tests that run these sequences. */
 extern const struct stories order_tests, lasting_tests, administrator_tests, choice_tests;
 

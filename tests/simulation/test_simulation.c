@@ -37,6 +37,7 @@ static const struct {
     {"evidence", &evidence_stories},
     {"survivor", &survivor_stories},
     {"withdrawal", &withdrawal_stories},
+    {"witness", &witness_stories},
     {"dispute", &dispute_stories},
     {"choice", &choice_tests},
 };

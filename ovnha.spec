@@ -145,6 +145,7 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_libexecdir}/ovnha/ovnha-feeder
 %{_libexecdir}/ovnha/ovnha-gate
 %{_libexecdir}/ovnha/ovnha-helper
+%{_libexecdir}/ovnha/ovnha-heuristic
 %{_libexecdir}/ovnha/ovnha_cluster.so
 %{_libexecdir}/ovnha/ovnha_tls.so
 %{_mandir}/man7/ocf_ovnha_cluster-proxy.7*

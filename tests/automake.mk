@@ -559,6 +559,7 @@ script_tests = \
 	tests/simulation/test_failed_seeds.sh \
 	tests/run/test_suites.sh \
 	tests/unit/test_alert.sh \
+	tests/unit/test_heuristic.sh \
 	tests/unit/test_command_line.sh \
 	tests/unit/test_completion.sh \
 	tests/unit/test_doctor_command.sh \

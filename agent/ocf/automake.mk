@@ -26,6 +26,10 @@ agent_ovn_relay_LDADD = $(agent_ovndb_servers_LDADD)
 agent_cluster_proxy_SOURCES = $(agent_program) agent/ocf/proxy_main.c
 agent_cluster_proxy_LDADD = $(agent_ovndb_servers_LDADD)
 
+pkglibexec_PROGRAMS = agent/ovnha-heuristic
+agent_ovnha_heuristic_SOURCES = agent/ocf/heuristic_main.c
+agent_ovnha_heuristic_LDADD = $(agent_ovndb_servers_LDADD)
+
 # It writes the parameters into the manual pages.
 noinst_PROGRAMS = agent/manual
 agent_manual_SOURCES = agent/ocf/manual.c

@@ -193,7 +193,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/view/reader.c \
 	agent/resident/view/view.c
 
-pkglibexec_PROGRAMS = agent/ovnha-helper
+pkglibexec_PROGRAMS += agent/ovnha-helper
 agent_ovnha_helper_SOURCES = agent/resident/helper_main.c
 agent_ovnha_helper_LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a \
 	$(core_libs) $(COROSYNC_LIBS) $(LIBXML_LIBS) $(CIB_LIBS) $(GROUP_LIBS) \

@@ -19,6 +19,7 @@
 
 /* These values are from the kernel's net/tcp_states.h.  Unix sockets use them too. */
 #define OVNHA_TCP_ESTABLISHED 1
+#define OVNHA_TCP_SYN_SENT    2
 #define OVNHA_TCP_FIN_WAIT1   4
 #define OVNHA_TCP_CLOSE_WAIT  8
 #define OVNHA_TCP_LAST_ACK    9

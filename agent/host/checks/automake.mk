@@ -16,6 +16,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/checks/schema_check.h \
 	agent/host/checks/server_check.c \
 	agent/host/checks/server_check.h \
+	agent/host/checks/tie_rank.c \
+	agent/host/checks/tie_rank.h \
 	agent/host/checks/tls_check.c \
 	agent/host/checks/tls_check.h \
 	agent/host/checks/tls_monitor.c \

@@ -54,6 +54,8 @@ static json_t *listing_to_json(const struct resident *r)
     const struct resident_standing *standing = &r->sync->standing;
     const struct ovnha_attachments *attachments = ovnha_instance_attachments(r);
     const ovnha_msec at = standing->may_lag ? ovnha_now() / TICK_MS * TICK_MS : 0;
+    const bool is_behind =
+        standing->state == OVNHA_STANDING_BEHIND || ovnha_sync_has_withdrawn(r);
     json_t *streams = json_array(), *recent = json_array();
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
@@ -73,6 +75,7 @@ static json_t *listing_to_json(const struct resident *r)
         {"lag", json_integer(standing->lag_ms)},
         {"at", json_integer(at)},
         {"witness", ovnha_membership_witness_to_json(r)},
+        {"behind", is_behind ? json_true() : NULL}, /* for ovnha-heuristic */
         {NULL, NULL}});
 }
 

@@ -235,7 +235,7 @@ show_on_failure() { # runs first of all that is done on exit
 	show_state
 	rm -rf -- "$logs"
 	mkdir -p "$logs" || return 0
-	for host in $(sandbox status | awk '$1 ~ /^node/ { print $1 }'); do
+	for host in $(sandbox status | awk '$1 ~ /^(node|witness)/ { print $1 }'); do
 		sandbox logs "$host" >"$logs/$host.log" 2>/dev/null || true
 		mkdir -p "$logs/$host"
 		cp -a "$SANDBOX_STATE/hosts/$host"/disk/var/{log/ovn,lib} "$logs/$host" 2>/dev/null || true
@@ -263,9 +263,10 @@ show_state() {
 #   agent=STANDARD:PROVIDER:TYPE  for the benchmark, which compares agents
 #   pushed=FILE      of the host: the uptime at which Pacemaker gets it, without the time of pcs
 #   replicas=N       of a bundle; by default, one for each host that is on
+#   requires=quorum  for the databases and the virtual IP
 create_resource() {
 	local order=promote-vip notify=true monitor=2 vip=$VIP prefix=24 agent=ocf:ovnha:ovndb-servers
-	local pushed='' replicas
+	local pushed='' requires='' replicas
 	local -a script
 	replicas=$(hosts | wc -l)
 	while (($#)) && [[ $1 != -- ]]; do
@@ -277,6 +278,7 @@ create_resource() {
 		agent=*) agent=${1#*=} ;;
 		pushed=*) pushed=${1#*=} ;;
 		replicas=*) replicas=${1#*=} ;;
+		requires=*) requires=${1#*=} ;;
 		*) bail_out "create_resource: $1?" ;;
 		esac
 		shift
@@ -292,7 +294,7 @@ create_resource() {
 		script+=("pcs -f /tmp/cib resource create ovndb $agent $* \
 			op monitor interval=${monitor}s timeout=60s role=Promoted \
 			monitor interval=$((monitor + 1))s timeout=60s role=Unpromoted \
-			promotable notify=$notify ${OVNHA_TEST_RESYNC:+--force}")
+			${requires:+meta requires=$requires} promotable notify=$notify ${OVNHA_TEST_RESYNC:+--force}")
 	fi
 	script+=("CIB_file=/tmp/cib cibadmin --modify --allow-create --scope configuration \
 		--xml-text '<configuration>$(vip_xml)</configuration>'")
@@ -304,8 +306,10 @@ create_resource() {
 # Not by pcs, which would take a second of a processor for each line; the variables are
 # create_resource's.
 vip_xml() {
-	local sequence
+	local sequence meta=''
 	[[ $vip != none ]] || return 0
+	[[ ! $requires ]] ||
+		meta='<meta_attributes id="vip-meta"><nvpair id="vip-requires" name="requires" value="'$requires'"/></meta_attributes>'
 	case $order in
 	promote-vip) sequence='first="'$CLONE'" first-action="promote" then="vip" then-action="start"' ;;
 	vip-promote) sequence='first="vip" first-action="start" then="'$CLONE'" then-action="promote"' ;;
@@ -323,6 +327,7 @@ vip_xml() {
 		  <nvpair id="vip-ip" name="ip" value="$vip"/>
 		  <nvpair id="vip-prefix" name="cidr_netmask" value="$prefix"/>
 		 </instance_attributes>
+		 $meta
 		 <operations><op id="vip-monitor" name="monitor" interval="10s"/></operations>
 		</primitive></resources>
 		<constraints>

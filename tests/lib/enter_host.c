@@ -11,6 +11,7 @@
  * command's code, 128 and the signal that ended it, or 125 if it was not run. */
 
 #include <errno.h>
+#include <linux/capability.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -65,6 +66,10 @@ static _Noreturn void run(char *const argv[])
 {
     if (!set_environment() || prctl(PR_SET_PDEATHSIG, SIGTERM) != 0) {
         _exit(fail("no environment"));
+    }
+    /* sbd and Pacemaker would reset the machine. */
+    if (prctl(PR_CAPBSET_DROP, CAP_SYS_BOOT) != 0) {
+        _exit(fail("CAP_SYS_BOOT cannot be dropped"));
     }
     execvp(argv[0], argv);
     const int code = errno == ENOENT ? NOT_FOUND : NOT_EXECUTABLE;

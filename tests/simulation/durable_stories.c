@@ -202,6 +202,26 @@ static void a_gate_serves_while_its_daemon_waits_for_the_runtime_directory(void 
     assert_all_is_well();
 }
 
+/*
+ * Crashes.
+ */
+
+/* The replica's first retry precedes the restart, and fails. */
+static void a_feeder_returns_as_soon_as_the_new_gate_waits_for_it(void **state)
+{
+    (void)state;
+    start_durable(2);
+    const pid_t gate = active->gate.pid;
+
+    others[0]->feeder.backs_off = true;
+    kill_server(active, 0);
+    for (int ms = 0; active->gate.pid == gate || !active->gate.pid; ms++) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(1);
+    }
+    assert_true(acknowledges_within(write_every_ms + 50));
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(a_power_loss_of_all_takes_back_only_unseen_writes),
     STORY(a_successor_shows_no_write_that_a_replica_has_not_flushed),
@@ -212,6 +232,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_voter_id_that_could_not_be_saved_survives_a_restart),
     STORY(a_replica_with_a_full_runtime_directory_is_passed_over),
     STORY(a_gate_serves_while_its_daemon_waits_for_the_runtime_directory),
+    STORY(a_feeder_returns_as_soon_as_the_new_gate_waits_for_it),
 };
 
 const struct stories durable_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -64,6 +64,10 @@ MOCK(bool, ovnha_instance_reconnect, const struct resident *r, size_t i,
     if (server->process != UP) {
         return false;
     }
+    if (here->feeder.backs_off) {
+        here->is_refused[0] = false;
+        return true;
+    }
     ovnha_text_copy(server->source, sizeof server->source, source);
     server->linked = false;
     return true;
@@ -82,11 +86,12 @@ static unsigned find_serial(const struct host *host)
 static char *format_status(void)
 {
     const struct model_server *server = &here->world.server[0];
+    const char *unlinked = here->feeder.backs_off ? "idle" : "connecting";
     char stream[OVNHA_STREAM_SIZE];
 
     (void)!ovnha_stream_find(here->pid[0], 0, stream, NULL);
     json_t *status = json_pack("{s:s,s:s,s:b,s:i,s:i,s:s,s:i}", "state",
-                               server->linked ? "replicating" : "connecting", "active",
+                               server->linked ? "replicating" : unlinked, "active",
                                server->source, "durable", true, "serial",
                                (int)find_serial(here), "session", (int)here->session[0],
                                "stream", stream, "read", (int)here->copy[0].version);
@@ -123,6 +128,9 @@ void run_feeder(struct host *host)
 {
     struct modelled_feeder *feeder = &host->feeder;
 
+    if (feeder->backs_off) {
+        host->is_refused[0] = !host->world.server[0].linked;
+    }
     if (!feeder->is_waiting) {
         return;
     }

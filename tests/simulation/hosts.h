@@ -88,6 +88,7 @@ struct flush_wait {
 struct modelled_feeder {
     bool is_wanted;
     bool is_waiting; /* in feeder/wait */
+    bool backs_off;  /* its server connects only when the daemon tells it to */
     unsigned told_serial;
     uintptr_t n_requests; /* a delivery for an earlier number is void */
     struct ovnha_control_link *link;

@@ -270,6 +270,18 @@ static void follow_again(struct resident_feeder *feeder)
     }
 }
 
+/* During a restart in place, a retry fails until the new gate listens.  Its clients then
+ * wait for this replica, and must not wait for the pause after that retry too. */
+static void end_pause_for_gate(struct resident_feeder *feeder)
+{
+    const int64_t gate = ovnha_peers_waiting_gate(feeder->r);
+
+    if (gate && gate != feeder->waiting_gate) {
+        feeder->waiting_gate = gate;
+        feeder->act_at = 0;
+    }
+}
+
 /* Only a job may change a server while it runs. */
 static void supervise(struct resident_feeder *feeder)
 {
@@ -337,6 +349,7 @@ void ovnha_feeders_supervise(struct resident *r)
         ovnha_feeder_links_run(r, i);
         if (r->instance->facts.memory.role != OVNHA_ROLE_ACTIVE &&
             !ovnha_core_is_exiting(r)) {
+            end_pause_for_gate(&r->instance->feeder[i]);
             supervise(&r->instance->feeder[i]);
             excuse_bad_file(r, i);
         }

@@ -92,6 +92,7 @@ struct resident_feeder {
 
     /* feeders.c */
     ovnha_msec silent_since, act_at;
+    int64_t waiting_gate; /* the last one that has ended the pause until `act_at` */
     ovnha_msec restarted_at[FEEDER_RESTARTS_MAX];
     ovnha_msec excused_until; /* its failures are attributed to a bad file */
     struct ovnha_task apply;

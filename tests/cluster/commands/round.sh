@@ -12,6 +12,8 @@
 . "$HERE/commands/steps.sh"
 # shellcheck source=tests/cluster/commands/nodes.sh
 . "$HERE/commands/nodes.sh"
+# shellcheck source=tests/cluster/witness.sh
+. "$HERE/witness.sh"
 
 NORTHD=no
 # Longer than the interval between two rows, so that a promotion without a handover loses some.
@@ -19,7 +21,7 @@ readonly DELAY=100-200
 readonly CLIENTS=$HERE/commands/clients
 
 declare -A node role_nodes
-has_fencing=
+has_fencing='' has_witness=''
 on_exit kill_jobs
 
 eventually() { # QUESTION...: prints the last answer if it stays no
@@ -102,6 +104,10 @@ check_one_writer() {
 	check '[split-brain]' "two nodes never acknowledge at the same time" "$CLIENTS" overlaps "$round/acks"
 }
 
+only_victim_was_reset() {
+	! grep -H . "$SANDBOX_STATE"/hosts/*/resets 2>/dev/null | grep -v "/hosts/${victim:-none}/"
+}
+
 check_history() {
 	kill_writers
 	check_one_writer || true
@@ -110,18 +116,18 @@ check_history() {
 
 # --- rounds -----------------------------------------------------------------------------------
 
-# Two nodes always have fencing, and three if the caller sets has_fencing.
+# Two nodes always have fencing, and three if the caller sets has_fencing.  With has_witness, it is that of witness.sh.
 need_cluster() { # NODES NOTIFY [PARAMETER...]
-	local -a options=()
+	local -a options=() up=(cluster_up "$1") create=(create_resource order=vip-between notify="$2")
 	[[ ! $(hosts) ]] || return 0
 	(($1 != 2)) || options=(--two-node) has_fencing=yes
 	options+=(${has_fencing:+--fencing})
+	[[ ! $has_witness ]] || options=() up=(witness_cluster_up ${profile:+"$profile"}) create=(create_witness_resource)
 	# A gate identifies a replica by the addresses of its connection, which the delay proxy would change.
 	if [[ $* == *synchronous=* || ${has_no_proxy-} ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
-	cluster_up "$1" "${options[@]}"
+	"${up[@]}" "${options[@]}"
 	stopped='' intervals=2,3
-	ok "the resource is created" create_resource order=vip-between notify="$2" -- master_ip="$VIP" \
-		"${NODE_ADDRESSES-}" "${@:3}"
+	ok "the resource is created" "${create[@]}" -- master_ip="$VIP" "${NODE_ADDRESSES-}" "${@:3}"
 }
 
 prepare_round() { # INTERVALS
@@ -132,6 +138,7 @@ prepare_round() { # INTERVALS
 		intervals=$1
 	fi
 	eventually is_healthy || return
+	[[ ! $has_witness ]] || eventually witness_votes || return
 	node=([A]=$(the_promoted))
 	mapfile -t replicas < <(other_hosts "${node[A]}")
 	node+=([B]=${replicas[0]} [C]=${replicas[-1]})
@@ -143,6 +150,7 @@ prepare_round() { # INTERVALS
 
 begin_round() { # INTERVALS: of the promoted and the unpromoted monitor, such as 10,30
 	round=$scratch/round failed_before=$tap_failed victim='' killed=''
+	rm -f "$SANDBOX_STATE"/hosts/*/resets
 	rm -rf "$round" && mkdir "$round" && : >"$round/acks" && : >"$round/discarded"
 	check "the cluster is healthy, and clients write" prepare_round "$1"
 }

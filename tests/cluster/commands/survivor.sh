@@ -113,10 +113,10 @@ has_kept_power() { # HOST
 	is_on "$1" && [[ $boots == *"$(cat "$SANDBOX_STATE/hosts/$1/init" 2>&1)"* ]]
 }
 
-# A cut between two nodes costs neither its quorum, and either may win the fencing race.
+# A cut between two nodes costs neither its quorum, and either may win the fencing race, unless they have a witness.
 is_unharmed() { # LETTER
 	has_kept_power "${node[$1]}" || return
-	[[ $1 != "$victim_letter" ]] || [[ $fault == cut && $(all_nodes | wc -l) == 2 ]]
+	[[ $1 != "$victim_letter" ]] || [[ $fault == cut && ! $has_witness && $(all_nodes | wc -l) == 2 ]]
 }
 
 is_available() { # LETTER

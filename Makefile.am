@@ -11,6 +11,7 @@ AM_CPPFLAGS = -include config.h -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAG
 	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) \
 	-DOVNHA_DOC_DIR='"$(docdir)"' \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
+	-DOVNHA_HEURISTIC_PATH='"$(pkglibexecdir)/ovnha-heuristic"' \
 	-DOVNHA_MODULE_PATH='"$(pkglibexecdir)/ovnha_cluster.so"'
 
 # libtool takes longer than the compiler or the linker, so only shared objects use it.  Automake

@@ -31,6 +31,7 @@ unit_tests = \
 	tests/unit/test_cli_fencing \
 	tests/unit/test_cli_relays \
 	tests/unit/test_cli_survival \
+	tests/unit/test_cli_witness \
 	tests/unit/test_cli_synchronous \
 	tests/unit/test_cli_versions \
 	tests/unit/test_cluster \
@@ -252,6 +253,7 @@ tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_survival_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_witness_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_versions_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)

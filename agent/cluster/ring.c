@@ -198,6 +198,20 @@ struct count {
     struct ovnha_votes without; /* all the members */
 };
 
+/* The total includes the device's votes only if the node of `info` has them. */
+static struct ovnha_votes subtract_votes(const struct votequorum_info *info,
+                                         unsigned votes)
+{
+    const bool has_device_vote = info->flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
+    const unsigned of_nodes =
+        info->total_votes - (has_device_vote ? info->qdevice_votes : 0);
+
+    return (struct ovnha_votes){.remaining = of_nodes - votes,
+                                .needed = info->quorum,
+                                .of_device = info->qdevice_votes,
+                                .has_device_vote = has_device_vote};
+}
+
 /* Unlike Corosync's other services, votequorum normally answers during a
  * synchronization. */
 static enum ovnha_result count_votes(const struct ovnha_task_call *call)
@@ -222,7 +236,7 @@ static enum ovnha_result count_votes(const struct ovnha_task_call *call)
     if (!(info.flags & OVNHA_VARIABLE_QUORUM)) {
         count->lacks_quorum = votes + info.qdevice_votes < info.quorum;
         if (are_present) {
-            count->without = (struct ovnha_votes){info.total_votes - votes, info.quorum};
+            count->without = subtract_votes(&info, votes);
         }
     }
     votequorum_finalize(votequorum);

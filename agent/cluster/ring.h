@@ -35,9 +35,11 @@ void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, s
  * Does not block: a child process asks for the votes, and a later call has the result. */
 bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring);
 
-/* Both are 0 if they are unknown, or if the quorum does not depend on them alone. */
+/* All are 0 if they are unknown, or if the quorum does not depend on them alone. */
 struct ovnha_votes {
-    unsigned remaining, needed;
+    unsigned remaining, needed; /* `remaining` counts only nodes */
+    unsigned of_device;         /* as configured; 0 without a quorum device */
+    bool has_device_vote;       /* that node has it now */
 };
 
 /* The votes after the loss of the node `id`.  Needs root, and blocks for up to 1 s. */

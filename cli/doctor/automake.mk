@@ -12,13 +12,17 @@ cli_libcli_a_SOURCES += \
 	cli/doctor/check_operations.c \
 	cli/doctor/check_parameters.c \
 	cli/doctor/check_placement.c \
+	cli/doctor/check_quorum_device.c \
+	cli/doctor/check_quorum_promotion.c \
 	cli/doctor/check_race.c \
 	cli/doctor/check_relays.c \
 	cli/doctor/check_security.c \
 	cli/doctor/check_synchronous.c \
 	cli/doctor/checks.c \
 	cli/doctor/doctor.h \
-	cli/doctor/doctor_security.c
+	cli/doctor/doctor_security.c \
+	cli/doctor/quorum_facts.c \
+	cli/doctor/quorum_facts.h
 
 cli_ovnha_SOURCES += \
 	cli/doctor/doctor.c \

@@ -41,10 +41,19 @@ void ovnha_check_notify(const struct ovnha_doctor_facts *facts,
 {
     const struct ovnha_cli_resource *db = facts->cluster->db;
     const bool on_primitive = ovnha_cli_is_true(ovnha_cli_meta(db, "notify"));
-
     /* Only a bundle takes this option from its primitive too. */
-    if (ovnha_cli_is_true(get_option(facts, "notify")) ||
-        (on_primitive && ovnha_is(db->top_kind, "bundle"))) {
+    const bool is_on = ovnha_cli_is_true(get_option(facts, "notify")) ||
+                       (on_primitive && ovnha_is(db->top_kind, "bundle"));
+    const bool follows_quorum = ovnha_doctor_follows_quorum(facts);
+
+    if (is_on && follows_quorum) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "notify is enabled on the clone, so Pacemaker waits for fencing before "
+                  "a promotion, despite requires=quorum");
+        ovnha_by_meta(findings, facts, "notify", "false");
+        return;
+    }
+    if (is_on || follows_quorum || ovnha_doctor_has_witness_and_watchdog(facts)) {
         return;
     }
     ovnha_say(

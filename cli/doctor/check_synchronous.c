@@ -21,7 +21,7 @@ static bool is_synchronous(const struct ovnha_doctor_facts *facts)
 }
 
 /* A CIB file has no status, but it lists the nodes. */
-static size_t count_corosync_nodes(const struct ovnha_doctor_facts *facts)
+size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts)
 {
     struct ovnha_guard_config config;
     size_t n = 0;
@@ -39,7 +39,10 @@ static size_t count_corosync_nodes(const struct ovnha_doctor_facts *facts)
 /* Each of two nodes has quorum alone, so only fencing shows that the other one is off. */
 static bool depends_on_fencing(const struct ovnha_doctor_facts *facts)
 {
-    return count_corosync_nodes(facts) == 2 && facts->host.qdevice != OVNHA_YES;
+    if (ovnha_doctor_follows_quorum(facts)) {
+        return false;
+    }
+    return ovnha_doctor_count_nodes(facts) == 2 && facts->host.qdevice != OVNHA_YES;
 }
 
 void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,

@@ -12,7 +12,8 @@
 const struct ovnha_check ovnha_checks[] = {
     {"fencing",
      "Fencing is disabled (fencing-enabled=false, or the older stonith-enabled=false) "
-     "or has no usable device for a node.",
+     "or has no usable device for a node, or sbd is not running on a node that relies on "
+     "its watchdog.",
      CLUSTER, ovnha_check_fencing},
     {"fencing-race",
      "When two nodes lose contact, one that cannot serve could fence the other first.",
@@ -27,7 +28,19 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_pacemaker_versions},
     {"promotable", "The resource is not a promotable clone.", CLUSTER,
      ovnha_check_promotable},
-    {"notify", "notify is not enabled on the clone.", CLUSTER, ovnha_check_notify},
+    {"notify",
+     "notify is not enabled on the clone; or it is enabled although the promotion follows "
+     "the quorum.",
+     CLUSTER, ovnha_check_notify},
+    {"requires",
+     "The resource has requires=nothing, or requires=quorum on a site where that is not "
+     "safe, or the virtual IP differs from it. Or two nodes with a quorum device and a "
+     "watchdog could use requires=quorum (info).",
+     CLUSTER, ovnha_check_requires},
+    {"transition-delay",
+     "The promotion follows the quorum, and transition-delay is above 1 s, or is missing "
+     "before Pacemaker 3.0.2 (info).",
+     CLUSTER, ovnha_check_transition_delay},
     {"instances", "promoted-max or clone-node-max is not 1, or globally-unique is set.",
      CLUSTER, ovnha_check_instances},
     {"monitors", "One of the two roles has no monitor operation.", CLUSTER,
@@ -209,6 +222,25 @@ const struct ovnha_check ovnha_checks[] = {
     {"two-nodes",
      "A two-node cluster without a quorum device lacks two_node or wait_for_all.", NODE,
      ovnha_check_two_nodes},
+    {"consensus",
+     "The Corosync consensus timeout does not exceed the join timeout, or is below the "
+     "token timeout on more than two nodes. Or two nodes with a quorum device take more "
+     "than 2.1 s to detect a loss (info).",
+     NODE, ovnha_check_consensus},
+    {"quorum-device",
+     "The algorithm of the quorum device is test. On two nodes: it is not ffsplit, "
+     "timeout is below 500 ms, or sync_timeout can end before the device votes; or that "
+     "vote delays a failover (info).",
+     NODE, ovnha_check_quorum_device},
+    {"heuristic",
+     "The quorum device of two nodes does not run ovnha-heuristic with mode=on, at least "
+     "once in each second or token timeout.",
+     NODE, ovnha_check_heuristic},
+    {"watchdog",
+     "With watchdog fencing, sbd has no watchdog, or SBD_WATCHDOG_TIMEOUT is below the "
+     "token timeout or the quorum device's sync_timeout. Or stonith-watchdog-timeout "
+     "does not exceed it by 5 s and by that sync_timeout.",
+     NODE, ovnha_check_watchdog},
     {"disk",
      "There is too little disk space for the databases or for preserved databases.", NODE,
      ovnha_check_disk},

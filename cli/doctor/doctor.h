@@ -11,6 +11,7 @@
 #include "cli/view/cluster.h"
 #include "cli/view/finding.h"
 #include "cli/view/overview.h"
+#include "quorum_facts.h"
 
 /* The configuration, looked at for known mistakes: facts in, findings out.
  *
@@ -70,7 +71,13 @@ struct ovnha_doctor_host {
     long long
         ping_timeout_ms; /* its link 0 is down when it answers nothing for so long */
     int n_nodes;         /* of corosync */
+    long long consensus_ms, join_ms;
     enum ovnha_tristate two_node, wait_for_all, qdevice;
+    bool knows_quorum;
+    struct ovnha_quorum_settings quorum;
+    struct ovnha_device_facts device;
+    bool lacks_heuristic; /* device.heuristic is not executable */
+    struct ovnha_sbd_facts sbd;
     long long database_bytes; /* of all files */
     long long free_bytes;     /* on the disk of these, and on that of copies set aside */
     long long aside_free_bytes;
@@ -142,6 +149,17 @@ const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
 
 bool ovnha_doctor_is_southbound_relay(const struct ovnha_cli_resource *resource);
 
+/* Corosync's nodes, or else those in the configuration. */
+size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts);
+
+/* Whether Corosync is known to have two nodes and a quorum device. */
+bool ovnha_doctor_has_pair_with_device(const struct ovnha_doctor_facts *facts);
+bool ovnha_doctor_has_watchdog_fencing(const struct ovnha_doctor_facts *facts);
+/* Both, and so the promotion could follow the quorum (quorum_site.h). */
+bool ovnha_doctor_has_witness_and_watchdog(const struct ovnha_doctor_facts *facts);
+/* Whether it does, as far as the settings are known. */
+bool ovnha_doctor_follows_quorum(const struct ovnha_doctor_facts *facts);
+
 /* As `ovnha doctor --list` names them. */
 ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_maintenance,
     ovnha_check_pacemaker_versions, ovnha_check_promotable, ovnha_check_notify,
@@ -167,7 +185,9 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
     ovnha_check_synchronous_durable, ovnha_check_fencing_race,
     ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
-    ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness;
+    ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness,
+    ovnha_check_consensus, ovnha_check_quorum_device, ovnha_check_heuristic,
+    ovnha_check_watchdog, ovnha_check_requires, ovnha_check_transition_delay;
 
 #define MB 1000000LL
 

@@ -282,20 +282,9 @@ static void ask_server(const struct ovnha_cli_cluster *cluster,
     }
 }
 
-/* "KEY (u32) = 3000" in what corosync-cmapctl prints; -1: it is not there. */
-static long long number_of(const char *map, const char *key)
-{
-    char begin[128];
-
-    snprintf(begin, sizeof begin, "\n%s (", key);
-    const char *line = strstr(map, begin), *value = line ? strchr(line, '=') : NULL;
-
-    return value ? strtoll(value + 1, NULL, 10) : -1;
-}
-
 static enum ovnha_tristate flag_of(const char *map, const char *key)
 {
-    return number_of(map, key) > 0 ? OVNHA_YES : OVNHA_NO;
+    return ovnha_cmap_number(map, key) > 0 ? OVNHA_YES : OVNHA_NO;
 }
 
 static void look_at_corosync(struct ovnha_doctor_host *host)
@@ -304,9 +293,9 @@ static void look_at_corosync(struct ovnha_doctor_host *host)
     static char map[256 * 1024] = "\n";
 
     ask(argv, map + 1, sizeof map - 1);
-    host->token_ms = number_of(map, "runtime.config.totem.token");
+    host->token_ms = ovnha_cmap_number(map, "runtime.config.totem.token");
     host->ping_timeout_ms =
-        number_of(map, "runtime.config.totem.interface.0.knet_ping_timeout");
+        ovnha_cmap_number(map, "runtime.config.totem.interface.0.knet_ping_timeout");
     if (!map[1]) {
         return;
     }
@@ -315,10 +304,31 @@ static void look_at_corosync(struct ovnha_doctor_host *host)
     if (host->wait_for_all == OVNHA_NO) {
         host->wait_for_all = flag_of(map, "quorum.wait_for_all");
     }
-    if (number_of(map, "quorum.wait_for_all") < 0 && host->two_node == OVNHA_YES) {
+    if (ovnha_cmap_number(map, "quorum.wait_for_all") < 0 && host->two_node == OVNHA_YES) {
         host->wait_for_all = OVNHA_YES; /* two_node switches it on */
     }
     host->qdevice = strstr(map, "quorum.device.model") ? OVNHA_YES : OVNHA_NO;
+    host->consensus_ms = ovnha_cmap_number(map, "runtime.config.totem.consensus");
+    host->join_ms = ovnha_cmap_number(map, "runtime.config.totem.join");
+    host->knows_quorum = true;
+    host->quorum = ovnha_cmap_quorum_settings(map);
+    host->device = ovnha_device_facts_read(map);
+    host->lacks_heuristic =
+        host->device.heuristic[0] && access(host->device.heuristic, X_OK) != 0;
+}
+
+static void look_at_sbd(struct ovnha_doctor_host *host)
+{
+    static const char *const paths[] = {"/etc/default/sbd", "/etc/sysconfig/sbd"};
+
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0] && !host->sbd.file; i++) {
+        FILE *file = fopen(paths[i], "re");
+
+        if (file) {
+            host->sbd = ovnha_sbd_facts_read(file, paths[i]);
+            fclose(file);
+        }
+    }
 }
 
 static void look_at_clock(struct ovnha_doctor_host *host)
@@ -467,6 +477,7 @@ void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_n
         ask_server(&all->cluster, &params, &self->db[0]);
     }
     look_at_corosync(host);
+    look_at_sbd(host);
     look_at_clock(host);
     ovnha_doctor_look_at_address_agent(host);
     look_at_ports(&all->cluster, self->name, &params, host);

@@ -14,6 +14,7 @@
 #include "cli/view/judge_readiness.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/own_constraint.h"
+#include "cli/view/quorum_device.h"
 #include "cli/view/relay.h"
 #include "cli/view/restore_mark.h"
 #include "cli/view/survival.h"
@@ -129,9 +130,13 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
             f, &o->cluster, OVNHA_WAIT_LONG_S, "the election",
             "repair the network (corosync-cfgtool -n), and start Pacemaker everywhere: pcs cluster start --all");
     }
-    /* A word at most, or it would be all that monitoring sees of a cluster that goes
-     * without it knowingly. */
-    ovnha_find_no_fencing(f, OVNHA_FINE, &o->cluster);
+    ovnha_find_missing_device_vote(f, &o->cluster);
+    /* A warning would be all that monitoring sees of a cluster that knowingly runs
+     * without fencing.  A quorum device, however, is easily mistaken for a replacement.
+     */
+    ovnha_find_no_fencing(
+        f, ovnha_has_quorum_device(&o->cluster) ? OVNHA_WARNING : OVNHA_FINE,
+        &o->cluster);
 }
 
 /* A clean stop removes a node from the voters.  Without a voter set, that is unknown. */
@@ -151,10 +156,11 @@ static bool may_have_vanished(const struct ovnha_overview *o,
 static void judge_unfenced(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     const char *policy = ovnha_cli_cluster_property(&o->cluster, "no-quorum-policy", "");
+    const bool each_has_quorum =
+        o->cluster.n_nodes == 2 && !ovnha_has_quorum_device(&o->cluster);
     const bool other_side_can_serve =
         strcmp(policy, "ignore") == 0 ||
-        (o->cluster.quorate &&
-         (o->cluster.n_nodes == 2 || strcmp(policy, "freeze") == 0));
+        (o->cluster.quorate && (each_has_quorum || strcmp(policy, "freeze") == 0));
 
     if (!other_side_can_serve ||
         ovnha_cli_cluster_fencing(&o->cluster) != OVNHA_CLI_FENCING_OFF) {

@@ -7,6 +7,8 @@
 #include <ovnha/candidacy.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/quorum_device.h"
+#include "cli/view/survival.h"
 #include "damage.h"
 
 /* A possible cause and consequence.  A node is NULL if the finding is about the cluster.
@@ -191,10 +193,19 @@ static bool cause_prevents_failover(const struct pair *p)
         is_voter = is_voter || voter == p->cause_node;
     }
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
-    const bool lacks_votes = active && active->votes.remaining < active->votes.needed;
+    const bool lacks_votes = active && ovnha_loss_ends_quorum(&o->cluster, active);
 
     return p->cause_node && (is_voter || p->cause_node->in_sync ||
                              (lacks_votes && !p->cause_node->seen->online));
+}
+
+static bool only_quorum_prevents_failover(const struct pair *p)
+{
+    const struct ovnha_cli_cluster *cluster = &p->o->cluster;
+    const struct ovnha_survival survival =
+        ovnha_judge_loss(cluster, p->o, ovnha_cli_cluster_promoted(cluster));
+
+    return !survival.data[0] && !survival.voters[0];
 }
 
 /*
@@ -423,6 +434,7 @@ static const struct rule {
 
     /* Why no failover is possible. */
     {{F(NO_FENCING)}, {F(CANNOT_FENCE)}, always},
+    {{F(QUORUM_DEVICE)}, {F(NO_SUCCESSOR)}, only_quorum_prevents_failover},
     {{NODE_DOWN, F(NOT_IN_SYNC), F(OTHER_HISTORY)},
      {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)},
      cause_is_missing_replica},

@@ -63,6 +63,10 @@ cli_libcli_a_SOURCES += \
 	cli/view/own_constraint.h \
 	cli/view/pending.c \
 	cli/view/pending.h \
+	cli/view/quorum_device.c \
+	cli/view/quorum_device.h \
+	cli/view/quorum_promotion.c \
+	cli/view/quorum_promotion.h \
 	cli/view/reinit_check.c \
 	cli/view/reinit_check.h \
 	cli/view/relay.c \

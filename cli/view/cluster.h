@@ -116,6 +116,7 @@ struct ovnha_cli_fencing_gap {
         OVNHA_GAP_FAILED,
         OVNHA_GAP_NO_DEVICE,
         OVNHA_GAP_HEURISTIC, /* which would report a success by itself */
+        OVNHA_GAP_NO_SBD,    /* the same for the watchdog */
     } kind;
     const char *device;
 };
@@ -140,6 +141,7 @@ struct ovnha_cli_node {
     enum ovnha_client_path path; /* if a daemon was asked (takeover.h) */
     struct ovnha_cli_hold hold;
     struct ovnha_cli_fencing_gap fencing_gap;
+    bool needs_sbd; /* Pacemaker can rely on its watchdog to fence it */
     struct ovnha_votes votes; /* without this node (survival.h) */
 };
 

@@ -15,6 +15,7 @@
 #include "cluster_parts.h"
 #include "own_constraint.h"
 #include "fencing.h"
+#include "quorum_promotion.h"
 #include "relay.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
@@ -109,6 +110,7 @@ static void read_chosen(struct ovnha_cli_cluster *cluster)
     ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
     ovnha_cli_read_degraded(cluster);
     ovnha_cli_read_parameters(cluster);
+    ovnha_cli_forget_replaced_node(cluster);
     ovnha_cli_read_fencing_gaps(cluster);
     mark_followers(cluster);
     mark_unmanaged(cluster);

@@ -18,13 +18,21 @@
  * The configuration.
  */
 
+const char *ovnha_watchdog_property(const struct ovnha_cli_cluster *cluster)
+{
+    return ovnha_cli_name_in_force(cluster, "fencing-watchdog-timeout",
+                                   "stonith-watchdog-timeout");
+}
+
+long long ovnha_watchdog_wait_ms(const struct ovnha_cli_cluster *cluster)
+{
+    return ovnha_parse_duration(
+        ovnha_cli_cluster_property(cluster, ovnha_watchdog_property(cluster), "0"));
+}
+
 static bool has_watchdog(const struct ovnha_cli_cluster *cluster)
 {
-    const char *timeout = ovnha_cli_pairs_get(
-        &cluster->properties, ovnha_cli_name_in_force(cluster, "fencing-watchdog-timeout",
-                                                      "stonith-watchdog-timeout"));
-
-    return timeout && ovnha_parse_duration(timeout) != 0;
+    return ovnha_watchdog_wait_ms(cluster) != 0;
 }
 
 static bool has_fencing_device(const struct ovnha_cli_cluster *cluster)
@@ -80,6 +88,18 @@ static bool covers(const struct ovnha_cli_resource *device, const char *node)
         return false; /* it only recognizes a kernel that has crashed */
     }
     return !is_static || list_has(list, node) || list_has(map, node);
+}
+
+/* A device named "watchdog" limits watchdog fencing to its nodes. */
+static bool has_watchdog_on(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const struct ovnha_cli_resource *limit =
+        ovnha_cli_cluster_resource(cluster, "watchdog");
+
+    if (limit && strcmp(limit->type, "fence_watchdog") == 0) {
+        return has_watchdog(cluster) && covers(limit, node);
+    }
+    return has_watchdog(cluster);
 }
 
 static bool matches(const char *pattern, const char *name)
@@ -175,7 +195,7 @@ struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster 
     add_topology(cluster, node, &plan);
     plan.has_topology = plan.n > 0;
     plan.has_watchdog =
-        has_watchdog(cluster) && (plan.has_watchdog || !plan.has_topology);
+        has_watchdog_on(cluster, node) && (plan.has_watchdog || !plan.has_topology);
     if (plan.has_topology) {
         return plan;
     }
@@ -325,8 +345,11 @@ void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster)
         return;
     }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
-        if (ovnha_cli_is_corosync_node(cluster, cluster->node[i].name)) {
-            cluster->node[i].fencing_gap = find_gap(cluster, &cluster->node[i]);
+        struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (ovnha_cli_is_corosync_node(cluster, node->name)) {
+            node->fencing_gap = find_gap(cluster, node);
+            node->needs_sbd = ovnha_fencing_plan_for(cluster, node->name).has_watchdog;
         }
     }
 }

@@ -27,6 +27,11 @@ struct ovnha_fencing_plan {
 struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster *cluster,
                                                  const char *node);
 
+/* The property that turns watchdog fencing on, and how long Pacemaker then waits before
+ * it counts a node as reset.  0 if it is off; negative for twice sbd's timeout. */
+const char *ovnha_watchdog_property(const struct ovnha_cli_cluster *cluster);
+long long ovnha_watchdog_wait_ms(const struct ovnha_cli_cluster *cluster);
+
 /* Such a device tests a condition, and powers nothing off. */
 bool ovnha_is_heuristic(const struct ovnha_cli_resource *device);
 
@@ -36,7 +41,8 @@ bool ovnha_is_disabled(const struct ovnha_cli_resource *device);
 bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster,
                                 const char *name);
 
-/* Sets `fencing_gap` in each node.  The status and the parameters have been read. */
+/* Sets `fencing_gap` and `needs_sbd` in each node.  The status and the parameters have
+ * been read. */
 void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster);
 
 #endif

@@ -44,6 +44,7 @@ enum ovnha_finding_trait {
     X(NO_SUCCESSOR, "no-successor", 0)                                                   \
     X(RECORDED_FAILURE, "recorded-failure", 0)                                           \
     X(NO_QUORUM, "no-quorum", 0)                                                         \
+    X(QUORUM_DEVICE, "quorum-device", 0)                                                 \
     X(NO_FENCING, "no-fencing", 0)                                                       \
     X(CANNOT_FENCE, "cannot-fence", 0)                                                   \
     X(SEVERAL_PROMOTED, "several-promoted", 0)                                           \

@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "bundle.h"
+#include "fencing.h"
 #include "judge_bundle.h"
 #include "overview.h"
+#include "quorum_device.h"
 #include "waiting.h"
 #include "cli/base/stamp.h"
 #include "cli/base/text_codes.h"
@@ -54,8 +56,36 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
         "there is no quorum: too few nodes are reachable, so this node serves no "
         "database");
     ovnha_advise(f,
-                 "repair the network, or start the other nodes: pcs cluster start --all; "
-                 "if they are lost permanently, " OVNHA_SEE("No quorum"));
+                 "repair the network%s, or start the other nodes: pcs cluster start "
+                 "--all; if they are lost permanently, " OVNHA_SEE("No quorum"),
+                 ovnha_has_quorum_device(cluster) ? " or the quorum device" : "");
+}
+
+/* Pacemaker exits on a node that has no sbd when the property is set. */
+static void by_watchdog(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                        const char *enabled)
+{
+    const char *timeout = ovnha_watchdog_property(cluster);
+
+    ovnha_advise(f, "install sbd on all nodes; these commands interrupt the service");
+    ovnha_by_pcs(f,
+                 "pcs quorum device update timeout=1250 sync_timeout=3000 && pcs stonith "
+                 "sbd enable && pcs cluster stop --all && pcs cluster start --all --wait "
+                 "&& pcs property set %s=10s %s=true",
+                 timeout, enabled);
+    ovnha_by_crm(f, "crm cluster init sbd --enable-sbd && crm configure property %s=true",
+                 enabled);
+}
+
+static void find_quorum_without_fencing(struct ovnha_findings *f,
+                                        enum ovnha_severity severity,
+                                        const struct ovnha_cli_cluster *cluster,
+                                        const char *enabled)
+{
+    ovnha_findings_add(f, severity, OVNHA_FINDING_NO_FENCING, "",
+                       "fencing is disabled, and a quorum device does not replace it: a "
+                       "node that hangs or loses Corosync keeps the virtual IP");
+    by_watchdog(f, cluster, enabled);
 }
 
 void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -65,7 +95,9 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
     const char *name =
         ovnha_cli_name_in_force(cluster, "fencing-enabled", "stonith-enabled");
 
-    if (state == OVNHA_CLI_FENCING_OFF) {
+    if (state == OVNHA_CLI_FENCING_OFF && ovnha_has_quorum_device(cluster)) {
+        find_quorum_without_fencing(f, severity, cluster, name);
+    } else if (state == OVNHA_CLI_FENCING_OFF) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_NO_FENCING, "",
                            "fencing is disabled: a network partition can cause a split "
                            "brain, in which the writes of one side are lost");
@@ -88,6 +120,9 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
         }
         ovnha_by_pcs(f, "pcs stonith create ... (pcs stonith list)");
         ovnha_by_crm(f, "crm configure primitive ... stonith:... (crm ra list stonith)");
+        if (ovnha_has_quorum_device(cluster)) {
+            by_watchdog(f, cluster, name);
+        }
     }
 }
 
@@ -199,6 +234,21 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     }
 }
 
+/* Without fencing, the removal of a lost node stays pending.  A confirmation completes
+ * it, but only while the active node serves. */
+static bool blocks_restart(const struct ovnha_cli_cluster *cluster,
+                           const struct ovnha_cli_node *node)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+
+    if (!active || !active->online || cluster->record.voters.n != 2) {
+        return false;
+    }
+    return ovnha_has_quorum_device(cluster) &&
+           ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF &&
+           ovnha_members_find(&cluster->record.leaving, node->name);
+}
+
 bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
                         const struct ovnha_cli_cluster *cluster,
                         const struct ovnha_cli_node *node)
@@ -216,6 +266,15 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
             f, "start Pacemaker there, which is harmless if it is starting already");
         ovnha_by_pcs(f, "pcs cluster start %s", name);
         ovnha_by_crm(f, "crm cluster start %s", name);
+    } else if (!node->online && blocks_restart(cluster, node)) {
+        ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name,
+                           "%s is offline, but not known to be off: if the active node "
+                           "restarts or loses quorum, it will wait for %s",
+                           name, name);
+        ovnha_advise(f,
+                     "pcs cluster start %s; or verify that it is powered off, and then "
+                     "run now: pcs stonith confirm %s",
+                     name, name);
     } else if (!node->online) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
                            name);

@@ -15,6 +15,7 @@
 
 #include "address_probe.h"
 #include "agent/base/env.h"
+#include "agent/host/checks/sbd_check.h"
 #include "agent/state/last_backup.h"
 #include "cli/base/common.h"
 #include "hold_search.h"
@@ -267,6 +268,9 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         ovnha_cli_state_path(overview->resource, OVNHA_STATE_PRESERVED, path);
         self->set_aside = (int64_t)ovnha_aside_unsalvaged(path);
         self->in_doubt = -1;
+    }
+    if (self && overview->may_ask) {
+        self->lacks_sbd = ovnha_sbd_is_absent(OVNHA_SBD_PIDFILE);
     }
     if (self && self->backup_at <= 0) {
         char path[OVNHA_PATH_SIZE];

@@ -463,6 +463,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
                               from, "client-path"))) == OVNHA_PATH_LOST;
     node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
+    node->lacks_sbd = flag(from, "lacks-sbd");
     node->set_aside = number(from, "set-aside");
     node->in_doubt = number(from, "in-doubt");
     node->backup_at = number(from, "last-backup");
@@ -734,6 +735,10 @@ void ovnha_overview_complete(struct ovnha_overview *overview)
 
         node->in_sync = ovnha_members_find(&record->in_sync, node->name) != NULL;
         node->leaving = ovnha_members_find(&record->leaving, node->name) != NULL;
+        if (node->lacks_sbd && node->seen->needs_sbd) {
+            overview->cluster.node[node->seen - overview->cluster.node].fencing_gap.kind =
+                OVNHA_GAP_NO_SBD;
+        }
     }
     ovnha_group_histories(overview);
 }

@@ -8,6 +8,7 @@
 #include <ovnha/text.h>
 
 #include "judge.h"
+#include "quorum_device.h"
 #include "takeover.h"
 
 static void append(char why[OVNHA_ERR_SIZE], const char *what)
@@ -179,9 +180,9 @@ static void judge_quorum(const struct ovnha_cli_cluster *cluster,
     if (strcmp(policy, "ignore") == 0) {
         return;
     }
-    if (lost->votes.remaining < lost->votes.needed) {
+    if (ovnha_loss_ends_quorum(cluster, lost)) {
         snprintf(why, OVNHA_ERR_SIZE, "quorum needs %u votes, and only %u would remain",
-                 lost->votes.needed, lost->votes.remaining);
+                 lost->votes.needed, ovnha_votes_without(cluster, lost));
     }
 }
 
@@ -201,6 +202,11 @@ static void judge_fencing(const struct ovnha_cli_node *lost, char why[OVNHA_ERR_
 
     if (gap->kind == OVNHA_GAP_NO_DEVICE) {
         snprintf(why, OVNHA_ERR_SIZE, "no fencing device covers %s", lost->name);
+    } else if (gap->kind == OVNHA_GAP_NO_SBD) {
+        snprintf(why, OVNHA_ERR_SIZE,
+                 "sbd is not running on %s, so no watchdog would reset that node, "
+                 "although Pacemaker would assume so",
+                 lost->name);
     } else if (gap->kind != OVNHA_GAP_NONE) {
         snprintf(why, OVNHA_ERR_SIZE, "the fencing device %s for %s %s", gap->device,
                  lost->name, problems[gap->kind]);
@@ -238,6 +244,13 @@ static void by_restoring_fencing(struct ovnha_findings *f,
             f,
             "create a device with pcmk_host_list=%s, and add it to each fencing level of that node; see \"Fencing\" in doc/pacemaker.md",
             lost->name);
+        break;
+    case OVNHA_GAP_NO_SBD:
+        /* sbd starts only with Corosync, and Pacemaker does not exit without it. */
+        ovnha_advise(f,
+                     "ovnha standby %s; on that node: systemctl reboot --force; once it "
+                     "has joined: ovnha unstandby %s",
+                     lost->name, lost->name);
         break;
     case OVNHA_GAP_NONE:
         break;

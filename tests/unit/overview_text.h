@@ -303,7 +303,7 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
         ovnha_repl_join(&o->cluster.record, rest, "t4");
     } else if (strcmp(word, "votes-left") == 0) {
         o->cluster.node[0].votes =
-            (struct ovnha_votes){(unsigned)strtoul(rest, NULL, 10), 2};
+            (struct ovnha_votes){.remaining = (unsigned)strtoul(rest, NULL, 10), .needed = 2};
     } else if (strcmp(word, "members") == 0) {
         o->cluster.record.voters.n = (size_t)strtol(rest, NULL, 10);
         for (size_t i = 0; i < o->cluster.record.voters.n; i++) {

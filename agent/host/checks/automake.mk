@@ -12,6 +12,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/checks/ordering_probe.h \
 	agent/host/checks/program_check.c \
 	agent/host/checks/program_check.h \
+	agent/host/checks/sbd_check.c \
+	agent/host/checks/sbd_check.h \
 	agent/host/checks/schema_check.c \
 	agent/host/checks/schema_check.h \
 	agent/host/checks/server_check.c \

@@ -18,6 +18,7 @@
 
 #include "agent/base/container.h"
 #include "agent/base/file_limit.h"
+#include "agent/host/checks/sbd_check.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/installed_schema.h"
 #include "agent/host/listeners/client_sessions.h"
@@ -319,6 +320,9 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     }
     if (r->context->invocation->proxied) {
         json_object_set_new(answer, "container", ovnha_container_to_json(r->context));
+    } else {
+        json_object_set_new(answer, "lacks-sbd",
+                            json_boolean(ovnha_sbd_is_absent(OVNHA_SBD_PIDFILE)));
     }
     if (ovnha_synchronous_is_on(r)) {
         const json_t *version = json_object_get(json_array_get(databases, 0), "version");

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks the settings with which Pacemaker promotes before a lost node is fenced. */
+#include "doctor.h"
+
+#include <stdlib.h>
+
+#include "agent/cib/config.h"
+#include "cli/view/quorum_promotion.h"
+#include "cli/view/vip.h"
+
+#define TRANSITION_DELAY_MS     250
+#define TRANSITION_DELAY_MAX_MS 1000
+
+/* Without Corosync's settings, as for a file, only the other obstacles are found. */
+static struct ovnha_quorum_site read_site(const struct ovnha_doctor_facts *facts)
+{
+    struct ovnha_quorum_site site = ovnha_cli_quorum_site(facts->cluster);
+    const size_t n_nodes = ovnha_doctor_count_nodes(facts);
+
+    if (n_nodes > 0) {
+        site.n_nodes = n_nodes;
+    }
+    if (facts->host.knows_quorum) {
+        site.quorum = facts->host.quorum;
+    }
+    return site;
+}
+
+bool ovnha_doctor_follows_quorum(const struct ovnha_doctor_facts *facts)
+{
+    const struct ovnha_quorum_site site = read_site(facts);
+
+    return ovnha_quorum_obstacle(&site) == OVNHA_FOLLOWS_QUORUM;
+}
+
+bool ovnha_doctor_has_witness_and_watchdog(const struct ovnha_doctor_facts *facts)
+{
+    const struct ovnha_quorum_site site = read_site(facts);
+
+    return facts->host.knows_quorum && ovnha_quorum_has_witness(&site) &&
+           ovnha_doctor_has_watchdog_fencing(facts);
+}
+
+static bool is_fencing_on(const struct ovnha_doctor_facts *facts)
+{
+    return ovnha_cli_cluster_fencing(facts->cluster) != OVNHA_CLI_FENCING_OFF;
+}
+
+/*
+ * requires.
+ */
+
+static void reject(const struct ovnha_doctor_facts *facts,
+                   enum ovnha_quorum_obstacle obstacle, struct ovnha_findings *f)
+{
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+
+    ovnha_say(f, OVNHA_CRITICAL,
+              "requires=quorum lets Pacemaker recover %s before a lost node is fenced, "
+              "which is not safe on this site: %s",
+              db->id, ovnha_quorum_obstacle_text(obstacle));
+    ovnha_advise(f, "correct that, or wait for fencing");
+    ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+}
+
+static void check_address(const struct ovnha_doctor_facts *facts, bool follows_quorum,
+                          struct ovnha_findings *f)
+{
+    const struct ovnha_cli_resource *vip = ovnha_cli_vip(facts->cluster);
+
+    if (!vip || ovnha_cli_requires_quorum(vip) == follows_quorum) {
+        return;
+    }
+    if (follows_quorum) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "%s lacks requires=quorum: after a failover, clients are not served "
+                  "until the lost node is fenced",
+                  vip->id);
+        ovnha_by_resource_meta(f, vip->id, "requires", "quorum");
+    } else {
+        ovnha_say(
+            f, OVNHA_WARNING,
+            "%s has requires=quorum, but the promotion waits for fencing: two nodes "
+            "can have the virtual IP until then",
+            vip->id);
+        ovnha_by_resource_meta(f, vip->id, "requires", "fencing");
+    }
+}
+
+static void suggest_quorum(const struct ovnha_doctor_facts *facts,
+                           struct ovnha_findings *f)
+{
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+    const struct ovnha_cli_resource *vip = ovnha_cli_vip(facts->cluster);
+
+    ovnha_say(f, OVNHA_FINE,
+              "%s lacks requires=quorum, so a failover waits for the watchdog: that is "
+              "sound, but slow",
+              db->id);
+    ovnha_advise(f, "once all nodes run ovnha 1.4.0 or later");
+    if (!vip) {
+        ovnha_by_resource_meta(f, db->id, "requires", "quorum");
+        return;
+    }
+    ovnha_by_pcs(f,
+                 "pcs resource meta %s requires=quorum && pcs resource meta %s "
+                 "requires=quorum",
+                 db->id, vip->id);
+    ovnha_by_crm(f,
+                 "crm resource meta %s set requires quorum && crm resource meta %s set "
+                 "requires quorum",
+                 db->id, vip->id);
+}
+
+static void suggest_synchronous(struct ovnha_findings *f)
+{
+    ovnha_say(f, OVNHA_FINE,
+              "Northbound is not synchronous, so a failover must wait for the watchdog, "
+              "and can lose writes");
+    ovnha_advise(f, "see doc/synchronous.md, and then run ovnha doctor again");
+}
+
+/* Without fencing, Pacemaker's default is quorum. */
+void ovnha_check_requires(const struct ovnha_doctor_facts *facts,
+                          struct ovnha_findings *f)
+{
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+    const struct ovnha_quorum_site site = read_site(facts);
+    const enum ovnha_quorum_obstacle obstacle = ovnha_quorum_obstacle(&site);
+    const bool is_candidate = ovnha_doctor_has_witness_and_watchdog(facts);
+
+    if (!is_fencing_on(facts)) {
+        return;
+    }
+    if (ovnha_is(ovnha_cli_meta(db, "requires"), "nothing")) {
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "requires=nothing lets Pacemaker run %s without quorum, and recover it "
+                  "before a lost node is fenced",
+                  db->id);
+        ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+    } else if (site.requires_quorum && obstacle != OVNHA_FOLLOWS_QUORUM) {
+        reject(facts, obstacle, f);
+    } else if (is_candidate && obstacle == OVNHA_QUORUM_NOT_REQUIRED) {
+        suggest_quorum(facts, f);
+    } else if (is_candidate && obstacle == OVNHA_QUORUM_ASYNCHRONOUS) {
+        suggest_synchronous(f);
+    } else {
+        check_address(facts, site.requires_quorum, f);
+    }
+}
+
+/*
+ * transition-delay.
+ */
+
+/* Version 3.0.2 also renamed the properties of fencing. */
+static bool sleeps_before_scheduling(const struct ovnha_cli_cluster *cluster)
+{
+    return !ovnha_config_knows_fencing_names(
+        ovnha_cli_cluster_property(cluster, "dc-version", NULL));
+}
+
+void ovnha_check_transition_delay(const struct ovnha_doctor_facts *facts,
+                                  struct ovnha_findings *f)
+{
+    const char *delay =
+        ovnha_cli_cluster_property(facts->cluster, "transition-delay", "0");
+    const long long delay_ms = ovnha_cli_msec(delay);
+
+    if (!ovnha_doctor_follows_quorum(facts)) {
+        return;
+    }
+    if (delay_ms > TRANSITION_DELAY_MAX_MS) {
+        ovnha_say(f, OVNHA_FINE,
+                  "transition-delay=%s delays every failover: that is sound, but slow",
+                  delay);
+    } else if (delay_ms <= 0 && sleeps_before_scheduling(facts->cluster)) {
+        ovnha_say(f, OVNHA_FINE,
+                  "without transition-delay, this version of Pacemaker can sleep for 2 s "
+                  "in a failover: that is sound, but slow");
+    } else {
+        return;
+    }
+    /* pcs refuses milliseconds. */
+    ovnha_by_command(f, "crm_attribute --name transition-delay --update %dms",
+                     TRANSITION_DELAY_MS);
+}

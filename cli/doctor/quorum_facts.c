@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the settings of the quorum device and of sbd. */
+#include "quorum_facts.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/scalar.h"
+
+#define DEVICE "quorum.device."
+
+/*
+ * Corosync.  A line is "KEY (TYPE) = VALUE".
+ */
+
+/* The rest of the map from the value of `key` on, or NULL. */
+static const char *find_value(const char *map, const char *key)
+{
+    char begin[128];
+
+    snprintf(begin, sizeof begin, "\n%s (", key);
+    const char *line = strstr(map, begin);
+    const char *sign = line ? strstr(line, "= ") : NULL;
+
+    return sign ? sign + strlen("= ") : NULL;
+}
+
+long long ovnha_cmap_number(const char *map, const char *key)
+{
+    const char *value = find_value(map, key);
+
+    return value ? strtoll(value, NULL, 10) : -1;
+}
+
+static long long read_number(const char *map, const char *key, long long otherwise)
+{
+    const long long number = ovnha_cmap_number(map, key);
+
+    return number < 0 ? otherwise : number;
+}
+
+static void copy_word(char *word, size_t size, const char *text)
+{
+    text += strspn(text, "\"'");
+    snprintf(word, size, "%.*s", (int)strcspn(text, "\"' \t\r\n"), text);
+}
+
+struct ovnha_quorum_settings ovnha_cmap_quorum_settings(const char *map)
+{
+    struct ovnha_quorum_settings settings = {0};
+    char key[256], value[64];
+
+    for (const char *line = map; line; line = strchr(line + 1, '\n')) {
+        if (sscanf(line, "%255s (%*[a-z0-9]) = %63s", key, value) == 2) {
+            ovnha_quorum_settings_take(&settings, key, value);
+        }
+    }
+    return settings;
+}
+
+static void read_mode(const char *map, struct ovnha_device_facts *device)
+{
+    const char *value = find_value(map, DEVICE "heuristics.mode");
+    char word[16];
+    const char *mode = "off";
+
+    copy_word(word, sizeof word, value ? value : "");
+    if (strcasecmp(word, "sync") == 0) {
+        mode = "sync";
+    } else if (ovnha_boolean_or(word, false)) {
+        mode = "on";
+    }
+    ovnha_text_copy(device->heuristics_mode, sizeof device->heuristics_mode, mode);
+}
+
+/* The administrator chooses the name after "exec_". */
+static void find_heuristic(const char *map, struct ovnha_device_facts *device)
+{
+    static const char key[] = "\n" DEVICE "heuristics.exec_";
+
+    for (const char *line = strstr(map, key); line; line = strstr(line + 1, key)) {
+        const char *sign = strstr(line, "= ");
+        char program[sizeof device->heuristic];
+
+        copy_word(program, sizeof program, sign ? sign + strlen("= ") : "");
+        const char *name = strrchr(program, '/');
+
+        if (name && strcmp(name + 1, OVNHA_HEURISTIC_NAME) == 0) {
+            ovnha_text_copy(device->heuristic, sizeof device->heuristic, program);
+        }
+    }
+}
+
+/* The defaults are those of corosync-qdevice(8). */
+struct ovnha_device_facts ovnha_device_facts_read(const char *map)
+{
+    const char *algorithm = find_value(map, DEVICE "net.algorithm");
+    struct ovnha_device_facts device = {0};
+
+    if (!find_value(map, DEVICE "model")) {
+        return device;
+    }
+    copy_word(device.algorithm, sizeof device.algorithm,
+              algorithm ? algorithm : "ffsplit");
+    device.timeout_ms = read_number(map, DEVICE "timeout", 10000);
+    device.sync_timeout_ms = read_number(map, DEVICE "sync_timeout", 30000);
+    device.heuristics_interval_ms =
+        read_number(map, DEVICE "heuristics.interval", 3 * device.timeout_ms);
+    read_mode(map, &device);
+    find_heuristic(map, &device);
+    return device;
+}
+
+/*
+ * sbd.  Its file is a systemd EnvironmentFile, in which the last assignment counts.
+ */
+
+/* sbd ignores an empty value, and drops the fraction of a second. */
+static void take_setting(struct ovnha_sbd_facts *sbd, const char *name, const char *value)
+{
+    if (strcmp(name, "SBD_DEVICE") == 0) {
+        sbd->has_disk = value[0] != '\0';
+    } else if (!value[0]) {
+        return;
+    } else if (strcmp(name, "SBD_WATCHDOG_TIMEOUT") == 0) {
+        sbd->timeout_s = ovnha_parse_duration(value) / 1000;
+    } else if (strcmp(name, "SBD_WATCHDOG_DEV") == 0) {
+        ovnha_text_copy(sbd->watchdog, sizeof sbd->watchdog,
+                        strcmp(value, "/dev/null") == 0 ? "" : value);
+    }
+}
+
+struct ovnha_sbd_facts ovnha_sbd_facts_read(FILE *file, const char *path)
+{
+    struct ovnha_sbd_facts sbd = {
+        .file = path, .timeout_s = 5, .watchdog = "/dev/watchdog"};
+    char line[512], value[sizeof sbd.watchdog];
+
+    while (fgets(line, sizeof line, file)) {
+        char *sign = strchr(line, '=');
+
+        if (sign) {
+            *sign = '\0';
+            copy_word(value, sizeof value, sign + 1);
+            take_setting(&sbd, line + strspn(line, " \t"), value);
+        }
+    }
+    return sbd;
+}

@@ -99,8 +99,12 @@ void ovnha_resident_accept_served_files(struct resident *r);
 
 /* Preserved databases, which `ovnha-helper set-aside` processes. */
 
-/* Tells the other nodes what this one had when it wrote the marker of `generation`. */
-void ovnha_storage_publish_inheritance(struct resident *r, const char *generation);
+/* Tells the other nodes what this one had when it wrote the marker of `generation`.
+ * `has_all_confirmed` refers to the writes that a gate of the last one acknowledged. */
+void ovnha_storage_publish_inheritance(struct resident *r, const char *generation,
+                                       bool has_all_confirmed);
+/* Keeps that current while this node serves.  Call on every turn. */
+void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica);
 void ovnha_resident_settle_aside(struct resident *r);
 void ovnha_resident_leave_aside(struct resident *r);
 

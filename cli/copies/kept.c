@@ -31,7 +31,7 @@ static const struct {
 } reasons[] = {
     {"lost", "has changes that are lost or in doubt"},
     {"uncompared", "not compared with the active database"},
-    {"reviewed", "marked as reviewed"},
+    {"reviewed", "reviewed, or has only unacknowledged changes"},
     {"resync", "contents before a resync"},
     {"converted", "contents before a schema conversion"},
     {"compacted", "Northbound's history, for 'ovnha undo'"},

@@ -111,16 +111,32 @@ static void print_json_list(const char *resource, const struct ovnha_aside_store
 
         json_array_append_new(
             copies,
-            json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:b,s:b,s:b,s:o}", "name", entry->name, "db",
+            json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:b,s:b,s:b,s:b,s:o}", "name", entry->name, "db",
                       entry->mark.db, "generation", entry->mark.generation, "time",
                       entry->mark.time, "size", (json_int_t)entry->mark.size, "path",
                       entry->path, "copied", entry->copied, "salvaged", entry->salvaged,
+                      "unacknowledged", ovnha_salvage_is_unacknowledged(store, entry),
                       "in_doubt", ovnha_salvage_is_in_doubt(store, entry), "rows",
                       entry->rows >= 0 ? json_integer(entry->rows) : json_null()));
     }
     json_object_set_new(json, "copies", copies);
     json_object_set_new(json, "previous", previous_files(resource));
     ovnha_cli_json_print(stdout, json);
+}
+
+static const char *describe_state(const struct ovnha_aside_store *store,
+                                  const struct ovnha_aside_entry *entry)
+{
+    if (!entry->copied) {
+        return "not copied yet";
+    }
+    if (ovnha_salvage_is_unacknowledged(store, entry)) {
+        return "never acknowledged, so no review is needed";
+    }
+    if (entry->salvaged) {
+        return "salvaged";
+    }
+    return ovnha_salvage_is_in_doubt(store, entry) ? "in doubt" : "";
 }
 
 static void print_preserved(const struct ovnha_aside_store *store,
@@ -139,12 +155,9 @@ static void print_preserved(const struct ovnha_aside_store *store,
         snprintf(rows, sizeof rows, "%ld", entry->rows);
         printf("%-34s %12llu %8s  %s\n", entry->name,
                (unsigned long long)entry->mark.size, entry->rows >= 0 ? rows : "?",
-               !entry->copied    ? "not copied yet"
-               : entry->salvaged ? "salvaged"
-               : ovnha_salvage_is_in_doubt(store, entry) ? "in doubt"
-                                 : "");
+               describe_state(store, entry));
     }
-    printf("\nROWS counts the rows with a lost insert, update or deletion.\n"
+    printf("\nROWS counts the rows with a change that the active node lacks.\n"
            "Preview them with 'ovnha salvage --apply NAME'. After the review, run\n"
            "'ovnha salvage --done NAME'.\n");
 }

@@ -134,6 +134,9 @@ static void print_json(const struct job *job, json_t *more)
     json_object_set_new(head, "name", json_string(job->request.entry->name));
     json_object_set_new(head, "in_doubt",
                         json_boolean(ovnha_salvage_summary(job->plan)->in_doubt));
+    json_object_set_new(
+        head, "unacknowledged",
+        json_boolean(ovnha_salvage_summary(job->plan)->is_unacknowledged));
     json_object_update(head, more);
     ovnha_salvage_print_json(job->plan, head, stdout);
     json_decref(head);
@@ -162,13 +165,21 @@ static void print_doubts(const struct ovnha_salvage_summary *summary, const char
     }
 }
 
+static const char *describe_changes(const struct ovnha_salvage_summary *summary)
+{
+    if (summary->is_unacknowledged) {
+        return "unacknowledged";
+    }
+    return summary->in_doubt ? "possibly lost" : "lost";
+}
+
 static void print_summary(const struct job *job, const char *prefix)
 {
     const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
 
-    printf("%s%s: %slost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
-           prefix, job->request.entry->name, summary->in_doubt ? "possibly " : "",
-           summary->inserts, summary->updates, summary->deletions, summary->conflicts);
+    printf("%s%s: %s inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
+           prefix, job->request.entry->name, describe_changes(summary), summary->inserts,
+           summary->updates, summary->deletions, summary->conflicts);
     if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
         printf("%sTables that OVN daemons maintain are omitted; --all includes them.\n",
                prefix);

@@ -12,6 +12,7 @@
 
 #define HASH_DIGITS 16
 #define HEX         "0123456789abcdef"
+#define CONFIRMED   ":confirmed"
 
 /* Later entries keep only the beginning of their ID, and two hashes unless those are
  * ambiguous. */
@@ -67,6 +68,8 @@ static bool parse_entry(const char *at, struct ovnha_inherited *entry)
         at += strspn(at, HEX);
     }
     entry->position = skip(&at, "@") ? strtoull(at, NULL, 10) : 0;
+    at += strspn(at, "0123456789");
+    entry->is_confirmed = skip(&at, CONFIRMED);
     return true;
 }
 
@@ -121,6 +124,9 @@ static void print_entry(const struct ovnha_inherited *entry, bool is_full, size_
     }
     if (entry->position > 0) {
         fprintf(out, "@%" PRIu64, entry->position);
+    }
+    if (entry->is_confirmed) {
+        fputs(CONFIRMED, out);
     }
 }
 
@@ -193,6 +199,7 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
     ovnha_text_copy(current->author, sizeof current->author, facts->author);
     if (facts->position > current->position) {
         current->position = facts->position;
+        current->is_confirmed = facts->is_confirmed;
     }
     for (struct ovnha_inherited *e = list->entry; e < list->entry + list->n; e++) {
         if (e != current && e->end == OVNHA_END_OPEN) {
@@ -200,6 +207,8 @@ void ovnha_inheritance_advance(struct ovnha_inheritance *list,
                          ? OVNHA_END_ALL
                          : OVNHA_END_PENDING;
             ovnha_text_copy(e->heir, sizeof e->heir, facts->generation);
+            e->is_confirmed &=
+                facts->has_all_confirmed && strcmp(e->generation, facts->parent) == 0;
         }
     }
 }

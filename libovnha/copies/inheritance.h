@@ -17,11 +17,11 @@
  * The active server's rows cannot show whether a row never arrived, or was deleted later.
  * The active node therefore keeps a list in the root row, latest generation first:
  *
- *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION] ...
+ *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION][:confirmed] ...
  *
  * END is "open=AUTHOR", "all", "pending=HEIR", or "HASH,...[+OLDER]" with up to 16
  * hashes. Versions up to 1.0.0 read and write only "pending" and the hashes, and skip the
- * rest.
+ * rest.  Versions before 1.4.0 drop ":confirmed", which only makes changes count as lost.
  */
 
 #define OVNHA_INHERITED_SUFFIX "-inherited"
@@ -62,6 +62,9 @@ struct ovnha_inherited {
     /* Increases while the generation is served, and replicates in order with the data: a
      * file with a lower position has nothing that this database lacks.  0 if unknown. */
     uint64_t position;
+    /* While open: since that position, a replica confirms each write before a client gets
+     * its reply.  Afterwards: also, the next active node had all that was confirmed. */
+    bool is_confirmed;
 };
 
 struct ovnha_inheritance {
@@ -83,6 +86,8 @@ struct ovnha_inheritance_facts {
     const char *generation, *parent, *complete; /* the markers of the database */
     uint64_t position;                          /* 0 leaves it unchanged */
     const char *author;
+    bool is_confirmed;      /* the generation, from `position` on */
+    bool has_all_confirmed; /* of the parent's writes */
 };
 
 /* Opens the entry of the generation and ends all others.  Idempotent. */
@@ -95,6 +100,7 @@ struct ovnha_inheritance_request {
     const char *file, *socket; /* of the active server */
     const char *generation;    /* that it serves */
     uint64_t position;
+    bool is_confirmed, has_all_confirmed; /* as in the facts */
     ovnha_msec deadline;
 };
 

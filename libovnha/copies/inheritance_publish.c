@@ -125,12 +125,14 @@ static bool advance(struct ovnha_inheritance *list, json_t *root, const void *au
         return false;
     }
     ovnha_marks_read_complete(request->database, request->resource, root, complete);
-    const struct ovnha_inheritance_facts facts = {.generation = marks.generation,
-                                                  .parent = marks.parent,
-                                                  .complete = complete,
-                                                  .position = request->position,
-                                                  .author =
-                                                      name_author(request->node, author)};
+    const struct ovnha_inheritance_facts facts = {
+        .generation = marks.generation,
+        .parent = marks.parent,
+        .complete = complete,
+        .position = request->position,
+        .author = name_author(request->node, author),
+        .is_confirmed = request->is_confirmed,
+        .has_all_confirmed = request->has_all_confirmed};
 
     ovnha_inheritance_advance(list, &facts);
     return true;

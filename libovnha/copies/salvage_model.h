@@ -161,6 +161,7 @@ struct salvage {
 
     uint64_t file_size;
     uint64_t position; /* of the log in its generation; see struct ovnha_inherited */
+    bool is_confirmed; /* at that position */
     uint32_t begun;    /* the first record with the marker of that generation, or 0 */
     uint32_t n_records;
     struct salvage_record *records; /* by time */

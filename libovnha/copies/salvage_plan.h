@@ -46,6 +46,8 @@ struct ovnha_salvage_summary {
     bool is_provisional; /* the promoted node is about to publish what it inherited */
     /* The changes may instead have been replicated, and undone by clients. */
     bool in_doubt;
+    /* The server has every change of the file for which a client got a reply. */
+    bool is_unacknowledged;
 };
 
 /* The request must outlive the plan.  OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and
@@ -64,6 +66,10 @@ enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
 /* Whether the file has not been compared, or its stored result is in doubt.  Cheap. */
 bool ovnha_salvage_is_in_doubt(const struct ovnha_aside_store *store,
                                const struct ovnha_aside_entry *entry);
+
+/* The same for `is_unacknowledged` of its stored result. */
+bool ovnha_salvage_is_unacknowledged(const struct ovnha_aside_store *store,
+                                     const struct ovnha_aside_entry *entry);
 
 /* Adds the changes that ovnha_salvage_apply() has applied to a list beside the file.  If
  * they are missing again later, they are conflicts. */

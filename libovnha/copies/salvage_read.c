@@ -160,6 +160,7 @@ static void note_markers(struct reader *r, json_t *values)
         if (salvage_read_inherited(r->s, key, json_array_get(pair, 1), &own) &&
             own.position > r->s->position) {
             r->s->position = own.position;
+            r->s->is_confirmed = own.is_confirmed;
         }
         if (key && is_unique_marker(key) &&
             json_equal(json_object_get(r->markers, key), json_array_get(pair, 1))) {

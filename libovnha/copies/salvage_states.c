@@ -226,6 +226,17 @@ static bool may_have_returned(const struct salvage *s,
            ovnha_states_is_return(inherited, 0);
 }
 
+/* Both sides must agree.  The heir cannot know whether the former active node went on
+ * alone, and that node cannot know whether its heir lost power or accepted a loss. */
+static bool is_unacknowledged(const struct salvage *s,
+                              const struct ovnha_inherited *inherited)
+{
+    const bool was_active = s->request->entry->mark.kind == OVNHA_ASIDE_ACTIVE;
+    const bool has_ended = inherited->end != OVNHA_END_OPEN;
+
+    return was_active && has_ended && s->is_confirmed && inherited->is_confirmed;
+}
+
 uint32_t salvage_find_inherited(struct salvage *s)
 {
     const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
@@ -246,6 +257,7 @@ uint32_t salvage_find_inherited(struct salvage *s)
          s->position < inherited.position)) {
         return s->n_records;
     }
+    s->summary.is_unacknowledged = is_unacknowledged(s, &inherited);
     s->summary.is_provisional = inherited.end == OVNHA_END_PENDING;
     if (states->n > 0) {
         salvage_hash_states(s);

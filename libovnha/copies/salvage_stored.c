@@ -65,6 +65,7 @@ static bool take_bounds(struct salvage *s, json_t *head)
     s->bounds = (struct salvage_bounds){
         .base = (uint32_t)base, .visible = (uint32_t)visible, .lost = (uint32_t)lost};
     s->summary.in_doubt = json_is_true(json_object_get(head, "in_doubt"));
+    s->summary.is_unacknowledged = json_is_true(json_object_get(head, "unacknowledged"));
     return true;
 }
 
@@ -100,32 +101,45 @@ void salvage_read_stored(struct salvage *s)
     fclose(file);
 }
 
-/* Reads only the first member, which results of versions up to 1.0.0 lack. */
+/* Reads only the first members, which the results of earlier versions can lack. */
+static bool has_flag(const struct ovnha_aside_store *store,
+                     const struct ovnha_aside_entry *entry, const char *name)
+{
+    char path[PATH_SIZE], key[32], value[sizeof "false"];
+    bool has = false;
+
+    stored_path(store, entry, path);
+    FILE *file = fopen(path, "re");
+
+    if (!file) {
+        return false;
+    }
+    while (!has && fscanf(file, "%*1[{,] \"%31[a-z_]\": %5[a-z]", key, value) == 2) {
+        has = strcmp(key, name) == 0 && strcmp(value, "true") == 0;
+    }
+    fclose(file);
+    return has;
+}
+
 bool ovnha_salvage_is_in_doubt(const struct ovnha_aside_store *store,
                                const struct ovnha_aside_entry *entry)
 {
-    char path[PATH_SIZE], value[sizeof "true"];
+    return entry->rows > 0 ? has_flag(store, entry, "in_doubt") : entry->rows < 0;
+}
 
-    stored_path(store, entry, path);
-    FILE *file = entry->rows > 0 ? fopen(path, "re") : NULL;
-
-    if (!file) {
-        return entry->rows < 0;
-    }
-    const bool in_doubt =
-        fscanf(file, "{ \"in_doubt\": %4s", value) == 1 && strcmp(value, "true") == 0;
-
-    fclose(file);
-    return in_doubt;
+bool ovnha_salvage_is_unacknowledged(const struct ovnha_aside_store *store,
+                                     const struct ovnha_aside_entry *entry)
+{
+    return has_flag(store, entry, "unacknowledged");
 }
 
 static bool print_result(struct salvage *s, FILE *file)
 {
-    json_t *head =
-        json_pack("{s:b,s:i,s:I,s:{s:I,s:I,s:I}}", "in_doubt", s->summary.in_doubt,
-                  "format", SALVAGE_LOST_FORMAT, "size", (json_int_t)s->file_size,
-                  "bounds", "base", (json_int_t)s->bounds.base, "visible",
-                  (json_int_t)s->bounds.visible, "lost", (json_int_t)s->bounds.lost);
+    json_t *head = json_pack(
+        "{s:b,s:b,s:i,s:I,s:{s:I,s:I,s:I}}", "in_doubt", s->summary.in_doubt,
+        "unacknowledged", s->summary.is_unacknowledged, "format", SALVAGE_LOST_FORMAT,
+        "size", (json_int_t)s->file_size, "bounds", "base", (json_int_t)s->bounds.base,
+        "visible", (json_int_t)s->bounds.visible, "lost", (json_int_t)s->bounds.lost);
 
     ovnha_salvage_print_json(s, head, file);
     json_decref(head);

@@ -135,6 +135,61 @@ def only_what_follows_the_inherited_content_is_lost(lab):
         same(changes(lab), ["rows Logical_Switch"])
 
 
+def lose_a_write(lab, before="awaits", afterwards=None, heir="intact"):
+    """The flags are those of the former active node around the failover, and of its successor."""
+    lab.serve(lab.former, FIRST, flags=before)
+    lab.fork()
+    if afterwards is not None:
+        lab.serve(lab.former, FIRST, flags=afterwards)
+    lab.former.nbctl("ls-add", "only-here")
+    lab.promote(flags=heir)
+
+
+def is_unacknowledged(lab, kind="active"):
+    lab.preserve(kind=kind)
+    same(changes(lab), ["rows Logical_Switch"])
+    return lab.report()["unacknowledged"]
+
+
+@case
+def a_write_that_no_replica_confirmed_is_not_lost(lab):
+    lose_a_write(lab, afterwards="awaits")
+    assert is_unacknowledged(lab)
+    assert "unacknowledged inserts: 1" in lab.salvage("--apply")
+    assert not is_unacknowledged(lab, "doubted")
+    assert not is_unacknowledged(lab, "replica")
+    pass_generations(lab)
+    assert is_unacknowledged(lab)
+
+
+@case
+def a_write_without_a_gate_is_lost(lab):
+    lose_a_write(lab, before="")
+    assert not is_unacknowledged(lab)
+
+
+@case
+def a_write_of_a_node_that_went_on_alone_is_lost(lab):
+    lose_a_write(lab, afterwards="")
+    assert not is_unacknowledged(lab)
+
+
+@case
+def a_write_that_the_successor_may_have_dropped_is_lost(lab):
+    lose_a_write(lab, heir="")
+    assert not is_unacknowledged(lab)
+
+
+@case
+def a_write_that_accept_loss_discarded_is_lost(lab):
+    lab.serve(lab.former, FIRST, flags="awaits")
+    lab.fork()
+    lab.former.nbctl("ls-add", "only-here")
+    lab.generation = FIRST
+    lab.serve(lab.active, "g3", "chosen", "intact")
+    assert not is_unacknowledged(lab)
+
+
 def fall_behind(lab, rows=20):
     lab.serve(lab.former, FIRST)
     lab.former.nbctl(*set_type("p1", "router"))

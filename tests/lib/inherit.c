@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* inherit FILE SOCKET GENERATION FLAGS: does for a Northbound server what the active
- * node's daemon does.  FLAGS may contain "killed" to skip the hashing. */
+ * node's daemon does.  FLAGS may contain "killed" to skip the hashing, "awaits" if a
+ * replica confirms each write, and "intact" if the node has all that was confirmed
+ * before. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,6 +23,8 @@ int main(int argc, char **argv)
             .socket = argv[2],
             .generation = argv[3],
             .position = (uint64_t)ovnha_now(),
+            .is_confirmed = strstr(argv[4], "awaits") != NULL,
+            .has_all_confirmed = strstr(argv[4], "intact") != NULL,
             .deadline = ovnha_deadline_after(ovnha_now(), 120000)};
 
         if (ovnha_inheritance_publish(&request, &is_pending, &err) == OVNHA_OK &&

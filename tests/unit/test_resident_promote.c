@@ -30,10 +30,11 @@ MOCK(enum ovnha_result, ovnha_resident_write_complete, struct resident *resident
 }
 
 MOCK(void, ovnha_storage_publish_inheritance, struct resident *resident,
-     const char *generation)
+     const char *generation, bool has_all_confirmed)
 {
     (void)resident;
     (void)generation;
+    (void)has_all_confirmed;
 }
 
 /*

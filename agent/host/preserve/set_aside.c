@@ -363,7 +363,9 @@ static enum ovnha_result compare(const struct ovnha_database *database,
     if (n + summary->undecided > 0 && ovnha_salvage_remember(plan, err)) {
         ovnha_log(LOG_WARNING, "%s", err->text);
     }
-    if (n == 0 && summary->undecided > 0) {
+    /* Such a file needs no review, and is kept like one that has had it. */
+    entry->salvaged |= summary->is_unacknowledged;
+    if (n == 0 && summary->undecided > 0 && !summary->is_unacknowledged) {
         result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
                             "the file was compacted or resynced, and %zu %s of %s, found "
                             "only on the active node, may be newer data or lost "
@@ -404,6 +406,11 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
     if (entry->rows == 0) {
         ovnha_log(LOG_INFO, "%s: no changes were lost in the resync", entry->name);
         return ovnha_aside_drop(store, entry, err);
+    }
+    if (ovnha_salvage_is_unacknowledged(store, entry)) {
+        ovnha_log(LOG_NOTICE, "%s: kept changes that were never acknowledged to a client",
+                  entry->path);
+        return ovnha_aside_note(store, entry, err);
     }
     ovnha_log(LOG_WARNING,
               "%s: preserved %ld %s that a resync overwrote: see 'ovnha salvage'",

@@ -128,6 +128,13 @@ static void carry_replicas(struct resident *r, bool was_handed_over,
     }
 }
 
+/* A gate awaits every listed node, and this one has lost nothing since. */
+static bool has_all_confirmed(const struct resident *r)
+{
+    return ovnha_members_find(&r->roles->promotion.in_sync, ovnha_instance_node(r)) &&
+           ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r);
+}
+
 /* From the very record that the attempt was: any later one may have been made without
  * what this copy holds. */
 void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
@@ -168,7 +175,8 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
         qb_log(LOG_WARNING,
                "cannot mark the switchover as complete in the databases: %s", err.text);
     }
-    ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid);
+    ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid,
+                                      has_all_confirmed(r));
     ovnha_resident_note_change(r);
     /* A node that has proven its contents without the barrier would pass for a clone. */
     if (is_complete || !has_all_of_parent) {

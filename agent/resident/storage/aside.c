@@ -90,7 +90,6 @@ void ovnha_resident_settle_aside(struct resident *r)
         !ovnha_resident_is_stirred(r) && !ovnha_instance_facts(r)->memory.aside_full;
 
     watch_doubts(r);
-    ovnha_storage_update_inheritance(r);
     ovnha_previous_job_run(r->context, is_changing_roles(r));
     if (r->storage->aside.settling > 0 &&
         waitpid(r->storage->aside.settling, NULL, WNOHANG) != 0) {

@@ -10,6 +10,7 @@
 
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/view.h"
 #include "libovnha/copies/inheritance.h"
 
 /* A server that does not respond must not block the main loop. */
@@ -25,6 +26,7 @@
 
 struct update {
     const struct ovnha_context *context;
+    bool is_confirmed; /* for the synchronous databases */
     struct ovnha_inheritance_request request;
 };
 
@@ -38,6 +40,8 @@ static bool select_database(struct update *update, size_t i, ovnha_msec limit_ms
     request->resource = context->params.settings.resource;
     request->file = context->paths.file[i];
     request->socket = ovnha_context_socket(context, i);
+    request->is_confirmed =
+        update->is_confirmed && ovnha_params_is_synchronous(&context->params, i);
     request->deadline = ovnha_deadline_after(ovnha_now(), limit_ms);
     return !request->database->client_tables[0];
 }
@@ -68,15 +72,18 @@ static void log_failure(const struct ovnha_err *err)
 /* One boot of one host serves a generation, so its monotonic clock orders the positions,
  * even if a client deletes the key.  The task takes over from a failed update, because it
  * can wait for a busy server. */
-static void publish(struct resident *r, const char *generation, ovnha_msec position)
+static void publish(struct resident *r, const char *generation, ovnha_msec position,
+                    bool has_all_confirmed)
 {
     static const struct ovnha_task_class class = {
         .name = "ovnha-inherit", .run = hash, .limit_s = LIMIT_S};
     struct resident_inheritance *state = &r->storage->inheritance;
     struct update update = {r->context,
+                            state->is_confirmed,
                             {.node = ovnha_instance_node(r),
                              .generation = generation,
-                             .position = (uint64_t)position}};
+                             .position = (uint64_t)position,
+                             .has_all_confirmed = has_all_confirmed}};
     bool needs_task = false;
     struct ovnha_err err;
 
@@ -92,14 +99,16 @@ static void publish(struct resident *r, const char *generation, ovnha_msec posit
     }
 }
 
-void ovnha_storage_publish_inheritance(struct resident *r, const char *generation)
+void ovnha_storage_publish_inheritance(struct resident *r, const char *generation,
+                                       bool has_all_confirmed)
 {
     struct resident_inheritance *state = &r->storage->inheritance;
 
     state->has_served = true;
+    state->is_confirmed = false;
     state->company = state->n_due = 0;
     ovnha_task_kill(&state->hashing);
-    publish(r, generation, ovnha_now());
+    publish(r, generation, ovnha_now(), has_all_confirmed);
 }
 
 /* Decreases when a replica's daemon leaves, and when a replica falls out of sync. */
@@ -117,7 +126,7 @@ static size_t count_company(const struct resident *r)
 }
 
 /* Positions are not periodic, because each write wakes ovn-northd. */
-void ovnha_storage_update_inheritance(struct resident *r)
+void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica)
 {
     struct resident_inheritance *state = &r->storage->inheritance;
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
@@ -132,11 +141,21 @@ void ovnha_storage_update_inheritance(struct resident *r)
         return;
     }
     const size_t company = count_company(r);
+    const bool was_confirmed = state->is_confirmed;
 
+    /* Elsewhere, two nodes can both continue alone before their files show it. */
+    state->is_confirmed =
+        awaits_replica && ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
     if (!state->has_served) {
+        /* An earlier daemon may have left a claim that only a new position ends. */
+        const bool needs_position = record->in_sync.n < ovnha_membership_nodes(r)->n ||
+                                    ovnha_membership_site(r).quorum.has_device;
+
         state->has_served = true;
-        publish(r, record->generation.uuid,
-                record->in_sync.n < ovnha_membership_nodes(r)->n ? now : 0);
+        publish(r, record->generation.uuid, needs_position ? now : 0, false);
+    } else if (state->is_confirmed != was_confirmed) {
+        state->n_due = UPDATES;
+        state->due_at = now;
     } else if (company != state->company) {
         state->n_due = company < state->company ? UPDATES : 0;
         state->due_at = now;
@@ -145,6 +164,6 @@ void ovnha_storage_update_inheritance(struct resident *r)
     if (state->n_due > 0 && ovnha_deadline_passed(state->due_at, now)) {
         state->n_due--;
         state->due_at = ovnha_deadline_after(now, REPEAT_MS);
-        publish(r, record->generation.uuid, now);
+        publish(r, record->generation.uuid, now, false);
     }
 }

@@ -58,8 +58,9 @@ struct resident_aside {
 struct resident_inheritance {
     struct ovnha_task hashing;
     bool has_served;
-    size_t company; /* at the last check; see count_company() */
-    unsigned n_due; /* updates of the list */
+    bool is_confirmed; /* as in the list */
+    size_t company;    /* at the last check; see count_company() */
+    unsigned n_due;    /* updates of the list */
     ovnha_msec due_at;
 };
 
@@ -99,8 +100,5 @@ bool ovnha_storage_is_detached(const struct resident *r, size_t i);
 
 /* Whether a server may rewrite a bad file of database `i` from its memory. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i);
-
-/* Keeps the list of inherited generations current while this node serves. */
-void ovnha_storage_update_inheritance(struct resident *r);
 
 #endif

@@ -133,19 +133,38 @@ static json_t *find_finding(const struct resident_gate *gate, const char *key)
                                                            : json_array();
 }
 
+static bool is_bypassed(const struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const json_t *findings = r->synchronous->gate[g].findings;
+
+        if (json_array_size(json_object_get(findings, "bypassing")) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_synchronous_awaits_replica(const struct resident *r)
+{
+    if (!ovnha_synchronous_is_on(r) || is_bypassed(r)) {
+        return false;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_awaited_requires(&r->synchronous->awaited, ovnha_sync_record(r),
+                                   ovnha_peers_at(r, p)->state.node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *ovnha_synchronous_attribute(const struct resident *r)
 {
     if (!ovnha_synchronous_is_on(r) || !ovnha_resident_may_acknowledge(r)) {
         return r->synchronous->has_attribute ? "" : NULL;
     }
-    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
-        const json_t *findings = r->synchronous->gate[g].findings;
-
-        if (json_array_size(json_object_get(findings, "bypassing")) > 0) {
-            return "bypassed";
-        }
-    }
-    return find_state(r);
+    return is_bypassed(r) ? "bypassed" : find_state(r);
 }
 
 static json_t *awaited_to_json(const struct resident *r)

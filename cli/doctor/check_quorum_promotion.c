@@ -2,14 +2,29 @@
 /* Checks the settings with which Pacemaker promotes before a lost node is fenced. */
 #include "doctor.h"
 
-#include <stdlib.h>
-
 #include "agent/cib/config.h"
+#include "agent/cib/guard_config.h"
 #include "cli/view/quorum_promotion.h"
 #include "cli/view/vip.h"
 
 #define TRANSITION_DELAY_MS     250
 #define TRANSITION_DELAY_MAX_MS 1000
+
+/* A CIB file has no status, but it lists the nodes. */
+size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts)
+{
+    struct ovnha_guard_config config;
+    size_t n = 0;
+
+    if (facts->host.n_nodes > 0) {
+        return (size_t)facts->host.n_nodes;
+    }
+    ovnha_cli_cluster_guard(facts->cluster, &config);
+    for (size_t i = 0; i < config.n; i++) {
+        n += !config.node[i].is_remote;
+    }
+    return n;
+}
 
 /* Without Corosync's settings, as for a file, only the other obstacles are found. */
 static struct ovnha_quorum_site read_site(const struct ovnha_doctor_facts *facts)

@@ -6,7 +6,6 @@
 
 #include <ovnha/progress.h>
 
-#include "agent/cib/guard_config.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
@@ -18,22 +17,6 @@
 static bool is_synchronous(const struct ovnha_doctor_facts *facts)
 {
     return ovnha_cli_synchronous_databases(facts->cluster->db) != 0;
-}
-
-/* A CIB file has no status, but it lists the nodes. */
-size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts)
-{
-    struct ovnha_guard_config config;
-    size_t n = 0;
-
-    if (facts->host.n_nodes > 0) {
-        return (size_t)facts->host.n_nodes;
-    }
-    ovnha_cli_cluster_guard(facts->cluster, &config);
-    for (size_t i = 0; i < config.n; i++) {
-        n += !config.node[i].is_remote;
-    }
-    return n;
 }
 
 /* Each of two nodes has quorum alone, so only fencing shows that the other one is off. */

@@ -821,6 +821,28 @@ static void weigh_impediments(struct turn *t, bool is_promotable)
  * The decision.
  */
 
+static bool has_present_peer(const struct ovnha_role_facts *f)
+{
+    for (size_t p = 0; p < f->n_peers; p++) {
+        if (f->peer[p].is_present) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A new score aborts Pacemaker's transition, and the next one waits for a pending
+ * fencing.  The only replica is promoted with any score. */
+static bool would_delay_promotion(const struct turn *t)
+{
+    const struct ovnha_role_facts *f = t->facts;
+
+    if (!f->follows_quorum || !f->published.is_known || has_present_peer(f)) {
+        return false;
+    }
+    return is_replica_score(f->published.score) && is_replica_score(t->out->score.score);
+}
+
 /* A replica that gives way gives up its score at once.  So does a lagging one that waits,
  * unless the first heartbeat of the new active node is still to come. */
 static bool is_score_due(struct turn *t)
@@ -851,7 +873,7 @@ static bool is_score_due(struct turn *t)
         .moved_at = memory->generation_seen_at,
         .demoted_at = memory->demoted_at};
 
-    return ovnha_publication_is_due(&facts, f->now);
+    return ovnha_publication_is_due(&facts, f->now) && !would_delay_promotion(t);
 }
 
 static void respond(struct turn *t, const struct ovnha_order_facts *order)

@@ -167,6 +167,7 @@ struct ovnha_role_facts {
     bool is_unmanaged; /* this node, for whatever reason */
     bool is_barred;    /* it alone is banned or in maintenance, or it is unfit to serve */
     bool promotes_several; /* promoted-max is above 1, so a promote implies no demote */
+    bool follows_quorum;   /* so a promotion can precede fencing (quorum_site.h) */
     bool lacks_fencing;    /* so a failed stop blocks the resource until a cleanup */
     bool is_synchronous;
     int recovery_ms; /* that Pacemaker may need to restart a peer's instance */

@@ -76,6 +76,21 @@ static void either_host_is_lost_and_never_fenced(void **state)
     }
 }
 
+/* A real Pacemaker would abort its transition, and then wait for the fencing. */
+static void the_survivor_keeps_its_score_until_it_is_promoted(void **state)
+{
+    (void)state;
+    start_witness_site();
+    const int score = replica->world.score;
+
+    replica->managed.is_left_alone = true;
+    power_off(active);
+    pass(FAILOVER_MS);
+    assert_int_equal(replica->world.score, score);
+    replica->managed.is_left_alone = false;
+    assert_serves_soon(replica);
+}
+
 static void the_loss_of_the_witness_pauses_nothing(void **state)
 {
     (void)state;
@@ -384,6 +399,7 @@ void run_any_witness_order(unsigned seed, unsigned variations)
 
     begin(2, seed);
     has_witness = true;
+    has_fencing = seed % 8 != 4;
     requires_quorum = seed % 5 != 0;
     set_synchronous_mode(seed % 7 == 0 ? STRICTLY_SYNCHRONOUS : SYNCHRONOUS);
     set_durable(variations & DURABLE);
@@ -408,6 +424,7 @@ void run_any_witness_order(unsigned seed, unsigned variations)
 
 static const struct CMUnitTest stories[] = {
     STORY(either_host_is_lost_and_never_fenced),
+    STORY(the_survivor_keeps_its_score_until_it_is_promoted),
     STORY(the_loss_of_the_witness_pauses_nothing),
     STORY(the_active_node_survives_a_cut_link),
     STORY(an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum),

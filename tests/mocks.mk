@@ -144,6 +144,7 @@ tests_unit_test_resident_gate_orders_LDADD = $(wrap_ldadd)
 tests_unit_test_resident_gate_orders_LDFLAGS = $(wrap_neighbours) \
 	-Wl,--wrap=ovnha_client_gate_is_wanted \
 	-Wl,--wrap=ovnha_gate_task_start \
+	-Wl,--wrap=ovnha_inheritance_publish \
 	-Wl,--wrap=ovnha_peers_stamp
 tests_unit_test_durable_options_LDADD = $(wrap_ldadd)
 tests_unit_test_durable_options_LDFLAGS = $(AM_LDFLAGS) \

@@ -104,7 +104,8 @@ void ovnha_resident_accept_served_files(struct resident *r);
 void ovnha_storage_publish_inheritance(struct resident *r, const char *generation,
                                        bool has_all_confirmed);
 /* Keeps that current while this node serves.  Call on every turn. */
-void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica);
+void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica,
+                                      bool may_leak);
 void ovnha_resident_settle_aside(struct resident *r);
 void ovnha_resident_leave_aside(struct resident *r);
 

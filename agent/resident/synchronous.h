@@ -38,8 +38,11 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
 json_t *ovnha_synchronous_missing_to_json(const struct resident *r);
 /* The age of the oldest reply that a gate holds, or 0. */
 int64_t ovnha_synchronous_held_ms(const struct resident *r);
-/* Whether no client gets a reply to a write before a replica has confirmed it. */
+/* Whether the gates hold the reply to a write until a replica has confirmed it. */
 bool ovnha_synchronous_awaits_replica(const struct resident *r);
+/* Whether a reply can escape that: a listener bypasses a gate, or the server has failed
+ * the ordering probe. */
+bool ovnha_synchronous_may_leak(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute
  * must not be written. */
 const char *ovnha_synchronous_attribute(const struct resident *r);

@@ -305,6 +305,28 @@ expecting="a host that was reverted to before the handover"
 settle_former_active "${barrier//2/3}"
 is "[data-loss] $expecting: its file is kept" "$(saved_switches "$saved")" own
 
+# --- writes that were never acknowledged ------------------------------------------------------
+
+has_inherited() { nbctl 1 get NB_Global . external_ids:ovnha-ovndb-inherited | grep -qF "$1"; } # LIST
+set_inherited() { # LIST
+	nbctl 2 set NB_Global . "external_ids:ovnha-ovndb-inherited=\"$1\""
+	ok_within 30 "the replica has the list $1" has_inherited "$1"
+}
+
+# The file has no change of its own, but its compaction could hide the deletion of the successor's row.
+expecting="a compacted file of a node whose gate awaited its successor"
+file=$(dbdir 1)/former saved=$(aside 1)/nb-11111111-20200101T000003Z.db
+nbctl 2 remove NB_Global . external_ids ovnha-ovndb-{complete,barrier}
+set_inherited "$generation:open=node1@5:confirmed"
+cp "$(dbdir 1)/ovnnb_db.db" "$file"
+ovsdb-tool compact "$file"
+nbctl 2 ls-add of-the-successor
+set_inherited "$generation:0000000000000001@5:confirmed"
+mv "$file" "$(dbdir 1)/ovnha-aside.nb.$generation.20200101T000003Z.$(stat -c %s "$file").active"
+expect 1 monitor 0 "${as_unpromoted[@]}"
+ok "[data-loss] $expecting is kept" test -e "$saved"
+ok "it needs no review" grep -Eq '"salvaged": ?true' "${saved%.db}.json"
+
 expecting="the end"
 expect 1 stop 0
 expect 2 stop 0

@@ -13,6 +13,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/service/gate_process.h"
+#include "libovnha/copies/inheritance.h"
 #include "tests/lib/neighbours.h"
 
 #define SESSION 7
@@ -444,6 +445,68 @@ static void a_gate_that_does_not_flush_is_replaced(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+/*
+ * What the list of inherited generations says about the gate.
+ */
+
+static bool is_confirmed; /* as last published */
+
+MOCK(enum ovnha_result, ovnha_inheritance_publish,
+     const struct ovnha_inheritance_request *request, bool *is_pending,
+     struct ovnha_err *err)
+{
+    (void)is_pending;
+    (void)err;
+    is_confirmed = request->is_confirmed;
+    return OVNHA_OK;
+}
+
+static bool publishes_confirmed(void)
+{
+    ovnha_storage_update_inheritance(r, ovnha_synchronous_awaits_replica(r),
+                                     ovnha_synchronous_may_leak(r));
+    return is_confirmed;
+}
+
+static void follow_quorum(void)
+{
+    static struct ovnha_invocation invocation;
+
+    r->core->context.invocation = &invocation;
+    r->membership->configured.n = 2;
+    r->membership->configured.quorum.has_device = true;
+    r->viewer->view.requires_quorum = true;
+    poll_gate();
+}
+
+static void a_leak_ends_the_confirmation_for_the_generation(void **state)
+{
+    json_t **findings = &r->synchronous->gate[0].findings;
+
+    (void)state;
+    follow_quorum();
+    ovnha_storage_publish_inheritance(r, "g1", false);
+    assert_true(publishes_confirmed());
+
+    *findings = json_pack("{s:[s]}", "bypassing", "ptcp:6999");
+    assert_false(publishes_confirmed());
+    json_object_clear(*findings);
+    assert_false(publishes_confirmed());
+
+    ovnha_storage_publish_inheritance(r, "g2", false);
+    assert_true(publishes_confirmed());
+    r->synchronous->probe.problem = (struct ovnha_err){"a reply came first"};
+    assert_false(publishes_confirmed());
+}
+
+static void a_new_daemon_cannot_rule_out_an_earlier_leak(void **state)
+{
+    (void)state;
+    follow_quorum();
+    is_confirmed = true;
+    assert_false(publishes_confirmed());
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -464,6 +527,8 @@ int main(void)
         TEST(nothing_is_released_during_a_removal),
         TEST(a_switchover_proves_no_flush),
         TEST(a_gate_that_does_not_flush_is_replaced),
+        TEST(a_leak_ends_the_confirmation_for_the_generation),
+        TEST(a_new_daemon_cannot_rule_out_an_earlier_leak),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -365,7 +365,7 @@ static enum ovnha_result compare(const struct ovnha_database *database,
     }
     /* Such a file needs no review, and is kept like one that has had it. */
     entry->salvaged |= summary->is_unacknowledged;
-    if (n == 0 && summary->undecided > 0 && !summary->is_unacknowledged) {
+    if (n == 0 && summary->undecided > 0) {
         result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
                             "the file was compacted or resynced, and %zu %s of %s, found "
                             "only on the active node, may be newer data or lost "
@@ -377,6 +377,15 @@ static enum ovnha_result compare(const struct ovnha_database *database,
     ovnha_salvage_free(plan);
     entry->rows = (long)n;
     return result;
+}
+
+static enum ovnha_result keep_unacknowledged(const struct ovnha_aside_store *store,
+                                             struct ovnha_aside_entry *entry,
+                                             struct ovnha_err *err)
+{
+    ovnha_log(LOG_NOTICE, "%s: kept changes that were never acknowledged to a client",
+              entry->path);
+    return ovnha_aside_note(store, entry, err);
 }
 
 /* A copy without anything of its own goes; one that cannot be read may have something. */
@@ -393,11 +402,14 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         return result; /* the server may come back */
     }
     if (result != OVNHA_OK) {
+        entry->rows = OVNHA_ASIDE_INCOMPARABLE;
+        if (ovnha_salvage_is_unacknowledged(store, entry)) {
+            return keep_unacknowledged(store, entry, err);
+        }
         ovnha_log(LOG_WARNING,
                   "%s: cannot compare with the current database, so this old file is "
                   "kept for review: %s",
                   entry->path, err->text);
-        entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
     }
     if (entry->rows == OVNHA_ASIDE_NOT_COMPARED) {
@@ -408,9 +420,7 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         return ovnha_aside_drop(store, entry, err);
     }
     if (ovnha_salvage_is_unacknowledged(store, entry)) {
-        ovnha_log(LOG_NOTICE, "%s: kept changes that were never acknowledged to a client",
-                  entry->path);
-        return ovnha_aside_note(store, entry, err);
+        return keep_unacknowledged(store, entry, err);
     }
     ovnha_log(LOG_WARNING,
               "%s: preserved %ld %s that a resync overwrote: see 'ovnha salvage'",

@@ -164,7 +164,8 @@ static void tidy_up(struct resident *r)
     ovnha_resident_watch_files(r);
     ovnha_verify_run(r);
     ovnha_feeder_answers_expire(r);
-    ovnha_storage_update_inheritance(r, ovnha_synchronous_awaits_replica(r));
+    ovnha_storage_update_inheritance(r, ovnha_synchronous_awaits_replica(r),
+                                     ovnha_synchronous_may_leak(r));
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
     ovnha_synchronous_audit(r);

@@ -105,6 +105,7 @@ void ovnha_storage_publish_inheritance(struct resident *r, const char *generatio
     struct resident_inheritance *state = &r->storage->inheritance;
 
     state->has_served = true;
+    state->is_tight = true;
     state->is_confirmed = false;
     state->company = state->n_due = 0;
     ovnha_task_kill(&state->hashing);
@@ -126,7 +127,8 @@ static size_t count_company(const struct resident *r)
 }
 
 /* Positions are not periodic, because each write wakes ovn-northd. */
-void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica)
+void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica,
+                                      bool may_leak)
 {
     struct resident_inheritance *state = &r->storage->inheritance;
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
@@ -136,6 +138,10 @@ void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica)
     if (ovnha_task_take(&state->hashing, &outcome, NULL) && outcome.result != OVNHA_OK) {
         log_failure(&outcome.err);
     }
+    /* A write that has escaped the gate remains acknowledged after the leak has ended. */
+    if (may_leak) {
+        state->is_tight = false;
+    }
     if (!ovnha_resident_is_serving(r) || ovnha_roles_barrier(r)[0] ||
         ovnha_resident_is_restarting(r) || record->attempt_node[0]) {
         return;
@@ -144,8 +150,8 @@ void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica)
     const bool was_confirmed = state->is_confirmed;
 
     /* Elsewhere, two nodes can both continue alone before their files show it. */
-    state->is_confirmed =
-        awaits_replica && ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
+    state->is_confirmed = state->is_tight && awaits_replica &&
+                          ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
     if (!state->has_served) {
         /* An earlier daemon may have left a claim that only a new position ends. */
         const bool needs_position = record->in_sync.n < ovnha_membership_nodes(r)->n ||

@@ -58,6 +58,7 @@ struct resident_aside {
 struct resident_inheritance {
     struct ovnha_task hashing;
     bool has_served;
+    bool is_tight;     /* this daemon has seen no leak since it opened the generation */
     bool is_confirmed; /* as in the list */
     size_t company;    /* at the last check; see count_company() */
     unsigned n_due;    /* updates of the list */

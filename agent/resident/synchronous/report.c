@@ -145,9 +145,14 @@ static bool is_bypassed(const struct resident *r)
     return false;
 }
 
+bool ovnha_synchronous_may_leak(const struct resident *r)
+{
+    return is_bypassed(r) || r->synchronous->probe.problem.text[0];
+}
+
 bool ovnha_synchronous_awaits_replica(const struct resident *r)
 {
-    if (!ovnha_synchronous_is_on(r) || is_bypassed(r)) {
+    if (!ovnha_synchronous_is_on(r)) {
         return false;
     }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {

@@ -51,6 +51,15 @@ has_watchdog() { # HOST
 
 # --- in a new host ----------------------------------------------------------------------------
 
+# A host without a watchdog has sbd and Pacemaker too.
+cover_sysrq() { # HOME ROOT
+	local file
+	: >"$1/sysrq"
+	for file in "$2/proc/sysrq-trigger" "$2/proc/sys/kernel/sysrq"; do
+		if [[ -e $file ]]; then mount --bind "$1/sysrq" "$file"; fi
+	done
+}
+
 mount_watchdog() { # HOME ROOT
 	[[ -e $2/proc/sysrq-trigger ]] || replace_proc_by_links "$2/proc"
 	printf '1\n' >"$1/watchdog/sysrq"

@@ -139,6 +139,32 @@ void ovnha_check_vip_held(const struct ovnha_doctor_facts *facts,
     ovnha_find_holds(findings, cluster);
 }
 
+static bool starts_after_promotion(const struct ovnha_cli_cluster *cluster,
+                                   const struct ovnha_cli_resource *address,
+                                   const struct ovnha_cli_order *order)
+{
+    return ovnha_cli_is_named(cluster->db, order->first) &&
+           ovnha_cli_is_named(address, order->then) &&
+           ovnha_is(order->first_action, "promote");
+}
+
+static void reverse_order(const struct ovnha_cli_order *order,
+                          struct ovnha_findings *findings)
+{
+    ovnha_say(findings, OVNHA_WARNING,
+              "ordering constraint %s starts %s after the promotion: despite "
+              "requires=quorum, clients can wait until a lost node is fenced",
+              order->id, order->then);
+    ovnha_by_pcs(findings,
+                 "pcs constraint delete %s && pcs constraint order start %s then promote "
+                 "%s kind=Optional",
+                 order->id, order->then, order->first);
+    ovnha_by_crm(findings,
+                 "crm configure delete %s && crm configure order %s Optional: %s:start "
+                 "%s:promote",
+                 order->id, order->id, order->then, order->first);
+}
+
 /* No order is needed: only a promoted copy listens. */
 void ovnha_check_vip_order(const struct ovnha_doctor_facts *facts,
                            struct ovnha_findings *findings)
@@ -157,6 +183,9 @@ void ovnha_check_vip_order(const struct ovnha_doctor_facts *facts,
                       "whenever %s stops or restarts",
                       order->id, cluster->db->id, address->id);
             ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
+        } else if (starts_after_promotion(cluster, address, order) &&
+                   ovnha_doctor_follows_quorum(facts)) {
+            reverse_order(order, findings);
         }
     }
 }
@@ -190,12 +219,13 @@ void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_cluster *cluster = facts->cluster;
     const struct ovnha_cli_resource *address = ovnha_cli_vip(cluster);
 
+    if (ovnha_doctor_follows_quorum(facts)) {
+        return; /* ovnha_check_vip_order() rejects this order of any kind */
+    }
     for (size_t i = 0; address && i < cluster->n_orders; i++) {
         const struct ovnha_cli_order *order = &cluster->order[i];
 
-        if (ovnha_cli_is_named(cluster->db, order->first) &&
-            ovnha_cli_is_named(address, order->then) &&
-            ovnha_is(order->first_action, "promote") &&
+        if (starts_after_promotion(cluster, address, order) &&
             ovnha_is(order->kind, "Mandatory")) {
             ovnha_say(findings, OVNHA_FINE,
                       "ordering constraint %s is mandatory, so Pacemaker can stop %s for "

@@ -2,6 +2,8 @@
 /* Checks of the clone: what it needs to have one active. */
 #include "doctor.h"
 
+#include "cli/view/bundle.h"
+
 /* Pacemaker takes a clone's options from the clone and from rsc_defaults, never from the
  * primitive or group in it. */
 static const char *get_option(const struct ovnha_doctor_facts *facts, const char *name)
@@ -53,7 +55,9 @@ void ovnha_check_notify(const struct ovnha_doctor_facts *facts,
         ovnha_by_meta(findings, facts, "notify", "false");
         return;
     }
-    if (is_on || follows_quorum || ovnha_doctor_has_witness_and_watchdog(facts)) {
+    const bool suits_quorum = follows_quorum || ovnha_doctor_could_follow_quorum(facts);
+
+    if (is_on || (suits_quorum && ovnha_cli_is_guarded(facts->cluster))) {
         return;
     }
     ovnha_say(

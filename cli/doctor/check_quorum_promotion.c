@@ -48,12 +48,17 @@ bool ovnha_doctor_follows_quorum(const struct ovnha_doctor_facts *facts)
     return ovnha_quorum_obstacle(&site) == OVNHA_FOLLOWS_QUORUM;
 }
 
-bool ovnha_doctor_has_witness_and_watchdog(const struct ovnha_doctor_facts *facts)
+static bool has_witness_and_watchdog(const struct ovnha_doctor_facts *facts)
 {
     const struct ovnha_quorum_site site = read_site(facts);
 
     return facts->host.knows_quorum && ovnha_quorum_has_witness(&site) &&
            ovnha_doctor_has_watchdog_fencing(facts);
+}
+
+bool ovnha_doctor_could_follow_quorum(const struct ovnha_doctor_facts *facts)
+{
+    return has_witness_and_watchdog(facts) && read_site(facts).is_synchronous;
 }
 
 static bool is_fencing_on(const struct ovnha_doctor_facts *facts)
@@ -76,6 +81,26 @@ static void reject(const struct ovnha_doctor_facts *facts,
               db->id, ovnha_quorum_obstacle_text(obstacle));
     ovnha_advise(f, "correct that, or wait for fencing");
     ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+}
+
+static void explain_other_size(const struct ovnha_doctor_facts *facts,
+                               struct ovnha_findings *f)
+{
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+
+    ovnha_say(f, OVNHA_FINE,
+              "requires=quorum is meant for two nodes and a quorum device: Pacemaker can "
+              "recover %s while a lost node is not fenced, and still serves clients",
+              db->id);
+    ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+}
+
+static void explain_unknown_device(struct ovnha_findings *f)
+{
+    ovnha_say(f, OVNHA_FINE,
+              "requires=quorum is safe only with a quorum device, which the CIB cannot "
+              "show: the findings about fencing assume that there is none");
+    ovnha_advise(f, "run ovnha doctor as root on a node, without --cib");
 }
 
 static void check_address(const struct ovnha_doctor_facts *facts, bool follows_quorum,
@@ -142,8 +167,11 @@ void ovnha_check_requires(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_resource *db = facts->cluster->db;
     const struct ovnha_quorum_site site = read_site(facts);
     const enum ovnha_quorum_obstacle obstacle = ovnha_quorum_obstacle(&site);
-    const bool is_candidate = ovnha_doctor_has_witness_and_watchdog(facts);
+    const bool is_candidate = has_witness_and_watchdog(facts);
 
+    if (obstacle == OVNHA_FOLLOWS_QUORUM && !facts->host.knows_quorum) {
+        explain_unknown_device(f);
+    }
     if (!is_fencing_on(facts)) {
         return;
     }
@@ -153,6 +181,8 @@ void ovnha_check_requires(const struct ovnha_doctor_facts *facts,
                   "before a lost node is fenced",
                   db->id);
         ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+    } else if (site.requires_quorum && site.n_nodes != 2) {
+        explain_other_size(facts, f);
     } else if (site.requires_quorum && obstacle != OVNHA_FOLLOWS_QUORUM) {
         reject(facts, obstacle, f);
     } else if (is_candidate && obstacle == OVNHA_QUORUM_NOT_REQUIRED) {

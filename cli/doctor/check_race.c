@@ -189,7 +189,7 @@ void ovnha_check_fencing_race(const struct ovnha_doctor_facts *facts,
 {
     struct site site;
 
-    if (facts->host.qdevice == OVNHA_YES || ovnha_doctor_follows_quorum(facts)) {
+    if (facts->host.qdevice == OVNHA_YES) {
         return;
     }
     if (ovnha_cli_cluster_fencing(facts->cluster) != OVNHA_CLI_FENCED) {

@@ -22,9 +22,6 @@ static bool is_synchronous(const struct ovnha_doctor_facts *facts)
 /* Each of two nodes has quorum alone, so only fencing shows that the other one is off. */
 static bool depends_on_fencing(const struct ovnha_doctor_facts *facts)
 {
-    if (ovnha_doctor_follows_quorum(facts)) {
-        return false;
-    }
     return ovnha_doctor_count_nodes(facts) == 2 && facts->host.qdevice != OVNHA_YES;
 }
 

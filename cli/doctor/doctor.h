@@ -155,8 +155,8 @@ size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts);
 /* Whether Corosync is known to have two nodes and a quorum device. */
 bool ovnha_doctor_has_pair_with_device(const struct ovnha_doctor_facts *facts);
 bool ovnha_doctor_has_watchdog_fencing(const struct ovnha_doctor_facts *facts);
-/* Both, and so the promotion could follow the quorum (quorum_site.h). */
-bool ovnha_doctor_has_witness_and_watchdog(const struct ovnha_doctor_facts *facts);
+/* Both, and a synchronous Northbound: the promotion could follow the quorum. */
+bool ovnha_doctor_could_follow_quorum(const struct ovnha_doctor_facts *facts);
 /* Whether it does, as far as the settings are known. */
 bool ovnha_doctor_follows_quorum(const struct ovnha_doctor_facts *facts);
 

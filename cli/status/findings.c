@@ -131,6 +131,7 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
             "repair the network (corosync-cfgtool -n), and start Pacemaker everywhere: pcs cluster start --all");
     }
     ovnha_find_missing_device_vote(f, &o->cluster);
+    ovnha_find_unusable_device_vote(f, o);
     /* A warning would be all that monitoring sees of a cluster that knowingly runs
      * without fencing.  A quorum device, however, is easily mistaken for a replacement.
      */

@@ -188,6 +188,8 @@ struct ovnha_overview_node {
     char certificate_ends[32]; /* read it through `seen` */
     bool has_unfit_tls; /* replicas could not use its TLS files */
     bool lacks_sbd;     /* it is known not to run there */
+    bool doubts_witness; /* it follows the quorum, but has no confirmed session */
+    bool doubts_peer;    /* it follows the quorum, but its peer does not */
     bool lacks_address; /* master_ip has never been on this host */
     char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
     bool gave_way_for_good;             /* until a switchover to it, or a restart */

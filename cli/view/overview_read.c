@@ -423,6 +423,15 @@ static void take_decision(struct ovnha_overview_decision *decision, json_t *from
     WORD(json_object_get(from, "response"), "operation", decision->operation);
 }
 
+static void take_witness(struct ovnha_overview_node *node, json_t *from)
+{
+    const char *obstacle = json_string_value(json_object_get(from, "obstacle"));
+    const bool follows_quorum = obstacle && !obstacle[0];
+
+    node->doubts_witness = follows_quorum && !flag(from, "shared");
+    node->doubts_peer = follows_quorum && !flag(from, "peer-follows");
+}
+
 static void take_answer(struct ovnha_overview_node *node, json_t *from)
 {
     json_t *northd = json_object_get(from, "northd");
@@ -464,6 +473,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
     node->lacks_sbd = flag(from, "lacks-sbd");
+    take_witness(node, json_object_get(from, "witness"));
     node->set_aside = number(from, "set-aside");
     node->in_doubt = number(from, "in-doubt");
     node->backup_at = number(from, "last-backup");

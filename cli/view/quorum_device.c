@@ -90,3 +90,43 @@ void ovnha_find_missing_device_vote(struct ovnha_findings *f,
         }
     }
 }
+
+/* Otherwise another finding has the cause. */
+static bool is_complete(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].heard != OVNHA_HEARD_ALL || lacks_vote(o->node[i].seen)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void ovnha_find_unusable_device_vote(struct ovnha_findings *f,
+                                     const struct ovnha_overview *o)
+{
+    if (!is_complete(o)) {
+        return;
+    }
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->doubts_witness) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_QUORUM_DEVICE, node->name,
+                               "%s has no confirmed connection to the quorum device, so "
+                               "it could not continue alone at once",
+                               node->name);
+            ovnha_advise(f,
+                         "if this lasts for more than a few seconds, run on %s: "
+                         "corosync-qdevice-tool -s",
+                         node->name);
+        } else if (node->doubts_peer) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_QUORUM_DEVICE, node->name,
+                               "%s would wait for fencing despite requires=quorum, "
+                               "because its peer does not follow the quorum device",
+                               node->name);
+            ovnha_advise(f, "on the peer, install ovnha 1.4.0 or later, and run: ovnha "
+                            "doctor");
+        }
+    }
+}

@@ -4,6 +4,7 @@
 
 #include "cluster.h"
 #include "finding.h"
+#include "overview.h"
 
 /* Corosync's quorum device, by the `votes` of the nodes.  Pure. */
 
@@ -20,5 +21,9 @@ bool ovnha_loss_ends_quorum(const struct ovnha_cli_cluster *cluster,
 /* Reports the nodes of a partition with quorum that lack the device's vote. */
 void ovnha_find_missing_device_vote(struct ovnha_findings *f,
                                     const struct ovnha_cli_cluster *cluster);
+
+/* Reports the nodes that have that vote, but whose daemon could not continue on it. */
+void ovnha_find_unusable_device_vote(struct ovnha_findings *f,
+                                     const struct ovnha_overview *o);
 
 #endif

@@ -198,6 +198,13 @@ static void examine(const struct site *sites, size_t n, int n_nodes)
 #define TOKEN(T, C)       TOTEM("1000", "600"), TOTEM(T, C)
 #define WAITS_FOR_FENCING                                                                \
     DB_REQUIRES("quorum"), DB_REQUIRES(""), VIP_REQUIRES("quorum"), VIP_REQUIRES("")
+#define ORDER(TEXT) "</constraints>", "<rsc_order id='o' " TEXT "/></constraints>"
+#define PROMOTES_FIRST                                                                   \
+    "first='clone' first-action='promote' then='vip' then-action='start'"
+#define IPMI                                                                             \
+    "</resources>",                                                                      \
+        "<primitive id='ipmi' class='stonith' type='fence_ipmilan'/></resources>"
+#define UNGUARDED PAIR("synchronous_durable", "yes"), PAIR("guard", "no")
 #define NOTIFIES  PAIR("notify", "false"), PAIR("notify", "true")
 #define NO_DEVICE KEY("quorum.device.model", "net"), ""
 
@@ -283,11 +290,28 @@ static void test_what_the_resources_require(void **state)
          "warning requires; ",
          "meta vip requires=quorum"},
         {{NOTIFIES}, "warning notify; ", "meta clone notify=false"},
+        {{UNGUARDED, WAITS_FOR_FENCING},
+         "warning notify; info requires; critical parameters; info synchronous-durable; ",
+         NULL},
         {{DB_REQUIRES("quorum"), DB_REQUIRES("nothing")}, "critical requires; ", NULL},
-        {{"value='nb'", "value='sb'"}, "critical requires; ", "ovndb requires=fencing"},
-        {{"value='nb'", "value='sb'", WAITS_FOR_FENCING}, "info requires; ", NULL},
+        {{"value='nb'", "value='sb'"},
+         "warning notify; critical requires; ",
+         "ovndb requires=fencing"},
+        {{"value='nb'", "value='sb'", WAITS_FOR_FENCING},
+         "warning notify; info requires; ",
+         NULL},
         {{DELAY("250ms"), PAIR("no-quorum-policy", "Freeze")},
          "warning quorum-policy; critical requires; ",
+         NULL},
+        {{ORDER("first='vip' then='clone' then-action='promote' kind='Optional'")},
+         "",
+         NULL},
+        {{ORDER(PROMOTES_FIRST)},
+         "warning vip-order; ",
+         "delete o && pcs constraint order start vip then promote clone kind=Optional"},
+        {{ORDER(PROMOTES_FIRST " kind='Optional'")}, "warning vip-order; ", NULL},
+        {{ORDER(PROMOTES_FIRST " kind='Optional'"), WAITS_FOR_FENCING},
+         "info requires; ",
          NULL},
         {{"ffsplit", "lms", NOTIFIES},
          "critical requires; warning quorum-device; ",
@@ -309,7 +333,9 @@ static void test_other_sites(void **state)
     static const struct site three[] = {
         {{NO_DEVICE, NOTIFIES, WAITS_FOR_FENCING, TOKEN("3650", "4380")}, "", NULL},
         {{NO_DEVICE, NOTIFIES, WAITS_FOR_FENCING}, "warning consensus; ", "=1200"},
-        {{NO_DEVICE, NOTIFIES, TOKEN("1000", "1200")}, "critical requires; ", NULL},
+        {{NO_DEVICE, NOTIFIES, TOKEN("1000", "1200")},
+         "info requires; ",
+         "ovndb requires=fencing"},
         {{NO_DEVICE, WAITS_FOR_FENCING, TOKEN("1000", "1200")},
          "warning notify; ",
          "=true"},
@@ -319,9 +345,15 @@ static void test_other_sites(void **state)
          "vip requires=fencing"},
     };
     static const struct site files[] = {
-        {{NULL}, "", NULL},
+        {{NULL}, "info requires; warning synchronous-probes; ", NULL},
+        {{WAIT("10s"), "", IPMI},
+         "warning fencing-race; warning fencing-race; warning fencing-race; info requires; warning synchronous-probes; ",
+         NULL},
+        {{WAIT("10s"), NO_FENCING},
+         "critical fencing; info requires; critical synchronous-fencing; warning synchronous-probes; ",
+         NULL},
         {{"</nodes>", "<node id='3' uname='c'/></nodes>", NOTIFIES},
-         "critical requires; ",
+         "info requires; ",
          NULL},
     };
 
@@ -391,6 +423,53 @@ static void test_the_vote_of_the_device(void **state)
           "b", "");
     assert_non_null(strstr(findings.finding[1].text, "if b fails"));
     assert_true(can_fail_over());
+}
+
+#define ANSWER(OBSTACLE, SHARED, PEER)                                                   \
+    "{\"witness\":{\"obstacle\":\"" OBSTACLE "\",\"shared\":" #SHARED                    \
+    ",\"peer-follows\":" #PEER "}}"
+
+/* Returns the text of the finding about the device, which must be about node a, or "". */
+static const char *judge_answers(const char *of_a, const char *of_b)
+{
+    struct ovnha_repl_state state = {0};
+    const char *text = "";
+
+    build(&(struct site){.expected = ""});
+    ovnha_repl_attempt(&state, "a", "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
+    ovnha_repl_open(&state);
+    char *record = ovnha_repl_format(&state);
+    json_t *json = json_pack("{s:{s:s},s:{s:o,s:o}}", "judged", "record", record, "nodes",
+                             "a", json_loads(of_a, 0, NULL), "b",
+                             json_loads(of_b, JSON_DECODE_ANY, NULL));
+    char *report = json_dumps(json, 0);
+
+    assert_int_equal(ovnha_overview_take_report(&overview, report, NULL), OVNHA_OK);
+    free(report);
+    json_decref(json);
+    free(record);
+    ovnha_overview_complete(&overview);
+    ovnha_overview_judge(&overview, &findings);
+    for (size_t i = 0; i < findings.n; i++) {
+        if (findings.finding[i].kind == OVNHA_FINDING_QUORUM_DEVICE) {
+            assert_string_equal(findings.finding[i].node, "a");
+            text = findings.finding[i].text;
+        }
+    }
+    return text;
+}
+
+static void test_a_vote_that_the_daemon_cannot_use(void **state)
+{
+    static const char sound[] = ANSWER("", true, true);
+
+    (void)state;
+    assert_string_equal(judge_answers(sound, sound), "");
+    assert_non_null(
+        strstr(judge_answers(ANSWER("", false, true), sound), "no confirmed"));
+    assert_non_null(strstr(judge_answers(ANSWER("", true, false), "{}"), "its peer"));
+    assert_string_equal(judge_answers(ANSWER("requires", false, false), "{}"), "");
+    assert_string_equal(judge_answers(ANSWER("", false, false), "null"), "");
 }
 
 static void test_a_missing_watchdog(void **state)
@@ -477,6 +556,7 @@ int main(void)
         cmocka_unit_test(test_what_the_resources_require),
         cmocka_unit_test(test_other_sites),
         cmocka_unit_test(test_the_vote_of_the_device),
+        cmocka_unit_test(test_a_vote_that_the_daemon_cannot_use),
         cmocka_unit_test(test_a_missing_watchdog),
         cmocka_unit_test(test_a_former_active_node_that_awaits_fencing),
         cmocka_unit_test(test_whether_sbd_runs),

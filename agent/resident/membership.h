@@ -55,6 +55,8 @@ bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid)
 
 /* The witness of a quorum device (protocol/witness.h). */
 
+/* Call with each result of reading the resource's "requires". */
+void ovnha_membership_set_requires_quorum(struct resident *r, bool requires_quorum);
 /* The members that Corosync determines. */
 struct ovnha_quorum_site ovnha_membership_site(const struct resident *r);
 const struct ovnha_witness_state *ovnha_membership_witness(const struct resident *r);

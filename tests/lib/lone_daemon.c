@@ -305,7 +305,8 @@ void read_cib(void)
 static void connect_cluster(void)
 {
     static const struct ovnha_cluster_nodes nodes = {
-        3, {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}, {.id = 3, .name = "c"}}};
+        .n = 3,
+        .node = {{.id = 1, .name = "a"}, {.id = 2, .name = "b"}, {.id = 3, .name = "c"}}};
 
     provider =
         (struct ovnha_provider_class){FAKE_CLUSTER_CIB, .quorum_track = track_quorum,

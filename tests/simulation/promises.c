@@ -380,6 +380,13 @@ static bool knows_without_storing(const struct host *active, const struct host *
            ovnha_decision(host->helper)->verdict.candidacy == OVNHA_MAY_NOT;
 }
 
+/* With a witness, a node can rejoin unfenced, and learns nothing until it has a daemon.
+ * That daemon needs its peer's report: an_outvoted_node_rejoins_without_a_daemon. */
+static bool has_rejoined_without_daemon(const struct host *host)
+{
+    return has_witness && requires_quorum && !host->helper && !accepts_writes(host);
+}
+
 /* Most hosts know who takes writes, or are off: the others could be promoted without what
  * he has. */
 static void watch_knowledge(const struct host *active)
@@ -390,6 +397,7 @@ static void watch_knowledge(const struct host *active)
         n += hosts[i].managed.role != ROLE_STOPPED &&
              !cannot_become_voter(active, &hosts[i]) &&
              !knows_without_storing(active, &hosts[i]) &&
+             !has_rejoined_without_daemon(&hosts[i]) &&
              kept[i].lineage == kept[active - hosts].lineage &&
              kept[i].generation < kept[active - hosts].generation;
     }

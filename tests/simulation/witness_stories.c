@@ -3,6 +3,7 @@
  * a host that serves has every write that a gate has acknowledged. */
 #include "stories.h"
 
+#include "bookkeeping.h"
 #include "disks.h"
 #include "witness.h"
 
@@ -199,6 +200,24 @@ static void a_replica_follows_at_once_without_a_notification(void **state)
     assert_true(acknowledges_within(300));
 }
 
+/* Corosync reports no new membership for that. */
+static void a_device_is_added_to_a_running_cluster(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    for (int device_is_first = 0; device_is_first < 2; device_is_first++) {
+        active = start_two(others);
+        *(device_is_first ? &has_witness : &requires_quorum) = true;
+        pass(5000);
+        has_witness = requires_quorum = true;
+        update_witness();
+        pass(device_is_first ? 5000 : 35000);
+        assert_true(ovnha_membership_shares_witness(active->helper));
+        assert_true(ovnha_membership_shares_witness(others[0]->helper));
+    }
+}
+
 /*
  * Sites that wait for fencing.
  */
@@ -216,6 +235,21 @@ static void a_resource_that_requires_fencing_waits_for_it(void **state)
     (void)state;
     start_site(SYNCHRONOUS, false);
     assert_active_node_waits_for_fencing();
+}
+
+/* The survivor has a new session, but has never lost quorum. */
+static void a_resource_that_requires_fencing_needs_no_shared_session(void **state)
+{
+    (void)state;
+    for (int loses_active = 0; loses_active < 2; loses_active++) {
+        start_site(SYNCHRONOUS, false);
+        must_serve = loses_active ? NULL : active;
+        set_witness_power(false);
+        set_witness_power(true);
+        power_off(loses_active ? active : replica);
+        pass(WATCHDOG_FENCING_MS + 1000);
+        assert_serves_soon(loses_active ? replica : active);
+    }
 }
 
 /* That version would not notice that it has been away. */
@@ -249,7 +283,7 @@ static void outdate(struct host *away)
     struct host *other = away == active ? replica : active;
 
     pause_host(away);
-    pass(requires_quorum ? FAILOVER_MS : 2 * WATCHDOG_FENCING_MS);
+    pass(FAILOVER_MS);
     assert_true(acknowledges_within(500));
     power_off(other);
     pass(1000);
@@ -258,25 +292,84 @@ static void outdate(struct host *away)
 static void an_outdated_replica_wakes_alone(void **state)
 {
     (void)state;
-    for (int only_quorum = 0; only_quorum < 2; only_quorum++) {
-        start_site(SYNCHRONOUS, only_quorum);
-        outdate(replica);
-        wake_host(replica, STALE_MS);
-        assert_waits_for_peer();
-        assert_recovers();
-    }
+    start_witness_site();
+    outdate(replica);
+    wake_host(replica, STALE_MS);
+    assert_waits_for_peer();
+    assert_recovers();
 }
 
 static void an_outdated_active_node_wakes_alone(void **state)
 {
     (void)state;
-    for (int only_quorum = 0; only_quorum < 2; only_quorum++) {
-        start_site(SYNCHRONOUS, only_quorum);
-        outdate(active);
+    start_witness_site();
+    outdate(active);
+    wake_host(active, STALE_MS);
+    assert_waits_for_peer();
+    assert_recovers();
+}
+
+/* It misses the end of the maintenance, and wakes with its old CIB. */
+static void an_outdated_unmanaged_node_wakes_alone(void **state)
+{
+    (void)state;
+    for (int loses_daemon = 0; loses_daemon < 2; loses_daemon++) {
+        start_witness_site();
+        is_in_maintenance = true;
+        pass(5000);
+        pause_host(active);
+        is_in_maintenance = false;
+        pass(2 * WATCHDOG_FENCING_MS);
+        assert_serves_soon(replica);
+        power_off(replica);
+        is_in_maintenance = true;
         wake_host(active, STALE_MS);
-        assert_waits_for_peer();
+        assert_false(acknowledges_within(WATCHDOG_FENCING_MS));
+        if (loses_daemon) {
+            kill_helper(active);
+            begin_helper(active);
+        }
+        assert_false(acknowledges_within(1000));
+        record_fencing(replica);
+        assert_false(acknowledges_within(SETTLE_MS));
+        power_off(active);
+        is_in_maintenance = false;
         assert_recovers();
     }
+}
+
+static void an_interrupted_unmanaged_node_continues_when_its_peer_reports(void **state)
+{
+    (void)state;
+    start_witness_site();
+    is_in_maintenance = true;
+    pass(5000);
+    must_serve = active;
+    isolate_host(active, STALE_MS);
+    pass(5000);
+    heal();
+    assert_serves_soon(active);
+    assert_int_equal(ovnha_membership_quorate(active->helper), OVNHA_YES);
+    is_in_maintenance = false;
+    assert_all_is_well();
+}
+
+/* Its successor is lost before it has learned of that promotion. */
+static void an_outvoted_node_rejoins_without_a_daemon(void **state)
+{
+    (void)state;
+    start_witness_site();
+    fencing_fails = active->managed.is_left_alone = true;
+    isolate_host(active, STALE_MS);
+    assert_serves_soon(replica);
+    kill_helper(active);
+    heal();
+    assert_true(acknowledges_within(3000));
+    assert_null(active->helper);
+    power_off(replica);
+    fencing_fails = active->managed.is_left_alone = false;
+    assert_waits_for_peer();
+    assert_recovers();
 }
 
 static void an_outdated_node_gets_a_new_daemon_when_it_wakes(void **state)
@@ -398,9 +491,8 @@ void run_any_witness_order(unsigned seed, unsigned variations)
     static const int pauses[] = {10, 100, 1000, 5000, 15000};
 
     begin(2, seed);
-    has_witness = true;
+    has_witness = requires_quorum = true;
     has_fencing = seed % 8 != 4;
-    requires_quorum = seed % 5 != 0;
     set_synchronous_mode(seed % 7 == 0 ? STRICTLY_SYNCHRONOUS : SYNCHRONOUS);
     set_durable(variations & DURABLE);
     power_on_all();
@@ -432,11 +524,16 @@ static const struct CMUnitTest stories[] = {
     STORY(a_new_daemon_keeps_the_witness),
     STORY(one_node_is_off_and_another_machine_reboots),
     STORY(a_replica_follows_at_once_without_a_notification),
+    STORY(a_device_is_added_to_a_running_cluster),
     STORY(a_resource_that_requires_fencing_waits_for_it),
+    STORY(a_resource_that_requires_fencing_needs_no_shared_session),
     STORY(a_peer_with_an_earlier_version_is_not_outvoted),
     STORY(an_asynchronous_northbound_waits_for_fencing),
     STORY(an_outdated_replica_wakes_alone),
     STORY(an_outdated_active_node_wakes_alone),
+    STORY(an_outdated_unmanaged_node_wakes_alone),
+    STORY(an_interrupted_unmanaged_node_continues_when_its_peer_reports),
+    STORY(an_outvoted_node_rejoins_without_a_daemon),
     STORY(an_outdated_node_gets_a_new_daemon_when_it_wakes),
     STORY(an_outdated_node_reboots_alone),
     STORY(a_node_wakes_alone_in_its_promotion),

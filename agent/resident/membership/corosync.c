@@ -30,6 +30,7 @@ static void quorum_changed(bool quorate, uint64_t ring, const uint32_t *members,
     r->membership->is_reported_quorate = quorate;
     if (ovnha_membership_is_interrupted(r, quorate)) {
         r->membership->is_interrupted = true;
+        r->membership->has_peer_reported = false;
         if (quorate) {
             qb_log(LOG_WARNING, "the other node may have continued alone, because this "
                                 "node has not kept its connection to the quorum "
@@ -47,8 +48,14 @@ static bool has_acted_on_interruption(const struct resident *r)
     if (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r)) {
         return false;
     }
-    return service != OVNHA_SERVING_WAITS && service != OVNHA_SERVING_PAUSES &&
-           service != OVNHA_SERVING_STOPS;
+    if (service == OVNHA_SERVING_WAITS || service == OVNHA_SERVING_PAUSES ||
+        service == OVNHA_SERVING_STOPS) {
+        return false;
+    }
+    /* An unmanaged node stays writable without quorum.  With quorum, it would remove the
+     * peer that may have succeeded it, and acknowledge writes again. */
+    return ovnha_decision(r)->role < OVNHA_NODE_WRITABLE ||
+           r->membership->has_peer_reported;
 }
 
 void ovnha_membership_end_interruption(struct resident *r)

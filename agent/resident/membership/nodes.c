@@ -53,6 +53,14 @@ static void take_nodes(struct resident *r, const struct ovnha_cluster_nodes *nod
     r->membership->configured = fresh;
 }
 
+/* The administrator may be about to add one. */
+static bool awaits_device(const struct resident *r)
+{
+    const struct ovnha_cluster_nodes *nodes = &r->membership->configured;
+
+    return r->membership->requires_quorum && nodes->n == 2 && !nodes->quorum.has_device;
+}
+
 /* What could not be read is as it was. */
 static void read_again(struct resident *r)
 {
@@ -66,9 +74,10 @@ static void read_again(struct resident *r)
     } else {
         qb_log(LOG_WARNING, "%s", err.text);
     }
-    ovnha_loop_timer_set(r->membership->nodes.timer, known && is_complete(&nodes)
-                                                         ? LOOK_UP_EVERY_MS
-                                                         : LOOK_UP_AGAIN_MS);
+    const bool is_settled = known && is_complete(&nodes) && !awaits_device(r);
+
+    ovnha_loop_timer_set(r->membership->nodes.timer,
+                         is_settled ? LOOK_UP_EVERY_MS : LOOK_UP_AGAIN_MS);
 }
 
 static void looked_up(void *aux)

@@ -24,7 +24,9 @@ struct resident_membership {
     const struct resident_cluster_events *events;
     enum ovnha_tristate quorate;
     bool is_reported_quorate;
-    bool is_interrupted; /* so it has no quorum until it has acted on that */
+    bool is_interrupted;    /* so it has no quorum until it has acted on that */
+    bool has_peer_reported; /* since the last interruption */
+    bool requires_quorum;
     struct resident_witness witness;
     ovnha_msec changed_at;
     bool without_corosync;

@@ -35,6 +35,15 @@ static uint64_t find_session(const struct resident *r)
  * Events.
  */
 
+/* Corosync does not report that a quorum device has been added. */
+void ovnha_membership_set_requires_quorum(struct resident *r, bool requires_quorum)
+{
+    if (requires_quorum && !r->membership->requires_quorum) {
+        ovnha_resident_look_up_nodes(r);
+    }
+    r->membership->requires_quorum = requires_quorum;
+}
+
 /* A session ends, too, when the quorum device is removed from the configuration. */
 void ovnha_membership_watch_witness(struct resident *r)
 {
@@ -78,11 +87,19 @@ void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool 
         ovnha_witness_own_beat(state, (uint64_t)json_integer_value(session));
         return;
     }
+    r->membership->has_peer_reported = !ovnha_membership_is_alone(r);
     ovnha_witness_peer_beat(state, json_is_true(json_object_get(member, "follows")));
     if (state->shared != before) {
         qb_log(LOG_INFO, "the connection to the quorum device's witness is confirmed");
         ovnha_resident_wake(r);
     }
+}
+
+/* On other sites, the peer does not continue on the vote alone.  A new daemon that cannot
+ * read the CIB knows the site from the peer's last heartbeat. */
+static bool can_be_outvoted(const struct resident *r)
+{
+    return r->membership->requires_quorum || r->membership->witness.state.peer_follows;
 }
 
 /* A host on which the session cannot be seen relies on Corosync's reports alone, and its
@@ -103,6 +120,9 @@ bool ovnha_membership_is_interrupted(struct resident *r, bool quorate)
         return false;
     }
     if (!is_decisive || !was_seen) {
+        return false;
+    }
+    if (!can_be_outvoted(r)) {
         return false;
     }
     return !ovnha_repl_has_only(ovnha_sync_record(r), ovnha_instance_node(r));

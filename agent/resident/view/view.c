@@ -123,6 +123,7 @@ static void take_view(struct resident *r, ovnha_msec began_at)
     }
     self->view = request->view;
     self->view.read_at = began_at;
+    ovnha_membership_set_requires_quorum(r, self->view.requires_quorum);
     /* Slow reads that followed each other would leave no time for a swap. */
     self->retry_ms = ovnha_now() - began_at > OVERDUE_MS ? 4 * RETRY_FIRST_MS : 0;
     self->due = self->retry_ms ? ovnha_now() + self->retry_ms : began_at + READ_EVERY_MS;

@@ -64,6 +64,11 @@ const struct ovnha_witness_state *ovnha_membership_witness(const struct resident
 uint64_t ovnha_membership_witness_session(const struct resident *r);
 /* Whether this node could continue if its peer were lost now. */
 bool ovnha_membership_shares_witness(const struct resident *r);
+/* Whether Corosync reports quorum, but the peer may have continued alone. */
+bool ovnha_membership_withholds_quorum(const struct resident *r);
+/* Whether Pacemaker may just have begun a transition that it could not repeat until the
+ * peer is fenced.  A new node attribute would abort it. */
+bool ovnha_membership_expects_failover(const struct resident *r);
 /* Call on every turn. */
 void ovnha_membership_watch_witness(struct resident *r);
 void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool is_own);

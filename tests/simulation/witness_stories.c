@@ -5,6 +5,7 @@
 
 #include "bookkeeping.h"
 #include "disks.h"
+#include "person_stories.h"
 #include "witness.h"
 
 /* Well below WATCHDOG_FENCING_MS. */
@@ -90,6 +91,23 @@ static void the_survivor_keeps_its_score_until_it_is_promoted(void **state)
     assert_int_equal(replica->world.score, score);
     replica->managed.is_left_alone = false;
     assert_serves_soon(replica);
+}
+
+/* The attribute is due when the active node is lost. */
+static void the_survivor_postpones_its_attributes(void **state)
+{
+    (void)state;
+    start_witness_site();
+    pass(SETTLE_MS);
+    store_attribute(replica, "set-aside", "stale");
+    ovnha_resident_publish_anew(replica->helper);
+    replica->managed.is_left_alone = true;
+    power_off(active);
+    pass(FAILOVER_MS);
+    assert_shows(replica, "set-aside", "stale");
+    replica->managed.is_left_alone = false;
+    pass(SETTLE_MS);
+    assert_shows(replica, "set-aside", "0");
 }
 
 static void the_loss_of_the_witness_pauses_nothing(void **state)
@@ -207,7 +225,10 @@ static void a_device_is_added_to_a_running_cluster(void **state)
 
     (void)state;
     for (int device_is_first = 0; device_is_first < 2; device_is_first++) {
-        active = start_two(others);
+        end_hosts();
+        begin(2, 1);
+        set_synchronous_mode(SYNCHRONOUS);
+        active = start(others);
         *(device_is_first ? &has_witness : &requires_quorum) = true;
         pass(5000);
         has_witness = requires_quorum = true;
@@ -309,11 +330,12 @@ static void an_outdated_active_node_wakes_alone(void **state)
     assert_recovers();
 }
 
-/* It misses the end of the maintenance, and wakes with its old CIB. */
+/* It misses the end of the maintenance, and wakes with its old CIB.  A new daemon may be
+ * unable to read that at first. */
 static void an_outdated_unmanaged_node_wakes_alone(void **state)
 {
     (void)state;
-    for (int loses_daemon = 0; loses_daemon < 2; loses_daemon++) {
+    for (int trouble = 0; trouble < 3; trouble++) {
         start_witness_site();
         is_in_maintenance = true;
         pass(5000);
@@ -325,11 +347,13 @@ static void an_outdated_unmanaged_node_wakes_alone(void **state)
         is_in_maintenance = true;
         wake_host(active, STALE_MS);
         assert_false(acknowledges_within(WATCHDOG_FENCING_MS));
-        if (loses_daemon) {
+        if (trouble > 0) {
             kill_helper(active);
+            active->has_silent_cib = trouble > 1;
             begin_helper(active);
         }
-        assert_false(acknowledges_within(1000));
+        assert_false(acknowledges_within(10000));
+        active->has_silent_cib = false;
         record_fencing(replica);
         assert_false(acknowledges_within(SETTLE_MS));
         power_off(active);
@@ -517,6 +541,7 @@ void run_any_witness_order(unsigned seed, unsigned variations)
 static const struct CMUnitTest stories[] = {
     STORY(either_host_is_lost_and_never_fenced),
     STORY(the_survivor_keeps_its_score_until_it_is_promoted),
+    STORY(the_survivor_postpones_its_attributes),
     STORY(the_loss_of_the_witness_pauses_nothing),
     STORY(the_active_node_survives_a_cut_link),
     STORY(an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum),

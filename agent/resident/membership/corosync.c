@@ -28,14 +28,14 @@ static void quorum_changed(bool quorate, uint64_t ring, const uint32_t *members,
     memcpy(r->membership->member, members, r->membership->n_members * sizeof *members);
     r->membership->events->members_changed(r);
     r->membership->is_reported_quorate = quorate;
-    if (ovnha_membership_is_interrupted(r, quorate)) {
+    if (ovnha_membership_take_report(r, quorate)) {
         r->membership->is_interrupted = true;
         r->membership->has_peer_reported = false;
-        if (quorate) {
-            qb_log(LOG_WARNING, "the other node may have continued alone, because this "
-                                "node has not kept its connection to the quorum "
-                                "device's witness: acting as after a loss of quorum");
-        }
+    }
+    if (ovnha_membership_withholds_quorum(r)) {
+        qb_log(LOG_WARNING, "the other node may have continued alone, because this "
+                            "node has not kept its connection to the quorum "
+                            "device's witness: acting as after a loss of quorum");
     }
     set_quorate(r, quorate && !r->membership->is_interrupted);
 }
@@ -127,9 +127,10 @@ void ovnha_resident_check_ring(struct resident *r)
     }
 }
 
-enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
-                                              const struct resident_cluster_events *events,
-                                              struct ovnha_err *err)
+enum ovnha_result
+ovnha_resident_watch_quorum(struct resident *r,
+                            const struct resident_cluster_events *events,
+                            struct ovnha_err *err)
 {
     bool quorate;
     int fd;

@@ -40,7 +40,8 @@ struct resident_membership {
     struct resident_nodes nodes; /* updates `configured` */
 };
 
-/* Takes Corosync's report on the members that are already stored. */
-bool ovnha_membership_is_interrupted(struct resident *r, bool quorate);
+/* Takes Corosync's report on the members that are already stored.  Returns whether the
+ * peer may have continued alone. */
+bool ovnha_membership_take_report(struct resident *r, bool quorate);
 
 #endif

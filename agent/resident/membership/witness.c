@@ -4,10 +4,14 @@
 
 #include <qb/qblog.h>
 
+#include "agent/resident/view.h"
 #include "libovnha/base/json_member.h"
 
 /* Each search walks all TCP connections of the host. */
 #define SEARCH_EVERY_MS 450
+
+/* From a new membership to the promotion. */
+#define FAILOVER_MS 2000
 
 struct ovnha_quorum_site ovnha_membership_site(const struct resident *r)
 {
@@ -22,6 +26,19 @@ static bool has_witness(const struct resident *r)
     const struct ovnha_quorum_site site = ovnha_membership_site(r);
 
     return ovnha_quorum_has_witness(&site);
+}
+
+/* Other sites rely on Corosync's reports and on their fencing. */
+static bool can_be_outvoted(const struct resident *r)
+{
+    if (!has_witness(r)) {
+        return false;
+    }
+    if (!ovnha_view(r)->read_at) {
+        return true; /* the kind of site is still unknown */
+    }
+    return ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM ||
+           r->membership->witness.state.peer_follows;
 }
 
 static uint64_t find_session(const struct resident *r)
@@ -49,7 +66,7 @@ void ovnha_membership_watch_witness(struct resident *r)
 {
     struct resident_witness *witness = &r->membership->witness;
 
-    if (!has_witness(r)) {
+    if (!can_be_outvoted(r)) {
         witness->session = witness->state.shared = 0;
         return;
     }
@@ -87,6 +104,7 @@ void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool 
         ovnha_witness_own_beat(state, (uint64_t)json_integer_value(session));
         return;
     }
+    /* A heartbeat that was queued during a pause can be read after the peer has left. */
     r->membership->has_peer_reported = !ovnha_membership_is_alone(r);
     ovnha_witness_peer_beat(state, json_is_true(json_object_get(member, "follows")));
     if (state->shared != before) {
@@ -95,20 +113,13 @@ void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool 
     }
 }
 
-/* On other sites, the peer does not continue on the vote alone.  A new daemon that cannot
- * read the CIB knows the site from the peer's last heartbeat. */
-static bool can_be_outvoted(const struct resident *r)
-{
-    return r->membership->requires_quorum || r->membership->witness.state.peer_follows;
-}
-
 /* A host on which the session cannot be seen relies on Corosync's reports alone, and its
  * peer waits for fencing.  A node that no other could succeed has nothing to doubt. */
-bool ovnha_membership_is_interrupted(struct resident *r, bool quorate)
+bool ovnha_membership_take_report(struct resident *r, bool quorate)
 {
     struct resident_witness *witness = &r->membership->witness;
     const bool is_alone = ovnha_membership_is_alone(r);
-    const bool is_decisive = is_alone && has_witness(r);
+    const bool is_decisive = is_alone && can_be_outvoted(r);
     const struct ovnha_witness_report report = {.ring = r->membership->ring,
                                                 .is_alone = is_alone,
                                                 .is_quorate = quorate,
@@ -120,9 +131,6 @@ bool ovnha_membership_is_interrupted(struct resident *r, bool quorate)
         return false;
     }
     if (!is_decisive || !was_seen) {
-        return false;
-    }
-    if (!can_be_outvoted(r)) {
         return false;
     }
     return !ovnha_repl_has_only(ovnha_sync_record(r), ovnha_instance_node(r));
@@ -142,6 +150,19 @@ bool ovnha_membership_shares_witness(const struct resident *r)
     const struct resident_witness *witness = &r->membership->witness;
 
     return witness->session && witness->session == witness->state.shared;
+}
+
+bool ovnha_membership_withholds_quorum(const struct resident *r)
+{
+    return r->membership->is_interrupted && r->membership->is_reported_quorate;
+}
+
+bool ovnha_membership_expects_failover(const struct resident *r)
+{
+    if (!can_be_outvoted(r) || !ovnha_membership_is_alone(r)) {
+        return false;
+    }
+    return !ovnha_deadline_passed(r->membership->changed_at + FAILOVER_MS, ovnha_now());
 }
 
 const struct ovnha_witness_state *ovnha_membership_witness(const struct resident *r)

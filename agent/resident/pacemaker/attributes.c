@@ -17,6 +17,7 @@
 
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
@@ -180,7 +181,8 @@ static bool is_calm(const struct resident *r)
            ovnha_deadline_passed(ovnha_decision_memory(r)->generation_seen_at +
                                      OVNHA_ANNOUNCEMENT_STEADY_MS,
                                  ovnha_now()) &&
-           !r->pacemaker->score.published.is_pending;
+           !r->pacemaker->score.published.is_pending &&
+           !ovnha_membership_expects_failover(r);
 }
 
 void ovnha_resident_write_attributes(struct resident *r)

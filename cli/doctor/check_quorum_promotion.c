@@ -2,38 +2,35 @@
 /* Checks the settings with which Pacemaker promotes before a lost node is fenced. */
 #include "doctor.h"
 
+#include <stdlib.h>
+
 #include "agent/cib/config.h"
-#include "agent/cib/guard_config.h"
 #include "cli/view/quorum_promotion.h"
 #include "cli/view/vip.h"
 
 #define TRANSITION_DELAY_MS     250
 #define TRANSITION_DELAY_MAX_MS 1000
 
+/* In percent of the CPUs.  Pacemaker throttles from twice that load. */
+#define LOAD_THRESHOLD     10000
+#define LOAD_THRESHOLD_MIN 1000
+
 /* A CIB file has no status, but it lists the nodes. */
 size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts)
 {
-    struct ovnha_guard_config config;
-    size_t n = 0;
-
     if (facts->host.n_nodes > 0) {
         return (size_t)facts->host.n_nodes;
     }
-    ovnha_cli_cluster_guard(facts->cluster, &config);
-    for (size_t i = 0; i < config.n; i++) {
-        n += !config.node[i].is_remote;
-    }
-    return n;
+    return ovnha_cli_count_cluster_nodes(facts->cluster);
 }
 
 /* Without Corosync's settings, as for a file, only the other obstacles are found. */
 static struct ovnha_quorum_site read_site(const struct ovnha_doctor_facts *facts)
 {
     struct ovnha_quorum_site site = ovnha_cli_quorum_site(facts->cluster);
-    const size_t n_nodes = ovnha_doctor_count_nodes(facts);
 
-    if (n_nodes > 0) {
-        site.n_nodes = n_nodes;
+    if (facts->host.n_nodes > 0) {
+        site.n_nodes = (size_t)facts->host.n_nodes;
     }
     if (facts->host.knows_quorum) {
         site.quorum = facts->host.quorum;
@@ -134,8 +131,8 @@ static void suggest_quorum(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_resource *vip = ovnha_cli_vip(facts->cluster);
 
     ovnha_say(f, OVNHA_FINE,
-              "%s lacks requires=quorum, so a failover waits for the watchdog: that is "
-              "sound, but slow",
+              "%s lacks requires=quorum, so a failover waits for the watchdog, and a "
+              "paused node that wakes alone may not notice that it is outdated",
               db->id);
     ovnha_advise(f, "once all nodes run ovnha 1.4.0 or later");
     if (!vip) {
@@ -229,4 +226,36 @@ void ovnha_check_transition_delay(const struct ovnha_doctor_facts *facts,
     /* pcs refuses milliseconds. */
     ovnha_by_command(f, "crm_attribute --name transition-delay --update %dms",
                      TRANSITION_DELAY_MS);
+}
+
+/*
+ * Throttling.
+ */
+
+/* A survivor that runs one action at a time begins with the fencing. */
+void ovnha_check_throttling(const struct ovnha_doctor_facts *facts,
+                            struct ovnha_findings *f)
+{
+    const char *threshold =
+        ovnha_cli_cluster_property(facts->cluster, "load-threshold", "80%");
+    const char *limit = ovnha_cli_cluster_property(facts->cluster, "batch-limit", "0");
+    const long percent = strtol(threshold, NULL, 10);
+
+    if (!ovnha_doctor_follows_quorum(facts)) {
+        return;
+    }
+    if (percent > 0 && percent < LOAD_THRESHOLD_MIN) {
+        ovnha_say(f, OVNHA_FINE,
+                  "with load-threshold=%s, a busy node waits for fencing before it takes "
+                  "over: that is sound, but slow",
+                  threshold);
+        ovnha_by_command(f, "crm_attribute --name load-threshold --update %d%%",
+                         LOAD_THRESHOLD);
+    }
+    if (ovnha_is(limit, "1")) {
+        ovnha_say(f, OVNHA_FINE,
+                  "with batch-limit=1, a node waits for fencing before it takes over: "
+                  "that is sound, but slow");
+        ovnha_by_command(f, "crm_attribute --name batch-limit --delete");
+    }
 }

@@ -41,6 +41,10 @@ const struct ovnha_check ovnha_checks[] = {
      "The promotion follows the quorum, and transition-delay is above 1 s, or is missing "
      "before Pacemaker 3.0.2 (info).",
      CLUSTER, ovnha_check_transition_delay},
+    {"throttling",
+     "The promotion follows the quorum, and load-threshold is below 1000%, or "
+     "batch-limit is 1 (info).",
+     CLUSTER, ovnha_check_throttling},
     {"instances", "promoted-max or clone-node-max is not 1, or globally-unique is set.",
      CLUSTER, ovnha_check_instances},
     {"monitors", "One of the two roles has no monitor operation.", CLUSTER,

@@ -167,9 +167,8 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_on_fail, ovnha_check_timeouts, ovnha_check_vip,
     ovnha_check_vip_colocation, ovnha_check_vip_colocation_score, ovnha_check_vip_order,
     ovnha_check_order_action, ovnha_check_vip_restart, ovnha_check_address_agent,
-    ovnha_check_vip_held, ovnha_check_parameters, ovnha_check_probes,
-    ovnha_check_clashes, ovnha_check_members, ovnha_check_constraints,
-    ovnha_check_preferences,
+    ovnha_check_vip_held, ovnha_check_parameters, ovnha_check_probes, ovnha_check_clashes,
+    ovnha_check_members, ovnha_check_constraints, ovnha_check_preferences,
     ovnha_check_cut_off_move, ovnha_check_migration_threshold, ovnha_check_stickiness,
     ovnha_check_files, ovnha_check_certificates, ovnha_check_units,
     ovnha_check_old_settings, ovnha_check_server_version, ovnha_check_clock,
@@ -187,7 +186,8 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
     ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness,
     ovnha_check_consensus, ovnha_check_quorum_device, ovnha_check_heuristic,
-    ovnha_check_watchdog, ovnha_check_requires, ovnha_check_transition_delay;
+    ovnha_check_watchdog, ovnha_check_requires, ovnha_check_transition_delay,
+    ovnha_check_throttling;
 
 #define MB 1000000LL
 

@@ -102,9 +102,26 @@ static bool is_complete(const struct ovnha_overview *o)
     return true;
 }
 
+static void find_withheld_quorum(struct ovnha_findings *f, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (!o->node[i].withholds_quorum) {
+            continue;
+        }
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_QUORUM_DEVICE,
+                           o->node[i].name,
+                           "%s acknowledges no Northbound write, because its peer may "
+                           "have had the vote of the quorum device",
+                           o->node[i].name);
+        ovnha_advise(f, "start the peer and its instance; if it is lost, end the "
+                        "maintenance, and follow the status");
+    }
+}
+
 void ovnha_find_unusable_device_vote(struct ovnha_findings *f,
                                      const struct ovnha_overview *o)
 {
+    find_withheld_quorum(f, o);
     if (!is_complete(o)) {
         return;
     }

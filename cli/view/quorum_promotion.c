@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "agent/cib/guard_config.h"
 #include "bundle.h"
 #include "vip.h"
 
@@ -33,10 +34,24 @@ static const char *find_policy(const struct ovnha_cli_cluster *cluster)
     return strcasecmp(policy, "freeze") == 0 ? "freeze" : "";
 }
 
+size_t ovnha_cli_count_cluster_nodes(const struct ovnha_cli_cluster *cluster)
+{
+    struct ovnha_guard_config config;
+    size_t n = 0;
+
+    ovnha_cli_cluster_guard(cluster, &config);
+    for (size_t i = 0; i < config.n; i++) {
+        n += !config.node[i].is_remote;
+    }
+    return n;
+}
+
 struct ovnha_quorum_site ovnha_cli_quorum_site(const struct ovnha_cli_cluster *cluster)
 {
+    const size_t n_nodes = ovnha_cli_count_cluster_nodes(cluster);
+
     return (struct ovnha_quorum_site){
-        .n_nodes = 2,
+        .n_nodes = n_nodes ? n_nodes : 2,
         .quorum = {.has_device = true},
         .is_bundled = ovnha_cli_in_bundle(cluster),
         .requires_quorum = ovnha_cli_requires_quorum(cluster->db),
@@ -74,7 +89,7 @@ static void remove_place(struct ovnha_cli_resource *resource, const char *node)
     }
 }
 
-/* Corosync's settings need no check: the daemon has allowed the successor's promotion. */
+/* Corosync's settings are unknown here.  Without a device, doctor rejects the site. */
 void ovnha_cli_forget_replaced_node(struct ovnha_cli_cluster *cluster)
 {
     const struct ovnha_quorum_site site = ovnha_cli_quorum_site(cluster);

@@ -8,6 +8,8 @@
 /* Sites on which Pacemaker promotes before the lost node is fenced.  Pure. */
 
 bool ovnha_cli_requires_quorum(const struct ovnha_cli_resource *resource);
+/* Those that the CIB lists, without remote nodes. */
+size_t ovnha_cli_count_cluster_nodes(const struct ovnha_cli_cluster *cluster);
 
 /* Pacemaker's settings.  Those of Corosync are assumed to be suitable. */
 struct ovnha_quorum_site ovnha_cli_quorum_site(const struct ovnha_cli_cluster *cluster);

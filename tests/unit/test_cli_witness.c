@@ -23,6 +23,7 @@
 #define VIP_REQUIRES(VALUE) "<meta_attributes id='ip'>" PAIR("requires", VALUE)
 #define WAIT(VALUE)         PAIR("stonith-watchdog-timeout", VALUE)
 #define DELAY(VALUE)        PAIR("transition-delay", VALUE)
+#define LOAD(VALUE)         PAIR("load-threshold", VALUE)
 #define NO_FENCING          PAIR("stonith-enabled", "false")
 
 #define KEY(NAME, VALUE) NAME " (str) = " VALUE "\n"
@@ -45,7 +46,7 @@
 /* clang-format off */
 static const char *const tutorial[] = {
     "<cib><configuration><crm_config><cluster_property_set id='p'>"
-    PAIR("dc-version", "3.0.0") WAIT("10s") DELAY("250ms")
+    PAIR("dc-version", "3.0.0") WAIT("10s") DELAY("250ms") LOAD("10000%")
     "</cluster_property_set></crm_config>"
     "<nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes><resources>"
     "<clone id='clone'><meta_attributes id='c'>"
@@ -228,6 +229,11 @@ static void test_sound_timers(void **state)
         {{DELAY("250ms"), ""}, "info transition-delay; ", "--update 250ms"},
         {{DELAY("250ms"), "", "3.0.0", "3.0.2"}, "", NULL},
         {{DELAY("250ms"), DELAY("5s")}, "info transition-delay; ", NULL},
+        {{LOAD("10000%"), ""}, "info throttling; ", "load-threshold --update 10000%"},
+        {{LOAD("10000%"), LOAD("0%")}, "", NULL},
+        {{WAIT("10s"), WAIT("10s") PAIR("batch-limit", "1")},
+         "info throttling; ",
+         "batch-limit --delete"},
     };
 
     (void)state;
@@ -470,6 +476,9 @@ static void test_a_vote_that_the_daemon_cannot_use(void **state)
     assert_non_null(strstr(judge_answers(ANSWER("", true, false), "{}"), "its peer"));
     assert_string_equal(judge_answers(ANSWER("requires", false, false), "{}"), "");
     assert_string_equal(judge_answers(ANSWER("", false, false), "null"), "");
+    assert_non_null(
+        strstr(judge_answers("{\"witness\":{\"withholds-quorum\":true}}", "null"),
+               "acknowledges no Northbound write"));
 }
 
 static void test_a_missing_watchdog(void **state)

@@ -10,7 +10,7 @@
 
 /* The tutorial's settings. */
 #define TOKEN_MS        1000LL
-#define CONSENSUS_MS    600LL
+#define CONSENSUS_MS    250LL
 #define TIMEOUT_MS      1250LL
 #define SYNC_TIMEOUT_MS 3000LL
 #define INTERVAL_MS     1000LL

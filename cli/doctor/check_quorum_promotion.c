@@ -8,7 +8,7 @@
 #include "cli/view/quorum_promotion.h"
 #include "cli/view/vip.h"
 
-#define TRANSITION_DELAY_MS     250
+#define TRANSITION_DELAY_MS     400
 #define TRANSITION_DELAY_MAX_MS 1000
 
 /* In percent of the CPUs.  Pacemaker throttles from twice that load. */

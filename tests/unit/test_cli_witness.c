@@ -46,7 +46,7 @@
 /* clang-format off */
 static const char *const tutorial[] = {
     "<cib><configuration><crm_config><cluster_property_set id='p'>"
-    PAIR("dc-version", "3.0.0") WAIT("10s") DELAY("250ms") LOAD("10000%")
+    PAIR("dc-version", "3.0.0") WAIT("10s") DELAY("400ms") LOAD("10000%")
     "</cluster_property_set></crm_config>"
     "<nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes><resources>"
     "<clone id='clone'><meta_attributes id='c'>"
@@ -64,7 +64,7 @@ static const char *const tutorial[] = {
     "<rsc_colocation id='x' rsc='vip' with-rsc='clone' with-rsc-role='Promoted' score='INFINITY'/>"
     "</constraints></configuration></cib>",
 
-    "\n" TOTEM("1000", "600") KEY("quorum.device.model", "net")
+    "\n" TOTEM("1000", "250") KEY("quorum.device.model", "net")
     KEY("quorum.device.net.algorithm", "ffsplit") TIMERS("1250", "3000")
     KEY("quorum.device.heuristics.mode", "on") KEY("quorum.device.heuristics.interval", "1000")
     "quorum.device.heuristics.exec_any (str) " HEURISTIC,
@@ -196,7 +196,7 @@ static void examine(const struct site *sites, size_t n, int n_nodes)
 #define WATCHDOG(SECONDS) "TIMEOUT=5", "TIMEOUT=" SECONDS
 #define WAITS(TIME)       WAIT("10s"), WAIT(TIME)
 #define DEVICE(T, SYNC)   TIMERS("1250", "3000"), TIMERS(T, SYNC)
-#define TOKEN(T, C)       TOTEM("1000", "600"), TOTEM(T, C)
+#define TOKEN(T, C)       TOTEM("1000", "250"), TOTEM(T, C)
 #define WAITS_FOR_FENCING                                                                \
     DB_REQUIRES("quorum"), DB_REQUIRES(""), VIP_REQUIRES("quorum"), VIP_REQUIRES("")
 #define ORDER(TEXT) "</constraints>", "<rsc_order id='o' " TEXT "/></constraints>"
@@ -222,13 +222,13 @@ static void test_sound_timers(void **state)
         {{TOKEN("5000", "3000"), DEVICE("6250", "10000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
          "info consensus; ",
-         "token=1000 consensus=600"},
+         "token=1000 consensus=250"},
         {{TIMERS("1250", "3000"), "", WATCHDOG("35"), WAITS("70s")},
          "info quorum-device; ",
          "update timeout=1250 sync_timeout=3000"},
-        {{DELAY("250ms"), ""}, "info transition-delay; ", "--update 250ms"},
-        {{DELAY("250ms"), "", "3.0.0", "3.0.2"}, "", NULL},
-        {{DELAY("250ms"), DELAY("5s")}, "info transition-delay; ", NULL},
+        {{DELAY("400ms"), ""}, "info transition-delay; ", "--update 400ms"},
+        {{DELAY("400ms"), "", "3.0.0", "3.0.2"}, "", NULL},
+        {{DELAY("400ms"), DELAY("5s")}, "info transition-delay; ", NULL},
         {{LOAD("10000%"), ""}, "info throttling; ", "load-threshold --update 10000%"},
         {{LOAD("10000%"), LOAD("0%")}, "", NULL},
         {{WAIT("10s"), WAIT("10s") PAIR("batch-limit", "1")},
@@ -306,7 +306,7 @@ static void test_what_the_resources_require(void **state)
         {{"value='nb'", "value='sb'", WAITS_FOR_FENCING},
          "warning notify; info requires; ",
          NULL},
-        {{DELAY("250ms"), PAIR("no-quorum-policy", "Freeze")},
+        {{DELAY("400ms"), PAIR("no-quorum-policy", "Freeze")},
          "warning quorum-policy; critical requires; ",
          NULL},
         {{ORDER("first='vip' then='clone' then-action='promote' kind='Optional'")},
@@ -529,7 +529,7 @@ static void test_a_former_active_node_that_awaits_fencing(void **state)
     assert_true(is_split_brain(
         &(struct site){.edits = {REPLACED, "managed='true'", "managed='false'"}}));
     assert_true(is_split_brain(&(struct site){
-        .edits = {REPLACED, DELAY("250ms"), PAIR("no-quorum-policy", "ignore")}}));
+        .edits = {REPLACED, DELAY("400ms"), PAIR("no-quorum-policy", "ignore")}}));
     assert_true(is_split_brain(
         &(struct site){.edits = {REPLACED, "online='false'", "online='true'"}}));
     assert_true(is_split_brain(

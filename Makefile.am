@@ -57,6 +57,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/two-nodes.crm \
 	crm-examples/two-nodes.pcs \
 	crm-examples/two-nodes.yml \
+	crm-examples/witness.crm \
+	crm-examples/witness.pcs \
 	doc/README.md \
 	doc/administration.md \
 	doc/backup.md \
@@ -100,7 +102,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/tutorial.md \
 	doc/upgrade.md \
 	doc/verification.md \
-	doc/watch.c
+	doc/watch.c \
+	doc/without-witness.md
 CLEANFILES =
 
 # Pacemaker calls it when something happens.

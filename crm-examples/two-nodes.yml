@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Builds the site of doc/tutorial.md with ansible-core.  Both nodes must have the tutorial's packages, and
-# resolve each other's names.  Set the variables below, keep the passwords in a vault, and run:
+# Builds the site of doc/tutorial.md with ansible-core.  All machines must have the tutorial's packages, and
+# the nodes must resolve their names.  Set the variables below, keep the passwords in a vault, and run:
 #     ansible-playbook -i node1,node2 two-nodes.yml
 #
 # It creates what is missing, and changes nothing that exists.
@@ -14,16 +14,24 @@
   vars:
     vip: 192.0.2.10
     vip_prefix: 24
-    router: 192.0.2.254
     hacluster_password: CHANGE-ME
-    fencing_devices:
-      node1: fence_ipmilan ip=192.0.2.101 username=fence password=CHANGE-ME lanplus=1
-      node2: fence_ipmilan ip=192.0.2.102 username=fence password=CHANGE-ME lanplus=1
-    nodes: "{{ fencing_devices | join(' ') }}"
+    witness: witness
+    watchdog: /dev/watchdog
+    # With a device for each node, the site is that of doc/without-witness.md, and uses the router.
+    fencing_devices: {}
+    #   node1: fence_ipmilan ip=192.0.2.101 username=fence password=CHANGE-ME lanplus=1
+    #   node2: fence_ipmilan ip=192.0.2.102 username=fence password=CHANGE-ME lanplus=1
+    router: 192.0.2.254
+    has_witness: "{{ not fencing_devices }}"
+    nodes: "{{ ansible_play_hosts_all | join(' ') }}"
+    machines: "{{ ansible_play_hosts_all + ([witness] if has_witness else []) }}"
     backup_units: /usr/share/ovnha/examples
   tasks:
+    # A cluster without a CIB has never run, so it is set up again.
     - name: Read the name of the cluster
-      ansible.builtin.command: awk '$1 == "cluster_name:" { print $2 }' /etc/corosync/corosync.conf
+      ansible.builtin.shell: >-
+        test -e /var/lib/pacemaker/cib/cib.xml &&
+        awk '$1 == "cluster_name:" { print $2 }' /etc/corosync/corosync.conf
       register: cluster
       changed_when: false
       failed_when: false
@@ -33,7 +41,7 @@
     - name: Find the clusters that must not be replaced
       ansible.builtin.set_fact:
         existing: >-
-          {{ fencing_devices | map('extract', hostvars, ['cluster', 'stdout'])
+          {{ ansible_play_hosts_all | map('extract', hostvars, ['cluster', 'stdout'])
              | reject('in', ['', 'debian']) | list }}
 
     - name: Stop if only one node has a cluster
@@ -48,17 +56,39 @@
           ansible.builtin.command:
             cmd: chpasswd
             stdin: hacluster:{{ hacluster_password }}
+          delegate_to: "{{ item }}"
+          loop: "{{ machines }}"
           no_log: true
+          run_once: true
 
-        - name: Authenticate the nodes
+        - name: Authenticate the machines
           ansible.builtin.command:
-            cmd: pcs host auth {{ nodes }} -u hacluster
+            cmd: pcs host auth {{ machines | join(' ') }} -u hacluster
             stdin: "{{ hacluster_password }}"
           no_log: true
           run_once: true
 
+        - name: Configure Corosync
+          ansible.builtin.command: >-
+            pcs cluster setup ovn {{ nodes }} {{ 'totem token=1000 consensus=250' if has_witness else '' }} --force
+          run_once: true
+
+        - name: Add the witness and the watchdogs
+          ansible.builtin.command: "{{ item }}"
+          loop:
+            - >-
+              pcs quorum device add timeout=1250 sync_timeout=3000
+              model net host={{ witness }} algorithm=ffsplit
+              heuristics mode=on interval=1000 exec_ovnha=/usr/libexec/ovnha/ovnha-heuristic
+            - pcs stonith sbd enable watchdog={{ watchdog }} SBD_WATCHDOG_TIMEOUT=5
+          when: has_witness
+          run_once: true
+
         - name: Start the cluster
-          ansible.builtin.command: pcs cluster setup ovn {{ nodes }} --force --start --enable --wait=120
+          ansible.builtin.command: "{{ item }}"
+          loop:
+            - pcs cluster enable --all
+            - pcs cluster start --all --wait=120
           run_once: true
 
     - name: List the resources
@@ -83,11 +113,11 @@
       environment:
         NODES: "{{ nodes }}"
         ROUTER: "{{ router }}"
-      when: resources.stdout is not search('id="fence-ping"')
+      when: not has_witness and resources.stdout is not search('id="fence-ping"')
       run_once: true
 
     - name: Create the databases and the virtual IP
-      ansible.builtin.script: two-nodes.pcs
+      ansible.builtin.script: "{{ 'witness.pcs' if has_witness else 'two-nodes.pcs' }}"
       environment:
         VIP: "{{ vip }}"
         PREFIX: "{{ vip_prefix }}"

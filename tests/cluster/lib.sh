@@ -1060,7 +1060,7 @@ run_step() { # DOCUMENT STEP [CODES]
 	local file=$SOURCE/doc/$1.md where commands
 	where=$(document_where "$file" "$2" | sed "$DOCUMENT_EDITS")
 	commands=$(document_commands "$file" "$2" | sed -E "s/192\.0\.2\.[12]0\b/$VIP/g; s/192\.0\.2\.1([1-9])\b/10.77.0.\1/g
-		s/192\.0\.2\.2([1-3])\b/10.77.0.10\1/g; s/192\.0\.2\.254\b/10.77.0.254/g" | sed "$DOCUMENT_EDITS")
+		s/192\.0\.2\.2([1-3])\b/10.77.0.10\1/g; s/192\.0\.2\.(40|254)\b/10.77.0.\1/g" | sed "$DOCUMENT_EDITS")
 	(($# < 3)) || commands=$(document_expect_exit "$3" "$commands")
 	run_commands "$where" "$commands"
 }

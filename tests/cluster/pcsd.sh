@@ -19,12 +19,11 @@ listens_to_pcs() { # HOST
 	on "$1" sh -c 'ss -Hltn sport = :2224 | grep .'
 }
 
-# --- the tutorial's site, and a node's replacement ----------------------------------------------
+# --- the site of doc/without-witness.md, and a node's replacement -----------------------------
 
 prepare_machine() { # HOST
 	ok "$1 has no cluster" forget_cluster "$1"
-	# shellcheck disable=SC2016 # expanded by the shell in the host
-	ok "$1 resolves all names" on "$1" sh -c 'for n in 1 2 3; do echo "10.77.0.$n node$n"; done >>/etc/hosts'
+	ok "$1 resolves all names" on "$1" sh -c 'printf "10.77.0.%s %s\n" 1 node1 2 node2 3 node3 40 witness >>/etc/hosts'
 	ok "$1 starts pcsd" starts_pcsd "$1"
 	ok_within "$LIMIT" "$1 has pcsd" listens_to_pcs "$1"
 }
@@ -36,10 +35,10 @@ site_up() { # [OPTIONS OF sandbox up...]
 	prepare_machine node1
 	prepare_machine node2
 	follow tutorial password
-	follow tutorial setup
-	DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING follow tutorial fencing
-	follow tutorial race
-	follow tutorial create
+	follow without-witness setup
+	DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING follow without-witness fencing
+	follow without-witness race
+	follow without-witness create
 	ok "both nodes are in sync" await_settled
 }
 
@@ -51,17 +50,21 @@ wipe_machine() { # HOST: one that is off
 	done
 }
 
-# Follows "Replace a node" in doc/administration.md, once node2 counts as fenced.
-replace_node2() { # NEW-NAME
-	follow administration replace-remove
-	follow administration replace-race
+prepare_replacement() { # HOST
 	ok "the new machine has an empty disk" wipe_machine "$1"
 	ok "it boots" sandbox boot "$1" --no-cluster
 	ok "its pcsd knows no cluster" on "$1" rm -f /var/lib/pcsd/{known-hosts,pcs_users.conf,pcs_settings.conf}
 	prepare_machine "$1"
 	DOCUMENT_EDITS="s/^nodes\$/$1/" follow tutorial password
+}
+
+# Follows "Replace a node" in doc/administration.md, once node2 counts as fenced.
+replace_node2() { # NEW-NAME
+	follow administration replace-remove
+	follow administration replace-race
+	prepare_replacement "$1"
 	DOCUMENT_EDITS="$TUTORIAL_SANDBOX_FENCING; s/node3/$1/g" follow administration replace-add
-	DOCUMENT_EDITS="s/node2/$1/g" follow tutorial race
+	DOCUMENT_EDITS="s/node2/$1/g" follow without-witness race
 	ok_within "$LIMIT" "$1 replicates" follows "$1" node1
 	[[ $1 == node2 ]] || follow_text node1 administration "crm_node --force --remove node2"
 }

@@ -42,7 +42,7 @@ set -a
 . /etc/default/sbd || exit 1
 SBD_WATCHDOG_DEV=/dev/watchdog SBD_MOVE_TO_ROOT_CGROUP=no SBD_TIMEOUT_ACTION=noflush,reboot
 set +a
-is_running sbd || sbd -R -T -p /run/sbd.pid watch || exit 1
+pgrep -x sbd >/dev/null || sbd -R -T -p /run/sbd.pid watch || exit 1
 '
 
 has_watchdog() { # HOST
@@ -67,6 +67,8 @@ mount_watchdog() { # HOME ROOT
 	mount --bind "$1/watchdog/fifo" "$2/dev/watchdog"
 	mount --bind "$1/watchdog/fifo" "$2/proc/sysrq-trigger"
 	mount --bind "$1/watchdog/sysrq" "$2/proc/sys/kernel/sysrq"
+	# For tests/lib/systemctl.
+	printf '%s\nexec "$@"\n' "$START_SBD" >"$2/run/with-sbd"
 }
 
 # A kernel without CONFIG_MAGIC_SYSRQ has no files to cover, and procfs accepts no new ones.  /proc then becomes a

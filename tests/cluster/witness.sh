@@ -9,18 +9,25 @@
 #   sandbox cut --between node1 node2        # only the link between the nodes
 
 readonly HEURISTIC=/usr/libexec/ovnha/ovnha-heuristic
+# Lines of Pacemaker's log.
+readonly PROMOTED="Result of promote operation for $RESOURCE on node[12]: (ok|OK)" FENCED='Peer node[12] was terminated'
 
-# Only the fast profile needs advanced settings (-S) of the quorum device.
-witness_cluster_up() { # [fast] [OPTIONS OF sandbox up...]
-	local -a timers=(--token 1000 --consensus 600 --qdevice-poll 1250)
-	if [[ ${1-} == fast ]]; then
-		timers=(--token 500 --consensus 100 --qdevice-poll 500)
-		shift
-	fi
+need_sbd() {
 	[[ -x $HOSTS_ROOT/usr/sbin/sbd ]] || skip_all "sbd is not installed"
+}
+
+# The profiles are those of doc/pacemaker.md.
+witness_cluster_up() { # [fast|slow] [OPTIONS OF sandbox up...]
+	local delay=400ms
+	local -a timers=(--token 1000 --consensus 250 --qdevice-poll 1250)
+	case ${1-} in
+	fast) timers=(--token 300 --consensus 60 --ping-timeout 1000 --qdevice-poll 500) delay=300ms && shift ;;
+	slow) timers=(--token 5000 --consensus 250 --qdevice-poll 4500) && shift ;;
+	esac
+	need_sbd
 	cluster_up 2 --qdevice --watchdog --qdevice-timeout 3000 --heuristic "$HEURISTIC" "${timers[@]}" "$@"
 	# Otherwise Pacemaker up to 3.0.1 can sleep for a second before it runs the scheduler.
-	ok "the transition delay is set" on node1 crm_attribute --name transition-delay --update 250ms
+	ok "the transition delay is set" on node1 crm_attribute --name transition-delay --update "$delay"
 }
 
 # With these settings, Pacemaker promotes while fencing is pending.
@@ -50,6 +57,33 @@ witness_votes() {
 		text=$(on "$host" corosync-qdevice-tool -s) || return
 		[[ $text =~ State:[[:space:]]+Connected ]] || { echo "$text"; return 1; }
 	done
+}
+
+# Checks a site that a document or an example has built.
+survives_pulled_cord() {
+	local lost survivor
+	ok_within "$LIMIT" "the site is OK and durable" status_exits node1 0 "nb (durable)"
+	is "doctor finds nothing in its quorum and fencing" \
+		"$(doctor node1 | grep -E '^[a-z]+ +(fencing.*|quorum.*|heuristic|watchdog|requires|transition-delay|throttling|order):')" ""
+	ok_within "$LIMIT" "Pacemaker has applied load-threshold" is_unthrottled
+	lost=$(the_promoted) survivor=$(peer_of "$lost")
+	ok_within "$LIMIT" "a client writes" nbctl --may-exist ls-add before-cord
+	ok "the active node loses power" sandbox poweroff "$lost"
+	ok_within "$LIMIT" "[outage] [data-loss] the other one serves that write" nbctl get Logical_Switch before-cord name
+	ok_within "$LIMIT" "the fencing follows the promotion" answers "Result of promote*Peer*" last_promotion_and_fencing "$survivor"
+}
+
+# It measures the load every 30 s.
+is_unthrottled() {
+	local host modes
+	for host in node1 node2; do
+		modes=$(on "$host" grep -ao 'New throttle mode: [a-z]*' /var/log/pacemaker/pacemaker.log) || true
+		[[ $modes != *@(high|extreme) ]] || return
+	done
+}
+
+last_promotion_and_fencing() { # HOST
+	on "$1" grep -aoE "$PROMOTED|$FENCED" /var/log/pacemaker/pacemaker.log | tail -n 2
 }
 
 # As a virtual machine is paused: its watchdog stands still, and its kernel answers no packet.

@@ -52,7 +52,7 @@ document_unmarked() { # FILE: prints LINE: TEXT
 		grep -vE '```sh (step=[a-z0-9-]+ on=[a-z0-9]+|not-run)$' || true
 }
 
-# sed scripts for the commands of doc/tutorial.md and doc/crmsh.md.
+# sed scripts for the commands of the tutorial and its variants.
 # shellcheck disable=SC2034 # the tests read them
 {
 	# "With three nodes", apart from fencing.  node3's address is that of node2, plus one.
@@ -60,4 +60,6 @@ document_unmarked() { # FILE: prints LINE: TEXT
 		s/^\( *ring0_addr: .*\)2$/&\n    }\n    node {\n        name: node3\n        nodeid: 3\n\13/'
 	TUTORIAL_ASYNCHRONOUS='/synchronous=nb/d'
 	TUTORIAL_SANDBOX_FENCING='s/ \(ip\|username\|password\|lanplus\)=[^ ]*//g; s/fence_ipmilan/fence_sandbox/'
+	# pcs accepts only a watchdog that is a device.
+	TUTORIAL_SANDBOX_WATCHDOG='s/sbd enable/& --no-watchdog-validation/'
 }

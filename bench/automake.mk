@@ -13,6 +13,7 @@ EXTRA_DIST += \
 	bench/bench \
 	bench/benchmarks.md.in \
 	bench/client \
+	bench/cords \
 	bench/crowd_times \
 	bench/durable \
 	bench/growth \
@@ -20,6 +21,8 @@ EXTRA_DIST += \
 	bench/lib/charts.py \
 	bench/lib/cloud.sh \
 	bench/lib/cloud_tables.py \
+	bench/lib/cord_tables.py \
+	bench/lib/cords.sh \
 	bench/lib/driver.sh \
 	bench/lib/durable_table.py \
 	bench/lib/mode_tables.py \

@@ -16,7 +16,7 @@ SYSTEMS = {
     "strict": ("Strict", "#0a3069"),
     "bundle": ("Bundle", "#1b7c83"),
     "ours-unguarded": ("ovnha with guard=no", "#79b8ff"),
-    "two-nodes": ("The tutorial's site", "#0550ae"),
+    "two-nodes": ("Without a witness", "#0550ae"),
     "earlier": ("Earlier ovnha", "#2da44e"),
     "stock": ("Stock agent", "#d73a49"),
     "raft": ("Raft", "#6f42c1"),

@@ -61,6 +61,18 @@ need_root_and_tools() {
 	[[ -x $BUILDDIR/bench/measure ]] || die "$BUILDDIR/bench/measure is missing: run make"
 }
 
+# With the hosts' own ovn-northd.  Another version would first rewrite all flows, which outlasts Raft's election timer.
+make_cloud() { # PORTS: prints the directory
+	local root directory
+	root=$(root_of_hosts)
+	if [[ $root == / ]]; then
+		"$HERE/make_cloud" "${SCALE_CACHE:-$BUILDDIR/clouds}" "$1"
+	else
+		directory=$(OVNHA_DEBIAN13_ROOT=$root "$SOURCE/tests/cluster/debian13-root" exec \
+			/usr/src/ovnha/source/bench/make_cloud /var/cache/ovnha-clouds "$1") && echo "$root$directory"
+	fi
+}
+
 # --- facts ------------------------------------------------------------------------------------
 
 fact() { # NAME VALUE

@@ -28,15 +28,17 @@ RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
-# two-nodes (the tutorial), durable (also on two nodes), earlier[-synchronous], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# witness[-fast] (the tutorial), two-nodes (the tutorial without a witness), durable (also on two nodes),
+# earlier[-synchronous|-two-nodes], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
 	ours | ours-unguarded | ours-unordered | synchronous | strict | durable | bundle | two-nodes) family=ours ;;
+	witness | witness-fast) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
-	earlier | earlier-synchronous)
+	earlier | earlier-synchronous | earlier-two-nodes)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
@@ -90,8 +92,12 @@ ours_create() {
 		create_large_site
 		return
 	fi
-	if [[ $system == two-nodes ]]; then
-		create_tutorial_site
+	if [[ $system == *two-nodes ]]; then
+		create_site_without_witness
+		return
+	fi
+	if [[ $system == witness* ]]; then
+		run_step tutorial create >&2 && note_push
 		return
 	fi
 	! is_synchronous || mode=synchronous=nb
@@ -105,17 +111,18 @@ ours_create() {
 		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
 }
 
+note_push() { configure "cut -d' ' -f1 /proc/uptime >$PUSHED"; }
+
 # Without the sandbox's two settings, Corosync's timers are those that `pcs cluster setup` leaves.
-create_tutorial_site() {
+create_site_without_witness() {
 	local host
 	for host in $(hosts); do
 		on "$host" sed -i '/^ token:/d; /^ seqno_unchanged_const:/d' /etc/corosync/corosync.conf || return
 	done
 	{
 		configure "corosync-cfgtool -R" "pcs stonith delete fencing" &&
-			DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING run_step tutorial fencing &&
-			run_step tutorial race && run_step tutorial create &&
-			configure "cut -d' ' -f1 /proc/uptime >$PUSHED"
+			DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING run_step without-witness fencing &&
+			run_step without-witness race && run_step without-witness create && note_push
 	} >&2
 }
 
@@ -148,7 +155,7 @@ have_reached_relay() {
 	done
 }
 
-is_synchronous() { [[ $system == @(*synchronous|strict*|durable|two-nodes) ]]; }
+is_synchronous() { [[ $system == @(*synchronous|strict*|durable|*two-nodes|witness*) ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }

@@ -15,7 +15,7 @@ extern bool requires_quorum; /* Pacemaker promotes while fencing is pending */
 
 /* Pacemaker takes an absent host for fenced after this time, even if it is only paused.
  */
-#define WATCHDOG_FENCING_MS 10000
+#define WATCHDOG_FENCING_MS 10000L
 
 void begin_witness(void);
 void set_witness_power(bool is_on);

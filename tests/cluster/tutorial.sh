@@ -31,7 +31,13 @@ node1_reboots() { # COMMAND...
 	ok "both nodes are online again" sandbox wait-online node1 node2
 }
 
+# A copy of the CIB has the passwords of the fencing devices.
+list_readable_cibs() { # HOST
+	on "$1" setpriv --reuid=nobody --regid=nogroup --clear-groups sh -c 'grep -rls "<cib " /tmp /var/tmp /root; true'
+}
+
 check_the_databases() {
+	is "no copy of the CIB is readable" "$(list_readable_cibs node1)" ""
 	both_are_in_sync "at first"
 	follow_until_well tutorial look
 	ok "Northbound is synchronous" on "$(the_promoted)" test -e /run/ovnha/ovndb/nb-gate.json

@@ -213,6 +213,37 @@ bool ovnha_is_heuristic(const struct ovnha_cli_resource *device)
     return ovnha_starts_with(device->type, "fence_heuristics_");
 }
 
+/* Such a device leaves the host and its network running. */
+static bool fences_only_storage(const struct ovnha_cli_resource *device)
+{
+    static const char *const types[] = {"fence_scsi", "fence_mpath", "fence_brocade",
+                                        "fence_sanbox2"};
+
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        if (strcmp(device->type, types[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a level that succeeds has stopped the node. */
+static struct ovnha_cli_fencing_gap judge_effect(const struct ovnha_fencing_level *level)
+{
+    struct ovnha_cli_fencing_gap gap = {OVNHA_GAP_HEURISTIC, level->device[0]->id};
+
+    for (size_t i = 0; i < level->n; i++) {
+        const struct ovnha_cli_resource *device = level->device[i];
+
+        if (fences_only_storage(device)) {
+            gap = (struct ovnha_cli_fencing_gap){OVNHA_GAP_STORAGE, device->id};
+        } else if (!ovnha_is_heuristic(device)) {
+            return (struct ovnha_cli_fencing_gap){OVNHA_GAP_NONE, device->id};
+        }
+    }
+    return gap;
+}
+
 /*
  * The state.
  */
@@ -294,8 +325,6 @@ static struct ovnha_cli_fencing_gap judge_level(const struct ovnha_cli_cluster *
                                                 const struct ovnha_fencing_level *level,
                                                 const struct ovnha_cli_node *target)
 {
-    bool cuts_power = false;
-
     for (size_t i = 0; i < level->n; i++) {
         const struct ovnha_cli_fencing_gap gap =
             judge_device(cluster, level->device[i], target);
@@ -303,10 +332,8 @@ static struct ovnha_cli_fencing_gap judge_level(const struct ovnha_cli_cluster *
         if (gap.kind != OVNHA_GAP_NONE) {
             return gap;
         }
-        cuts_power |= !ovnha_is_heuristic(level->device[i]);
     }
-    return (struct ovnha_cli_fencing_gap){
-        cuts_power ? OVNHA_GAP_NONE : OVNHA_GAP_HEURISTIC, level->device[0]->id};
+    return judge_effect(level);
 }
 
 static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *cluster,
@@ -323,7 +350,7 @@ static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *clu
         const struct ovnha_cli_fencing_gap gap =
             judge_level(cluster, &plan.level[i], target);
 
-        if (gap.kind == OVNHA_GAP_HEURISTIC) {
+        if (gap.kind == OVNHA_GAP_HEURISTIC || gap.kind == OVNHA_GAP_STORAGE) {
             return gap;
         }
         best = gap.kind < best.kind ? gap : best;

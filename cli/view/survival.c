@@ -197,7 +197,8 @@ static void judge_fencing(const struct ovnha_cli_node *lost, char why[OVNHA_ERR_
         [OVNHA_GAP_BANNED] = "is banned from the other nodes",
         [OVNHA_GAP_FAILED] = "has failed",
         [OVNHA_GAP_HEURISTIC] =
-            "would report a success without powering it off, which risks a split brain"};
+            "would report a success without powering it off, which risks a split brain",
+        [OVNHA_GAP_STORAGE] = "cuts off only its storage, which risks a split brain"};
     const struct ovnha_cli_fencing_gap *gap = &lost->fencing_gap;
 
     if (gap->kind == OVNHA_GAP_NO_DEVICE) {
@@ -238,6 +239,12 @@ static void by_restoring_fencing(struct ovnha_findings *f,
         ovnha_advise(f, "disable it until it shares a fencing level with a real device");
         ovnha_by_pcs(f, "pcs stonith disable %s", device);
         ovnha_by_crm(f, "crm resource stop %s", device);
+        break;
+    case OVNHA_GAP_STORAGE:
+        ovnha_advise(f,
+                     "put %s only in fencing levels that also have a device that powers "
+                     "%s off; see \"Fencing\" in doc/pacemaker.md",
+                     device, lost->name);
         break;
     case OVNHA_GAP_NO_DEVICE:
         ovnha_advise(

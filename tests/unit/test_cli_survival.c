@@ -24,6 +24,7 @@
     "</meta_attributes></primitive>"
 #define IPMI(PARAMETERS) DEVICE("ipmi", "fence_ipmilan", PARAMETERS, "")
 #define OUTLET           DEVICE("outlet", "fence_apc", "", "")
+#define DISK(TYPE)       DEVICE("disk", TYPE, "", "")
 #define PING                                                                             \
     DEVICE("ping", "fence_heuristics_ping", PAIR("ping_targets", "192.0.2.254"), "")
 #define LEVEL(INDEX, DEVICES)                                                            \
@@ -101,6 +102,14 @@ static void test_whether_a_node_could_be_fenced(void **state)
         {"", IPMI(""), LEVEL("1", "deleted"), "", "no fencing device covers a"},
         {"", IPMI("") PING, LEVEL("1", "ping,ipmi"), "", ""},
         {"", IPMI("") PING, "", "", "ping for a would report a success"},
+        {"", DISK("fence_scsi"), "", "", "disk for a cuts off only its storage"},
+        {"", IPMI("") DISK("fence_mpath"), "", "", "only its storage"},
+        {"", PING DISK("fence_brocade"), LEVEL("1", "ping,disk"), "", "only its storage"},
+        {"", IPMI("") DISK("fence_scsi"), LEVEL("1", "ipmi") LEVEL("2", "disk"), "",
+         "only its storage"},
+        {"", IPMI("") DISK("fence_scsi"), LEVEL("1", "disk,ipmi"), "", ""},
+        {"", IPMI("") DISK("fence_scsi"), LEVEL("1", "ipmi"), "", ""},
+        {"", DISK("fence_sbd"), "", "", ""},
     };
 
     (void)state;

@@ -33,9 +33,11 @@ void note(const char *format, ...)
 
 struct resident *new_resident(const char *self)
 {
+    static const struct ovnha_invocation invocation;
     struct resident *r = ovnha_resident_allocate(NULL);
 
     assert_non_null(r);
+    r->core->context.invocation = &invocation;
     r->core->cluster =
         (struct ovnha_provider){.ops = &fake_provider, .context = r->context};
     ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, self);

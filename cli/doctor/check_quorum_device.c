@@ -63,14 +63,27 @@ static long long vote_ms(const struct ovnha_doctor_host *host)
  * Corosync.
  */
 
-static void by_consensus(struct ovnha_findings *f, long long token, long long consensus)
+/* The device comes first, because a vote that is late for a shorter token prevents the
+ * failover. */
+static void by_faster_timers(struct ovnha_findings *f,
+                             const struct ovnha_doctor_host *host)
 {
-    ovnha_by_pcs(f, "pcs cluster config update totem token=%lld consensus=%lld", token,
-                 consensus);
+    char by_pcs[64] = "", by_crm[256] = "";
+
+    if (host->device.timeout_ms > TIMEOUT_MS) {
+        snprintf(by_pcs, sizeof by_pcs, "pcs quorum device update timeout=%lld && ",
+                 TIMEOUT_MS);
+        snprintf(by_crm, sizeof by_crm,
+                 "crm corosync set quorum.device.timeout %lld && " CRM_RESTART_DEVICE
+                 " && ",
+                 TIMEOUT_MS);
+    }
+    ovnha_by_pcs(f, "%spcs cluster config update totem token=%lld consensus=%lld", by_pcs,
+                 TOKEN_MS, CONSENSUS_MS);
     ovnha_by_crm(f,
-                 "crm corosync set totem.token %lld && crm corosync set totem.consensus "
-                 "%lld && " CRM_RELOAD,
-                 token, consensus);
+                 "%scrm corosync set totem.token %lld && crm corosync set "
+                 "totem.consensus %lld && " CRM_RELOAD,
+                 by_crm, TOKEN_MS, CONSENSUS_MS);
 }
 
 /* The first two rules are those of corosync.conf(5). */
@@ -102,7 +115,7 @@ void ovnha_check_consensus(const struct ovnha_doctor_facts *facts,
                       membership_ms(host), host->token_ms, host->consensus_ms);
             ovnha_advise(f, "unless the hosts can stall for a second, as virtual "
                             "machines do when they migrate");
-            by_consensus(f, TOKEN_MS, CONSENSUS_MS);
+            by_faster_timers(f, host);
         }
         return;
     }

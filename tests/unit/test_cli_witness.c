@@ -222,7 +222,7 @@ static void test_sound_timers(void **state)
         {{TOKEN("5000", "3000"), DEVICE("6250", "10000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
          "info consensus; ",
-         "token=1000 consensus=250"},
+         "timeout=1250 && pcs cluster config update totem token=1000 consensus=250"},
         {{TIMERS("1250", "3000"), "", WATCHDOG("35"), WAITS("70s")},
          "info quorum-device; ",
          "update timeout=1250 sync_timeout=3000"},

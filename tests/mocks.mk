@@ -187,6 +187,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_state_set_flag \
 	-Wl,--wrap=ovnha_child_start \
 	-Wl,--wrap=ovnha_gate_check \
+	-Wl,--wrap=ovnha_announce_address \
 	-Wl,--wrap=ovnha_client_address_is_here \
 	-Wl,--wrap=ovnha_client_listeners_check \
 	-Wl,--wrap=ovnha_client_queue_find \

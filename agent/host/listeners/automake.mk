@@ -2,6 +2,8 @@
 # Ports, Connection rows and sockets; the relay.
 
 agent_libagent_a_SOURCES += \
+	agent/host/listeners/announce.c \
+	agent/host/listeners/announce.h \
 	agent/host/listeners/client_listeners.c \
 	agent/host/listeners/client_listeners.h \
 	agent/host/listeners/client_sessions.c \

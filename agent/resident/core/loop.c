@@ -103,6 +103,7 @@ static void keep_servers(struct resident *r)
     ovnha_resident_watch_servers(r);
     ovnha_resident_keep_clients(r);
     ovnha_relay_clients_run(r);
+    ovnha_reporting_defend_address(r);
     ovnha_resident_recover(r);
     ovnha_resident_restart_replica(r);
     ovnha_resident_resume(r);

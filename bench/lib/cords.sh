@@ -108,6 +108,15 @@ count_upsets() {
 	echo "$(count_logged node1 'A new membership') $(count_logged witness 'New client connected') $(count_resets node1 node2)"
 }
 
+# A replica that is busy, as in a compaction, is refused.  Exit code 1 is a warning, such as that of a slow ovn-northd.
+switch_over_when_ready() {
+	local output
+	output=$(on "$(active)" "$PREFIX/sbin/ovnha" switchover --yes --timeout "$LIMIT" </dev/null 2>&1) || (($? == 1)) || {
+		[[ $output == *"the preliminary checks failed"* ]] || give_up "a switchover has failed: $output"
+		return 1
+	}
+}
+
 event_soak() {
 	local before after minute RATE=5
 	move_witness_away || give_up "cannot delay the witness"
@@ -119,9 +128,7 @@ event_soak() {
 	begin_load
 	for ((minute = 1; minute <= SOAK_MINUTES; minute++)); do
 		sleep 60 &
-		# Exit code 1 is a warning, such as that of a slow ovn-northd.
-		on "$(active)" "$PREFIX/sbin/ovnha" switchover --yes --timeout "$LIMIT" </dev/null >&2 || (($? == 1)) ||
-			give_up "the switchover of minute $minute has failed"
+		await_quietly switch_over_when_ready
 		wait $!
 		after=$(count_upsets)
 		say "minute $minute: memberships, connections to the witness and resets: $after, at first $before"

@@ -55,10 +55,12 @@ bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid)
 
 /* The witness of a quorum device (protocol/witness.h). */
 
-/* Call with each result of reading the resource's "requires". */
-void ovnha_membership_set_requires_quorum(struct resident *r, bool requires_quorum);
-/* The members that Corosync determines. */
+/* Call with each result of reading the CIB. */
+void ovnha_membership_take_settings(struct resident *r, bool requires_quorum,
+                                    const char *no_quorum_policy);
 struct ovnha_quorum_site ovnha_membership_site(const struct resident *r);
+/* What keeps the promotion from following the quorum. */
+enum ovnha_quorum_obstacle ovnha_membership_quorum_obstacle(const struct resident *r);
 const struct ovnha_witness_state *ovnha_membership_witness(const struct resident *r);
 /* The session that a heartbeat announces, or 0. */
 uint64_t ovnha_membership_witness_session(const struct resident *r);

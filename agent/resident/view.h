@@ -67,8 +67,6 @@ bool ovnha_view_is_in_maintenance(const struct resident *r, const char *name);
 bool ovnha_view_has_rival(const struct resident *r);
 /* Whether fencing is disabled.  False on a single node, where no vote depends on it. */
 bool ovnha_view_lacks_fencing(const struct resident *r);
-/* Why the promotion waits for fencing, if it does. */
-enum ovnha_quorum_obstacle ovnha_view_quorum_obstacle(const struct resident *r);
 /* The node that OVN's own agent promoted last, if this is the first start; or "". */
 const char *ovnha_view_former_active(const struct resident *r);
 

@@ -475,7 +475,7 @@ static void follow_quorum(void)
     r->core->context.invocation = &invocation;
     r->membership->configured.n = 2;
     r->membership->configured.quorum.has_device = true;
-    r->viewer->view.requires_quorum = true;
+    r->membership->requires_quorum = true;
     poll_gate();
 }
 

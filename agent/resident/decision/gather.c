@@ -90,7 +90,7 @@ static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)
     facts->is_unmanaged = ovnha_view_is_unmanaged(r);
     facts->promotes_several = ovnha_view(r)->promotes_several;
     facts->lacks_fencing = ovnha_view_lacks_fencing(r);
-    facts->follows_quorum = ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
+    facts->follows_quorum = ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
     facts->is_synchronous = r->context->params.synchronous;
     facts->recovery_ms = ovnha_peers_recovery_ms(r);
     gather_holder(r, &facts->holder);

@@ -26,7 +26,9 @@ struct resident_membership {
     bool is_reported_quorate;
     bool is_interrupted;    /* so it has no quorum until it has acted on that */
     bool has_peer_reported; /* since the last interruption */
+    bool has_settings;      /* the next two have been read from the CIB */
     bool requires_quorum;
+    char no_quorum_policy[32];
     struct resident_witness witness;
     ovnha_msec changed_at;
     bool without_corosync;

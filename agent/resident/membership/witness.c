@@ -4,7 +4,8 @@
 
 #include <qb/qblog.h>
 
-#include "agent/resident/view.h"
+#include <ovnha/text.h>
+
 #include "libovnha/base/json_member.h"
 
 /* Each search walks all TCP connections of the host. */
@@ -13,12 +14,32 @@
 /* From a new membership to the promotion. */
 #define FAILOVER_MS 2000
 
+static bool is_northbound_synchronous(const struct ovnha_params *params)
+{
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        if (strcmp(params->settings.db[i].database->name, "nb") == 0) {
+            return ovnha_params_is_synchronous(params, i);
+        }
+    }
+    return false;
+}
+
 struct ovnha_quorum_site ovnha_membership_site(const struct resident *r)
 {
-    return (struct ovnha_quorum_site){.n_nodes = r->membership->configured.n,
-                                      .quorum = r->membership->configured.quorum,
-                                      .is_bundled = r->context->invocation->proxied,
-                                      .no_quorum_policy = ""};
+    return (struct ovnha_quorum_site){
+        .n_nodes = r->membership->configured.n,
+        .quorum = r->membership->configured.quorum,
+        .is_bundled = r->context->invocation->proxied,
+        .requires_quorum = r->membership->requires_quorum,
+        .is_synchronous = is_northbound_synchronous(&r->context->params),
+        .no_quorum_policy = r->membership->no_quorum_policy};
+}
+
+enum ovnha_quorum_obstacle ovnha_membership_quorum_obstacle(const struct resident *r)
+{
+    const struct ovnha_quorum_site site = ovnha_membership_site(r);
+
+    return ovnha_quorum_obstacle(&site);
 }
 
 static bool has_witness(const struct resident *r)
@@ -34,10 +55,10 @@ static bool can_be_outvoted(const struct resident *r)
     if (!has_witness(r)) {
         return false;
     }
-    if (!ovnha_view(r)->read_at) {
+    if (!r->membership->has_settings) {
         return true; /* the kind of site is still unknown */
     }
-    return ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM ||
+    return ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM ||
            r->membership->witness.state.peer_follows;
 }
 
@@ -53,12 +74,16 @@ static uint64_t find_session(const struct resident *r)
  */
 
 /* Corosync does not report that a quorum device has been added. */
-void ovnha_membership_set_requires_quorum(struct resident *r, bool requires_quorum)
+void ovnha_membership_take_settings(struct resident *r, bool requires_quorum,
+                                    const char *no_quorum_policy)
 {
     if (requires_quorum && !r->membership->requires_quorum) {
         ovnha_resident_look_up_nodes(r);
     }
+    r->membership->has_settings = true;
     r->membership->requires_quorum = requires_quorum;
+    ovnha_text_copy(r->membership->no_quorum_policy,
+                    sizeof r->membership->no_quorum_policy, no_quorum_policy);
 }
 
 /* A session ends, too, when the quorum device is removed from the configuration. */

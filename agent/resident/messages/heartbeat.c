@@ -24,7 +24,7 @@ static bool stays_away(const struct resident *r)
 static json_t *describe_witness(const struct resident *r)
 {
     const uint64_t session = ovnha_membership_witness_session(r);
-    const bool follows = ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
+    const bool follows = ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
 
     if (!session && !ovnha_membership_witness(r)->shared) {
         return NULL;

@@ -117,7 +117,7 @@ static bool is_view_current(const struct resident *r)
 
 static bool outvotes_peer(const struct resident *r)
 {
-    return ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM &&
+    return ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM &&
            ovnha_witness_outvotes_peer(ovnha_membership_witness(r));
 }
 

@@ -7,7 +7,6 @@
 #include "agent/host/listeners/announce.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
-#include "agent/resident/view.h"
 
 /* From a new membership until a watchdog has reset the other node, with a margin. */
 #define CONTESTED_MS      30000
@@ -19,8 +18,8 @@ json_t *ovnha_reporting_witness(const struct resident *r)
         return NULL;
     }
     return json_pack("{s:s,s:b,s:b,s:b}", "obstacle",
-                     ovnha_quorum_obstacle_name(ovnha_view_quorum_obstacle(r)), "shared",
-                     ovnha_membership_shares_witness(r), "peer-follows",
+                     ovnha_quorum_obstacle_name(ovnha_membership_quorum_obstacle(r)),
+                     "shared", ovnha_membership_shares_witness(r), "peer-follows",
                      ovnha_membership_witness(r)->peer_follows, "withholds-quorum",
                      ovnha_membership_withholds_quorum(r));
 }
@@ -39,7 +38,7 @@ void ovnha_reporting_defend_address(struct resident *r)
     if (!ovnha_deadline_passed(r->reporting->announce_at, now)) {
         return;
     }
-    if (ovnha_view_quorum_obstacle(r) != OVNHA_FOLLOWS_QUORUM) {
+    if (ovnha_membership_quorum_obstacle(r) != OVNHA_FOLLOWS_QUORUM) {
         return;
     }
     if (!ovnha_resident_may_acknowledge(r)) {

@@ -151,7 +151,7 @@ void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica,
 
     /* Elsewhere, two nodes can both continue alone before their files show it. */
     state->is_confirmed = state->is_tight && awaits_replica &&
-                          ovnha_view_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
+                          ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
     if (!state->has_served) {
         /* An earlier daemon may have left a claim that only a new position ends. */
         const bool needs_position = record->in_sync.n < ovnha_membership_nodes(r)->n ||

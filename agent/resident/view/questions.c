@@ -57,26 +57,6 @@ bool ovnha_view_lacks_fencing(const struct resident *r)
     return false;
 }
 
-static bool is_northbound_synchronous(const struct ovnha_params *params)
-{
-    for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        if (strcmp(params->settings.db[i].database->name, "nb") == 0) {
-            return ovnha_params_is_synchronous(params, i);
-        }
-    }
-    return false;
-}
-
-enum ovnha_quorum_obstacle ovnha_view_quorum_obstacle(const struct resident *r)
-{
-    struct ovnha_quorum_site site = ovnha_membership_site(r);
-
-    site.requires_quorum = ovnha_view(r)->requires_quorum;
-    site.no_quorum_policy = ovnha_view(r)->no_quorum_policy;
-    site.is_synchronous = is_northbound_synchronous(&r->context->params);
-    return ovnha_quorum_obstacle(&site);
-}
-
 /* An instance in a bundle may have been promoted unguarded, and have kept serving since
  * the proxy appeared.  OVN's own agent runs only Northbound and Southbound. */
 const char *ovnha_view_former_active(const struct resident *r)

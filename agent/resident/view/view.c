@@ -123,7 +123,8 @@ static void take_view(struct resident *r, ovnha_msec began_at)
     }
     self->view = request->view;
     self->view.read_at = began_at;
-    ovnha_membership_set_requires_quorum(r, self->view.requires_quorum);
+    ovnha_membership_take_settings(r, self->view.requires_quorum,
+                                   self->view.no_quorum_policy);
     /* Slow reads that followed each other would leave no time for a swap. */
     self->retry_ms = ovnha_now() - began_at > OVERDUE_MS ? 4 * RETRY_FIRST_MS : 0;
     self->due = self->retry_ms ? ovnha_now() + self->retry_ms : began_at + READ_EVERY_MS;

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "agent/cib/guard_config.h"
 #include "bundle.h"
+#include "cluster_parts.h"
 #include "vip.h"
 
 bool ovnha_cli_requires_quorum(const struct ovnha_cli_resource *resource)
@@ -36,12 +36,11 @@ static const char *find_policy(const struct ovnha_cli_cluster *cluster)
 
 size_t ovnha_cli_count_cluster_nodes(const struct ovnha_cli_cluster *cluster)
 {
-    struct ovnha_guard_config config;
+    const struct ovnha_config *config = &cluster->documents->config;
     size_t n = 0;
 
-    ovnha_cli_cluster_guard(cluster, &config);
-    for (size_t i = 0; i < config.n; i++) {
-        n += !config.node[i].is_remote;
+    for (size_t i = 0; i < config->n_nodes; i++) {
+        n += config->node[i].kind == OVNHA_NODE_CLUSTER;
     }
     return n;
 }

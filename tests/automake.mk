@@ -422,7 +422,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \
 	tests/simulation/reinit.c \
-	tests/simulation/seeds.c \
+	tests/simulation/random_tests.c \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
 	tests/simulation/state_files.c \

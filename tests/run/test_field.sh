@@ -20,6 +20,7 @@ has_part() { # TEST PART
 	*.crm | *.pcs) [[ -f $OVNHA_SRCDIR/crm-examples/$2 ]] ;;
 	*:*) grep -qF "ACTION:NODES" "$1" && grep -qw -- "${2%%:*}" "$1" ;;
 	asynchronous | subdirectory) grep -qF "[$2]" "$1" || grep -q "^$2() {" "$1" ;;
+	fast | slow) grep -qF "[fast|slow]" "$1" || grep -q "^$2() {" "$1" ;;
 	ext4 | xfs) grep -qF "[ext4|xfs" "$1" ;;
 	*) grep -q "^$2() {" "$1" ;;
 	esac

@@ -109,7 +109,7 @@ void run_any_commands(unsigned seed, unsigned variations);
 void run_any_disputes(unsigned seed, unsigned variations);
 /* witness_stories.c: likewise, with a quorum device and hosts that are paused. */
 void run_any_witness_order(unsigned seed, unsigned variations);
-/* seeds.c: the tests that run these sequences. */
+/* random_tests.c: the tests that run these sequences. */
 extern const struct stories order_tests, lasting_tests, administrator_tests, choice_tests;
 
 #endif

@@ -309,7 +309,7 @@ vip_xml() {
 	local sequence meta=''
 	[[ $vip != none ]] || return 0
 	[[ ! $requires ]] ||
-		meta='<meta_attributes id="vip-meta"><nvpair id="vip-requires" name="requires" value="'$requires'"/></meta_attributes>'
+		meta='<meta_attributes id="vip-meta_attributes"><nvpair id="vip-requires" name="requires" value="'$requires'"/></meta_attributes>'
 	case $order in
 	promote-vip) sequence='first="'$CLONE'" first-action="promote" then="vip" then-action="start"' ;;
 	vip-promote) sequence='first="vip" first-action="start" then="'$CLONE'" then-action="promote"' ;;

@@ -114,6 +114,7 @@ void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severi
 }
 
 static void find_blocked_by_replica(struct ovnha_findings *f,
+                                    const struct ovnha_overview *o,
                                     const struct ovnha_overview_node *node)
 {
     const struct ovnha_overview_list *nodes = &node->synchronous.blocked_by;
@@ -128,7 +129,10 @@ static void find_blocked_by_replica(struct ovnha_findings *f,
                        "the clients of %s are waiting for %s to %s", node->name, names,
                        is_removal ? "be removed from the in-sync set"
                                   : "confirm a write");
-    if (is_removal) {
+    if (!o->cluster_known) {
+        ovnha_advise(f, "only with Pacemaker can a replica be excluded; if it is stopped "
+                        "on this node: pcs cluster start");
+    } else if (is_removal) {
         ovnha_advise(
             f,
             "start the resource on %s, or stop or fence that node; check that it "
@@ -168,7 +172,7 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
         return;
     }
     if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
-        find_blocked_by_replica(f, node);
+        find_blocked_by_replica(f, o, node);
     } else {
         find_blocked_by_strictness(f, o, node);
     }

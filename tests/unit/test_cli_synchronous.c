@@ -254,6 +254,11 @@ static void test_blocked_by_a_replica(void **state)
     print_all();
     assert_printed("the clients of node3 are waiting for node1, node2 to be removed");
     assert_null(strstr(printed, "synchronous_strict=no"));
+    all->cluster_known = false;
+    ovnha_overview_judge(all, &findings);
+    print_all();
+    assert_printed("only with Pacemaker can a replica be excluded");
+    all->cluster_known = true;
     report(MODE(STATE("blocked") ",\"reason\":\"disk\"", RUNNING), REPLICA, 1);
     print_all();
     assert_printed("check the disk of node3");

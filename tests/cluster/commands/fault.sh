@@ -161,6 +161,7 @@ run_advised() { # COMMAND
 	local host
 	echo "following: $1"
 	case $1 in
+	'pcs cluster start') step_boot "$(observer)" ;;
 	'pcs cluster start'*)
 		for host in $(tr ' ' '\n' <<<"${1/--all/${node[*]}}" | grep '^node' | sort -u); do step_boot "$host" || return; done
 		;;

@@ -8,7 +8,6 @@
 #include <ovnha/text.h>
 
 #include "agent/base/file_limit.h"
-#include "agent/host/listeners/announce.h"
 #include "agent/host/listeners/client_stall.h"
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/interface.h"
@@ -147,14 +146,6 @@ MOCK(bool, ovnha_client_address_is_here, const char *address)
 {
     (void)address;
     return is_address_here && (!clients.ports || address_holder() == here);
-}
-
-MOCK(enum ovnha_result, ovnha_announce_address, const char *address,
-     struct ovnha_err *err)
-{
-    (void)address;
-    (void)err;
-    return OVNHA_OK;
 }
 
 MOCK(void, ovnha_interface_find, const char *address, struct ovnha_interface *interface)

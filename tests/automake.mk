@@ -723,7 +723,25 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/run-cmocka \
 	tests/lib/tap.sh \
 	tests/lint \
-	tests/mutation \
+	tests/mutation/README.md \
+	tests/mutation/disk.mutations \
+	tests/mutation/durable.mutations \
+	tests/mutation/flusher.mutations \
+	tests/mutation/gate-orders.mutations \
+	tests/mutation/gate.mutations \
+	tests/mutation/histories.mutations \
+	tests/mutation/lag.mutations \
+	tests/mutation/limits \
+	tests/mutation/liveness.mutations \
+	tests/mutation/mutations.py \
+	tests/mutation/overwriting.mutations \
+	tests/mutation/reunion.mutations \
+	tests/mutation/run \
+	tests/mutation/service.mutations \
+	tests/mutation/standing.mutations \
+	tests/mutation/survival.mutations \
+	tests/mutation/tree.py \
+	tests/mutation/witness.mutations \
 	tests/unit/fake_env.h \
 	tests/unit/cluster_words.h \
 	tests/unit/fake_peer.h \

@@ -50,8 +50,8 @@ struct ovnha_cli_resource {
     const char *top_kind; /* "clone", "master", "group", "bundle"; "" for none */
     const char *group;    /* the group that it is in, "" for none */
     const char *class, *provider, *type;
-    /* On this node; on another one if the resource does not run here.  master_ip is that
-     * of the promoted node. */
+    /* On this node; on another one if the resource does not run here.  master_ip is that of
+     * the promoted node. */
     struct ovnha_cli_pairs params;
     struct ovnha_cli_pairs meta;     /* its own, and its template's */
     struct ovnha_cli_pairs all_meta; /* also the inherited ones, and rsc_defaults */
@@ -131,18 +131,18 @@ struct ovnha_cli_node {
     bool standby_onfail;
     unsigned failed_fencings; /* since it became unclean */
     enum ovnha_cli_role role;
-    const char *pending_op;        /* as "Promoting", while the instance changes */
+    const char *pending_op; /* as "Promoting", while the instance changes */
     bool managed, failed, blocked; /* blocked: by a failed stop */
-    const char *score;             /* for promotion */
+    const char *score; /* for promotion */
     const char
-        *certificate_ends;   /* "2026-12-31 23:59:59Z", when that is soon, or past; "" */
+        *certificate_ends; /* "2026-12-31 23:59:59Z", when that is soon, or past; "" */
     const char *synchronous; /* the state that its daemon last published, or NULL */
     int64_t held_since;      /* when that state became "blocked", in s since 1970, or 0 */
-    long long failcount;     /* of the databases; INFINITY is 1000000 */
+    long long failcount;   /* of the databases; INFINITY is 1000000 */
     enum ovnha_client_path path; /* if a daemon was asked (takeover.h) */
     struct ovnha_cli_hold hold;
     struct ovnha_cli_fencing_gap fencing_gap;
-    bool needs_sbd;           /* Pacemaker can rely on its watchdog to fence it */
+    bool needs_sbd; /* Pacemaker can rely on its watchdog to fence it */
     struct ovnha_votes votes; /* without this node (survival.h) */
 };
 
@@ -157,7 +157,7 @@ struct ovnha_cli_failure {
     const char *reason; /* or how it exited */
     const char *when;
     bool is_degraded; /* a present condition, which needs no cleanup; `when` can be "" */
-    bool in_bundle;   /* of the bundled instance, a container or a connection */
+    bool in_bundle; /* of the bundled instance, a container or a connection */
     const char *replica; /* the ID of that container or connection, or NULL */
     const char *guest;   /* the guest node on which the instance failed, or NULL */
 };
@@ -171,8 +171,8 @@ enum ovnha_cli_own_state {
 };
 
 /* A location constraint of the databases or one of its rules, for one node.  The first
- * entry of a rule has the node that it names with "#uname eq NODE", or "".  Further
- * entries follow for the other nodes to which the rule applies now. */
+ * entry of a rule has the node that it names with "#uname eq NODE", or "".  Further entries
+ * follow for the other nodes to which the rule applies now. */
 struct ovnha_cli_location {
     const char *id, *rule; /* the constraint's, and that of its rule or "" */
     const char *resource, *node;
@@ -223,7 +223,7 @@ struct ovnha_cli_bundle {
     char *words;             /* private: a copy of `options` */
 };
 
-#define OVNHA_CLI_STATE_SIZE     40
+#define OVNHA_CLI_STATE_SIZE 40
 #define OVNHA_CLI_CLAIMANTS_SIZE 80
 
 struct ovnha_cli_cluster {

@@ -22,11 +22,10 @@
  * the cluster, and what the resident helpers say of each node.  Either may be missing.
  *
  * Texts are "" and numbers -1 where nothing is known.  States are in the words of the
- * helper's answer (agent/resident/reporting/answer.c), which are those of libovnha's
- * _to_str(). */
+ * helper's answer (agent/resident/reporting/answer.c), which are those of libovnha's _to_str(). */
 
-#define OVNHA_OVERVIEW_WORD 32
-#define OVNHA_OVERVIEW_TEXT 256
+#define OVNHA_OVERVIEW_WORD     32
+#define OVNHA_OVERVIEW_TEXT     256
 
 /* The latest damage that was found in a database file. */
 struct ovnha_overview_damage {
@@ -37,7 +36,7 @@ struct ovnha_overview_damage {
     char report[OVNHA_ERR_SIZE];
     bool replaced; /* by another file, rather than damaged: there is no offset */
     bool repaired;
-    bool was_running;                       /* the server still had all the data */
+    bool was_running; /* the server still had all the data */
     char repair_error[OVNHA_OVERVIEW_TEXT]; /* of the last attempt, or "" */
 };
 
@@ -61,7 +60,7 @@ struct ovnha_overview_gate {
     bool running;
     bool tls_rejected; /* it uses older TLS files than those on disk */
     int64_t restarts, clients;
-    int64_t held_ms;                      /* the age of the oldest held output */
+    int64_t held_ms;                         /* the age of the oldest held output */
     struct ovnha_overview_list bypassing; /* remotes of the server itself */
     struct ovnha_overview_list unserved;  /* users' Connection rows */
     struct ovnha_overview_list unbound;   /* their addresses, each with an error */
@@ -120,7 +119,7 @@ struct ovnha_overview_db {
     char resume_problem[OVNHA_ERR_SIZE]; /* why it reloads instead of resuming */
     bool lacks_log;
     int64_t verified_at; /* last complete check of its file, in s since 1970 */
-    int64_t written_at;  /* its last record, in s since 1970 */
+    int64_t written_at; /* its last record, in s since 1970 */
     char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */
     int64_t read;
     int64_t lag_bytes; /* sent by the active, and not read */
@@ -138,7 +137,7 @@ struct ovnha_overview_synchronous {
     bool strict, durable;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];
-    char probe[OVNHA_ERR_SIZE];    /* why that version failed the ordering probe, or "" */
+    char probe[OVNHA_ERR_SIZE]; /* why that version failed the ordering probe, or "" */
     char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 
@@ -183,39 +182,36 @@ struct ovnha_overview_node {
     char trouble[OVNHA_ERR_SIZE];
     char may_run[OVNHA_ERR_SIZE]; /* why a daemon cannot count it as off, or "" */
     char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
-    char not_ready[OVNHA_ERR_SIZE];           /* why it could not serve clients, or "" */
-    bool has_checked;                         /* its version reports that */
+    char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
+    bool has_checked;               /* its version reports that */
     char tls_trouble[OVNHA_ERR_SIZE];
     char certificate_ends[32]; /* read it through `seen` */
-    bool has_unfit_tls;        /* replicas could not use its TLS files */
-    bool lacks_sbd;            /* it is known not to run there */
-    bool doubts_witness;       /* it follows the quorum, but has no confirmed session */
-    bool doubts_peer;          /* it follows the quorum, but its peer does not */
-    bool withholds_quorum;     /* its peer may have continued alone */
-    bool lacks_address;        /* master_ip has never been on this host */
-    char
-        gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
-    bool gave_way_for_good;            /* until a switchover to it, or a restart */
-    bool gave_way_earlier;      /* it is eligible again, but has not served since */
+    bool has_unfit_tls; /* replicas could not use its TLS files */
+    bool lacks_sbd;     /* it is known not to run there */
+    bool doubts_witness; /* it follows the quorum, but has no confirmed session */
+    bool doubts_peer;    /* it follows the quorum, but its peer does not */
+    bool withholds_quorum; /* its peer may have continued alone */
+    bool lacks_address; /* master_ip has never been on this host */
+    char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
+    bool gave_way_for_good;             /* until a switchover to it, or a restart */
+    bool gave_way_earlier; /* it is eligible again, but has not served since */
     char stays[OVNHA_ERR_SIZE]; /* why it keeps the active role despite a fault, or "" */
-    char spare_port[OVNHA_OVERVIEW_TEXT]; /* which fails and has no client, and the error
-                                           */
-    char lost_port[OVNHA_OVERVIEW_TEXT];  /* which only other clients reach, and the error
-                                           */
-    bool has_lost_path;                   /* to the clients: it reaches no port at all */
+    char spare_port[OVNHA_OVERVIEW_TEXT]; /* which fails and has no client, and the error */
+    char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
+    bool has_lost_path;                  /* to the clients: it reaches no port at all */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
-    char standing[OVNHA_OVERVIEW_WORD];       /* "": the daemon has reported none */
+    char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
     char standing_cause[OVNHA_OVERVIEW_WORD]; /* of its withdrawal, or "" */
     struct ovnha_overview_decision decision;
     struct ovnha_node_history history;
     /* Since when it has waited without progress, in s since 1970; 0: unknown. */
     int64_t awaits_promotion_since, awaits_resync_since, awaits_mode_since;
     char loss_objection[OVNHA_ERR_SIZE]; /* why its daemon refuses accept-loss, or "" */
-    int64_t set_aside;                   /* copies with rows that nobody has salvaged */
-    int64_t in_doubt;                    /* those of them whose loss is not certain */
+    int64_t set_aside; /* copies with rows that nobody has salvaged */
+    int64_t in_doubt;  /* those of them whose loss is not certain */
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
     int64_t flush_ms;  /* what its flushes to disk have taken lately; -1: unknown */
     bool manages_northd, northd_costly;

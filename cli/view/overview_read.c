@@ -200,8 +200,7 @@ static void take_mode(struct ovnha_overview *o, const struct ovnha_cli_resource 
         }
     }
     o->synchronous_strict = ovnha_cli_is_strict(db);
-    o->synchronous_durable =
-        synchronous &&
+    o->synchronous_durable = synchronous &&
         ovnha_cli_is_true(ovnha_cli_pairs_get(&db->params, "synchronous_durable"));
 }
 
@@ -470,8 +469,8 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "stays", node->stays);
     WORD(from, "spare-port", node->spare_port);
     WORD(from, "lost-port", node->lost_port);
-    node->has_lost_path = ovnha_client_path_parse(json_string_value(
-                              json_object_get(from, "client-path"))) == OVNHA_PATH_LOST;
+    node->has_lost_path = ovnha_client_path_parse(json_string_value(json_object_get(
+                              from, "client-path"))) == OVNHA_PATH_LOST;
     node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
     node->lacks_sbd = flag(from, "lacks-sbd");
@@ -602,8 +601,7 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
         }
         for (i = 0; i < overview->n_nodes; i++) {
             const json_t *unknown = json_object_get(answer, "unknown-nodes");
-            const char *why =
-                json_string_value(json_object_get(unknown, overview->node[i].name));
+            const char *why = json_string_value(json_object_get(unknown, overview->node[i].name));
 
             if (why) {
                 COPY(overview->node[i].may_run, why);
@@ -724,12 +722,11 @@ void ovnha_overview_take_local_gate(struct ovnha_overview *overview, const char 
         n_open += flag(session, "awaited");
     }
     if (status && overview->n_local_gates < OVNHA_DB_MAX) {
-        overview->local_gate[overview->n_local_gates++] =
-            (struct ovnha_overview_local_gate){
-                .db = db,
-                .held_ms = number(status, "held_ms"),
-                .is_shut = flag(status, "hold") ||
-                           n_open < json_array_size(json_object_get(status, "awaited"))};
+        overview->local_gate[overview->n_local_gates++] = (struct ovnha_overview_local_gate){
+            .db = db,
+            .held_ms = number(status, "held_ms"),
+            .is_shut = flag(status, "hold") ||
+                       n_open < json_array_size(json_object_get(status, "awaited"))};
     }
     json_decref(status);
 }

@@ -127,10 +127,9 @@ void ovnha_resident_check_ring(struct resident *r)
     }
 }
 
-enum ovnha_result
-ovnha_resident_watch_quorum(struct resident *r,
-                            const struct resident_cluster_events *events,
-                            struct ovnha_err *err)
+enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
+                                              const struct resident_cluster_events *events,
+                                              struct ovnha_err *err)
 {
     bool quorate;
     int fd;

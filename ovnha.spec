@@ -148,6 +148,8 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_libexecdir}/ovnha/ovnha-heuristic
 %{_libexecdir}/ovnha/ovnha_cluster.so
 %{_libexecdir}/ovnha/ovnha_tls.so
+%{_sbindir}/fence_ovnha_delay
+%{_mandir}/man8/fence_ovnha_delay.8*
 %{_mandir}/man7/ocf_ovnha_cluster-proxy.7*
 %{_mandir}/man7/ocf_ovnha_ovn-northd.7*
 %{_mandir}/man7/ocf_ovnha_ovn-relay.7*

@@ -12,6 +12,7 @@ cli_ovnha_LDADD = $(cli_libs) agent/libchild.a agent/libcluster.a agent/libagent
 
 include cli/copies/automake.mk
 include cli/doctor/automake.mk
+include cli/fence/automake.mk
 include cli/move/automake.mk
 include cli/report/automake.mk
 include cli/timeline/automake.mk

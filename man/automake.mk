@@ -11,7 +11,7 @@ agent_pages = ocf/ovnha_ovn-northd.7 ocf/ovnha_ovn-relay.7 ocf/ovnha_ovndb-serve
 agent_aliases = ocf/ocf_ovnha_ovn-northd.7 ocf/ocf_ovnha_ovn-relay.7 ocf/ocf_ovnha_ovndb-servers.7 \
 	ocf/ocf_ovnha_cluster-proxy.7
 
-dist_man_MANS = man/libovnha.3 man/ovnha-alert.7 man/ovnha.8
+dist_man_MANS = man/fence_ovnha_delay.8 man/libovnha.3 man/ovnha-alert.7 man/ovnha.8
 if !CROSS_COMPILING
 nodist_man_MANS = $(agent_pages) $(agent_aliases)
 endif

@@ -4,7 +4,6 @@
  *
  * The device knows only success and failure.  A replica must therefore fail while another
  * node may be serving, or the lowest node ID would decide between the two. */
-#include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,43 +11,11 @@
 
 #include "agent/base/env.h"
 #include "agent/host/checks/tie_rank.h"
-#include "agent/state/files.h"
 
 static const char usage[] =
     "usage: ovnha-heuristic [RESOURCE]\n"
     "Exits with 0 if this node serves, or if it can be promoted and no node serves.\n"
     "Without RESOURCE, every ovndb-servers resource of this node counts.\n";
-
-static const char *get_variable(const char *name, void *aux)
-{
-    (void)aux;
-    return getenv(name);
-}
-
-/* Returns the rank as a bit. */
-static unsigned rank_resource(const char *root, const char *resource)
-{
-    char directory[OVNHA_PATH_SIZE];
-
-    return 1U << ovnha_tie_rank(ovnha_state_directory(root, resource, directory));
-}
-
-static unsigned rank_all_resources(const char *root)
-{
-    DIR *resources = opendir(root);
-    unsigned ranks = 0;
-
-    if (!resources) {
-        return 0;
-    }
-    for (const struct dirent *entry; (entry = readdir(resources));) {
-        if (entry->d_name[0] != '.') {
-            ranks |= rank_resource(root, entry->d_name);
-        }
-    }
-    closedir(resources);
-    return ranks;
-}
 
 static int answer(int code, const char *reason)
 {
@@ -57,15 +24,17 @@ static int answer(int code, const char *reason)
 }
 
 /* A resource that is served, here or elsewhere, outweighs one that is not. */
-static int judge(unsigned ranks)
+static int judge(const char *root, const char *resource)
 {
-    if (ranks & 1U << OVNHA_TIE_SERVES) {
+    const struct ovnha_tie_state state = ovnha_tie_state(root, resource, NULL);
+
+    if (state.has_rank[OVNHA_TIE_SERVES]) {
         return answer(EXIT_SUCCESS, "pass: this node serves");
     }
-    if (ranks & 1U << OVNHA_TIE_REPLICATES) {
+    if (state.has_rank[OVNHA_TIE_REPLICATES]) {
         return answer(EXIT_FAILURE, "fail: another node may be serving");
     }
-    if (ranks & 1U << OVNHA_TIE_PROMOTABLE) {
+    if (state.has_rank[OVNHA_TIE_PROMOTABLE]) {
         return answer(EXIT_SUCCESS, "pass: this node can be promoted");
     }
     return answer(EXIT_FAILURE,
@@ -74,10 +43,10 @@ static int judge(unsigned ranks)
 
 int main(int argc, char *argv[])
 {
-    const char *root = ovnha_env_state_dir(get_variable, NULL);
+    const char *root = ovnha_env_state_dir(ovnha_env_variable, NULL);
 
     if (argc == 1) {
-        return judge(rank_all_resources(root));
+        return judge(root, NULL);
     }
     if (strcmp(argv[1], "--help") == 0) {
         fputs(usage, stdout);
@@ -89,5 +58,5 @@ int main(int argc, char *argv[])
         fprintf(stderr, "ovnha-heuristic: invalid argument '%s'\n%s", invalid, usage);
         return EX_USAGE;
     }
-    return judge(rank_resource(root, argv[1]));
+    return judge(root, argv[1]);
 }

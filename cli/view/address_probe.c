@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds other machines that answer for the virtual IP. */
+/* Finds other machines that answer for an address. */
 #include "address_probe.h"
 
 #include <arpa/inet.h>
@@ -188,27 +188,53 @@ static void find_proxies(struct probe probe, char proxies[OVNHA_CLI_CLAIMANTS_SI
     }
 }
 
+/* Returns whether it has succeeded.  The caller then frees probe->interfaces. */
+static bool prepare(const char *address, struct probe *probe)
+{
+    char canonical[OVNHA_ADDR_SIZE];
+    enum ovnha_family family;
+
+    *probe = (struct probe){0};
+    if (ovnha_addr_parse(address, canonical, &family, NULL) != OVNHA_OK ||
+        getifaddrs(&probe->interfaces) != 0) {
+        return false;
+    }
+    probe->family = family == OVNHA_IPV6 ? AF_INET6 : AF_INET;
+    inet_pton(probe->family, canonical, probe->address);
+    for (const struct ifaddrs *one = probe->interfaces; one && !probe->index;
+         one = one->ifa_next) {
+        probe->index = is_in_subnet(probe, one) ? (int)if_nametoindex(one->ifa_name) : 0;
+    }
+    return true;
+}
+
 void ovnha_cli_find_claimants(const char *address, bool is_remote,
                               char claimants[OVNHA_CLI_CLAIMANTS_SIZE])
 {
-    char canonical[OVNHA_ADDR_SIZE], proxies[OVNHA_CLI_CLAIMANTS_SIZE] = "";
-    enum ovnha_family family;
-    struct probe probe = {0};
+    char proxies[OVNHA_CLI_CLAIMANTS_SIZE] = "";
+    struct probe probe;
 
     claimants[0] = '\0';
-    if (ovnha_addr_parse(address, canonical, &family, NULL) != OVNHA_OK ||
-        getifaddrs(&probe.interfaces) != 0) {
+    if (!prepare(address, &probe)) {
         return;
-    }
-    probe.family = family == OVNHA_IPV6 ? AF_INET6 : AF_INET;
-    inet_pton(probe.family, canonical, probe.address);
-    for (const struct ifaddrs *one = probe.interfaces; one && !probe.index;
-         one = one->ifa_next) {
-        probe.index = is_in_subnet(&probe, one) ? (int)if_nametoindex(one->ifa_name) : 0;
     }
     find_proxies(probe, proxies);
     if (ask(&probe, proxies, claimants) <= (size_t)is_remote) {
         claimants[0] = '\0';
     }
     freeifaddrs(probe.interfaces);
+}
+
+bool ovnha_cli_neighbor_answers(const char *address)
+{
+    char machines[OVNHA_CLI_CLAIMANTS_SIZE] = "";
+    struct probe probe;
+
+    if (!prepare(address, &probe)) {
+        return false;
+    }
+    const size_t n = ask(&probe, "", machines);
+
+    freeifaddrs(probe.interfaces);
+    return n > 0;
 }

@@ -13,4 +13,8 @@
 void ovnha_cli_find_claimants(const char *address, bool is_remote,
                               char claimants[OVNHA_CLI_CLAIMANTS_SIZE]);
 
+/* Asks in the same way whether another machine has `address`.  Unlike a ping, that needs
+ * no route and passes firewalls. */
+bool ovnha_cli_neighbor_answers(const char *address);
+
 #endif

@@ -6,8 +6,10 @@
  * stops serving closes it, whereas a failed link leaves it open. */
 #include "tie_rank.h"
 
+#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include <jansson.h>
@@ -146,11 +148,41 @@ static enum ovnha_tie_rank rank(const char *directory, json_t *memory)
                                                 : OVNHA_TIE_PROMOTABLE;
 }
 
-enum ovnha_tie_rank ovnha_tie_rank(const char *directory)
+static void add_resource(const char *root, const char *resource, const char *peer,
+                         struct ovnha_tie_state *state)
 {
-    json_t *memory = load(directory, OVNHA_STATE_MEMORY);
+    char directory[OVNHA_PATH_SIZE];
+    json_t *memory =
+        load(ovnha_state_directory(root, resource, directory), OVNHA_STATE_MEMORY);
     const enum ovnha_tie_rank result = rank(directory, memory);
 
+    state->has_rank[result] = true;
+    if (peer && result != OVNHA_TIE_CANNOT_SERVE) {
+        state->follows_peer |=
+            strcasecmp(ovnha_json_string_or_empty(memory, "promoted"), peer) == 0;
+    }
     json_decref(memory);
-    return result;
+}
+
+struct ovnha_tie_state ovnha_tie_state(const char *root, const char *resource,
+                                       const char *peer)
+{
+    struct ovnha_tie_state state = {0};
+
+    if (resource) {
+        add_resource(root, resource, peer, &state);
+        return state;
+    }
+    DIR *resources = opendir(root);
+
+    if (!resources) {
+        return state;
+    }
+    for (const struct dirent *entry; (entry = readdir(resources));) {
+        if (entry->d_name[0] != '.') {
+            add_resource(root, entry->d_name, peer, &state);
+        }
+    }
+    closedir(resources);
+    return state;
 }

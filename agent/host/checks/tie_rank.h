@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 #define OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 
+#include <stdbool.h>
+
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
 enum ovnha_tie_rank {
@@ -11,8 +13,15 @@ enum ovnha_tie_rank {
     OVNHA_TIE_SERVES,
 };
 
-/* For the resource with that runtime directory.  It reads two files there and asks the
- * kernel, so it waits for no process and no disk. */
-enum ovnha_tie_rank ovnha_tie_rank(const char *directory);
+struct ovnha_tie_state {
+    bool has_rank[OVNHA_TIE_SERVES + 1]; /* for any resource */
+    bool follows_peer; /* one that can be promoted has last heard that `peer` is active */
+};
+
+/* For `resource`, or for all resources below the runtime directory `root` if that is
+ * NULL. `peer` may be NULL too.  It reads two files for each and asks the kernel, so it
+ * waits for no process and no disk. */
+struct ovnha_tie_state ovnha_tie_state(const char *root, const char *resource,
+                                       const char *peer);
 
 #endif

@@ -30,6 +30,7 @@ unit_tests = \
 	tests/unit/test_cli_bundle \
 	tests/unit/test_cli_fencing \
 	tests/unit/test_cli_relays \
+	tests/unit/test_cli_race \
 	tests/unit/test_cli_survival \
 	tests/unit/test_cli_witness \
 	tests/unit/test_cli_synchronous \
@@ -252,6 +253,7 @@ tests_unit_test_better_kept_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_race_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_survival_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_witness_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
@@ -561,6 +563,7 @@ script_tests = \
 	tests/simulation/test_failed_seeds.sh \
 	tests/run/test_suites.sh \
 	tests/unit/test_alert.sh \
+	tests/unit/test_fence_delay.sh \
 	tests/unit/test_heuristic.sh \
 	tests/unit/test_command_line.sh \
 	tests/unit/test_completion.sh \

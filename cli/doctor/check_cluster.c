@@ -2,6 +2,7 @@
 /* Checks of the cluster: fencing, quorum, maintenance, versions, and of corosync. */
 #include "doctor.h"
 
+#include "cli/view/fencing_doubts.h"
 #include "cli/view/judge.h"
 #include "cli/view/survival.h"
 
@@ -11,6 +12,7 @@ void ovnha_check_fencing(const struct ovnha_doctor_facts *facts,
     ovnha_find_no_fencing(findings, OVNHA_CRITICAL, facts->cluster);
     if (ovnha_cli_cluster_fencing(facts->cluster) == OVNHA_CLI_FENCED) {
         ovnha_find_fencing_gaps(findings, OVNHA_CRITICAL, facts->cluster);
+        ovnha_find_fencing_doubts(findings, facts->cluster);
     }
 }
 

@@ -16,7 +16,7 @@ const struct ovnha_check ovnha_checks[] = {
      "its watchdog.",
      CLUSTER, ovnha_check_fencing},
     {"fencing-race",
-     "When two nodes lose contact, one that cannot serve could fence the other first.",
+     "When two nodes lose contact, both could be fenced, or the only one that can serve.",
      CLUSTER, ovnha_check_fencing_race},
     {"quorum-policy", "no-quorum-policy is ignore or freeze.", CLUSTER,
      ovnha_check_quorum_policy},

@@ -7,6 +7,8 @@
 #include "cli/view/overview.h"
 
 #include "cli/view/bundle.h"
+#include "cli/view/fencing_doubts.h"
+#include "cli/view/fencing_race.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_bundle.h"
@@ -568,6 +570,8 @@ static void judge_survival(const struct ovnha_overview *o, struct ovnha_findings
         has_found = find_fatal_loss(o, &o->cluster.node[i], f);
     }
     ovnha_find_fencing_gaps(f, OVNHA_WARNING, &o->cluster);
+    ovnha_find_fencing_doubts(f, &o->cluster);
+    ovnha_find_close_race(f, &o->cluster);
 }
 
 /* Pacemaker keeps the entry until a cleanup, so the resource may have recovered. */

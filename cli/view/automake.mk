@@ -22,6 +22,12 @@ cli_libcli_a_SOURCES += \
 	cli/view/best_copy.h \
 	cli/view/fencing.c \
 	cli/view/fencing.h \
+	cli/view/fencing_doubts.c \
+	cli/view/fencing_doubts.h \
+	cli/view/fencing_race.c \
+	cli/view/fencing_race.h \
+	cli/view/fencing_times.c \
+	cli/view/fencing_times.h \
 	cli/view/survival.c \
 	cli/view/survival.h \
 	cli/view/waiting.c \

@@ -40,4 +40,8 @@ void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster
 /* All that `crm_mon` says, of the resources that the configuration has; db is known. */
 void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster);
 
+/* The lrm_resource element of the resource `id` on `node`, or NULL. */
+const xmlNode *ovnha_cli_history_of(const struct ovnha_cli_cluster *cluster,
+                                    const char *id, const char *node);
+
 #endif

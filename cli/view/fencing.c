@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "agent/cib/xml.h"
+#include "cli/fence/turn.h"
 #include "cluster_parts.h"
 #include "libovnha/base/text_match.h"
 #include "relay.h"
@@ -74,7 +75,7 @@ static bool list_has(const char *list, const char *name)
 }
 
 /* Only the fencer can ask a device for its nodes, so such a device counts for all. */
-static bool covers(const struct ovnha_cli_resource *device, const char *node)
+bool ovnha_device_covers(const struct ovnha_cli_resource *device, const char *node)
 {
     const char *check = ovnha_cli_pairs_get(&device->params, "pcmk_host_check");
     const char *list = ovnha_cli_pairs_get(&device->params, "pcmk_host_list");
@@ -97,7 +98,7 @@ static bool has_watchdog_on(const struct ovnha_cli_cluster *cluster, const char 
         ovnha_cli_cluster_resource(cluster, "watchdog");
 
     if (limit && strcmp(limit->type, "fence_watchdog") == 0) {
-        return has_watchdog(cluster) && covers(limit, node);
+        return has_watchdog(cluster) && ovnha_device_covers(limit, node);
     }
     return has_watchdog(cluster);
 }
@@ -145,6 +146,14 @@ static bool targets(const struct ovnha_config *config, const xmlNode *level,
     return false;
 }
 
+static void add_id(struct ovnha_fencing_level *level, const char *id)
+{
+    const size_t used = strlen(level->ids);
+
+    snprintf(level->ids + used, sizeof level->ids - used, "%s%.128s", used ? "," : "",
+             id);
+}
+
 static void add_devices(const struct ovnha_cli_cluster *cluster, const char *list,
                         const char *node, struct ovnha_fencing_level *level)
 {
@@ -155,7 +164,8 @@ static void add_devices(const struct ovnha_cli_cluster *cluster, const char *lis
         snprintf(id, sizeof id, "%.*s", (int)length, list);
         const struct ovnha_cli_resource *device = ovnha_cli_cluster_resource(cluster, id);
 
-        if (device && covers(device, node)) {
+        add_id(level, id);
+        if (device && ovnha_device_covers(device, node)) {
             level->device[level->n++] = device;
         } else {
             level->is_incomplete = true;
@@ -181,6 +191,7 @@ static void add_topology(const struct ovnha_cli_cluster *cluster, const char *no
             if (has_index && targets(config, one, node)) {
                 add_devices(cluster, ovnha_xml_get(one, "devices"), node, level);
                 plan->has_watchdog |= list_has(ovnha_xml_get(one, "devices"), "watchdog");
+                plan->has_own_topology |= names(one, node);
             }
         }
         plan->n += level->n > 0 || level->is_incomplete;
@@ -200,9 +211,8 @@ struct ovnha_fencing_plan ovnha_fencing_plan_for(const struct ovnha_cli_cluster 
         return plan;
     }
     for (size_t i = 0; i < cluster->n_resources && plan.n < OVNHA_FENCING_LEVELS; i++) {
-        if (covers(&cluster->resource[i], node)) {
-            plan.level[plan.n++] =
-                (struct ovnha_fencing_level){.n = 1, .device = {&cluster->resource[i]}};
+        if (ovnha_device_covers(&cluster->resource[i], node)) {
+            add_devices(cluster, cluster->resource[i].id, node, &plan.level[plan.n++]);
         }
     }
     return plan;
@@ -213,11 +223,42 @@ bool ovnha_is_heuristic(const struct ovnha_cli_resource *device)
     return ovnha_starts_with(device->type, "fence_heuristics_");
 }
 
+bool ovnha_is_delay(const struct ovnha_cli_resource *device)
+{
+    return strcmp(device->type, OVNHA_DELAY_AGENT) == 0;
+}
+
+bool ovnha_can_level_succeed(const struct ovnha_fencing_level *level)
+{
+    for (size_t i = 0; i < level->n; i++) {
+        if (ovnha_is_delay(level->device[i])) {
+            return false;
+        }
+    }
+    return !level->is_incomplete;
+}
+
+/* Such a device succeeds without acting on the node. */
+static bool has_no_effect(const struct ovnha_cli_resource *device)
+{
+    static const char *const remappings[] = {"pcmk_reboot_action", "pcmk_off_action"};
+    static const char harmless[] = "metadata monitor status list on validate-all";
+
+    for (size_t i = 0; i < sizeof remappings / sizeof remappings[0]; i++) {
+        const char *action = ovnha_cli_pairs_get(&device->params, remappings[i]);
+
+        if (action && list_has(harmless, action)) {
+            return true;
+        }
+    }
+    return ovnha_is_heuristic(device) || strcmp(device->type, "fence_dummy") == 0;
+}
+
 /* Such a device leaves the host and its network running. */
 static bool fences_only_storage(const struct ovnha_cli_resource *device)
 {
     static const char *const types[] = {"fence_scsi", "fence_mpath", "fence_brocade",
-                                        "fence_sanbox2"};
+                                        "fence_sanbox2", "fence_cisco_mds"};
 
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
         if (strcmp(device->type, types[i]) == 0) {
@@ -237,7 +278,7 @@ static struct ovnha_cli_fencing_gap judge_effect(const struct ovnha_fencing_leve
 
         if (fences_only_storage(device)) {
             gap = (struct ovnha_cli_fencing_gap){OVNHA_GAP_STORAGE, device->id};
-        } else if (!ovnha_is_heuristic(device)) {
+        } else if (!has_no_effect(device)) {
             return (struct ovnha_cli_fencing_gap){OVNHA_GAP_NONE, device->id};
         }
     }
@@ -256,8 +297,8 @@ bool ovnha_is_disabled(const struct ovnha_cli_resource *device)
 }
 
 /* For the fencer, any negative score is a ban. */
-static bool is_banned(const struct ovnha_cli_cluster *cluster,
-                      const struct ovnha_cli_resource *device, const char *node)
+bool ovnha_is_device_banned(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_resource *device, const char *node)
 {
     for (size_t i = 0; i < cluster->n_bans; i++) {
         const struct ovnha_cli_ban *ban = &cluster->ban[i];
@@ -271,8 +312,8 @@ static bool is_banned(const struct ovnha_cli_cluster *cluster,
 
 /* A failed start shows that this node cannot use the device.  Any other failure is over
  * once the device has started again. */
-static bool has_failed_on(const struct ovnha_cli_cluster *cluster,
-                          const struct ovnha_cli_resource *device, const char *node)
+bool ovnha_has_device_failed(const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_cli_resource *device, const char *node)
 {
     for (size_t i = 0; i < cluster->n_failures; i++) {
         const struct ovnha_cli_failure *failure = &cluster->failure[i];
@@ -309,9 +350,9 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
         if (!ovnha_cli_is_corosync_node(cluster, other->name)) {
             continue;
         }
-        if (is_banned(cluster, device, other->name)) {
+        if (ovnha_is_device_banned(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_BANNED;
-        } else if (has_failed_on(cluster, device, other->name)) {
+        } else if (ovnha_has_device_failed(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_FAILED;
         } else {
             gap.kind = OVNHA_GAP_NONE;
@@ -344,7 +385,7 @@ static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *clu
         plan.has_watchdog ? OVNHA_GAP_NONE : OVNHA_GAP_NO_DEVICE, ""};
 
     for (size_t i = 0; i < plan.n; i++) {
-        if (plan.level[i].is_incomplete) {
+        if (!ovnha_can_level_succeed(&plan.level[i])) {
             continue;
         }
         const struct ovnha_cli_fencing_gap gap =

@@ -86,8 +86,8 @@ static const xmlNode *state_of(const struct ovnha_cli_cluster *cluster, const ch
     return state;
 }
 
-static const xmlNode *history_of(const struct ovnha_cli_cluster *cluster, const char *id,
-                                 const char *node)
+const xmlNode *ovnha_cli_history_of(const struct ovnha_cli_cluster *cluster,
+                                    const char *id, const char *node)
 {
     const xmlNode *lrm = ovnha_xml_child(state_of(cluster, node), "lrm");
 
@@ -135,7 +135,7 @@ bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *i
 
     return one && ovnha_cli_is_relay(one) &&
            (ovnha_cli_condition(cluster, one, node, "degraded") ||
-            ends_degraded(history_of(cluster, id, node)));
+            ends_degraded(ovnha_cli_history_of(cluster, id, node)));
 }
 
 static void drop_superseded(struct ovnha_cli_cluster *cluster)
@@ -146,7 +146,7 @@ static void drop_superseded(struct ovnha_cli_cluster *cluster)
     for (size_t i = 0; i < cluster->n_failures; i++) {
         struct ovnha_cli_failure one = cluster->failure[i];
         const xmlNode *history =
-            history_of(cluster, one.resource, one.guest ? one.guest : one.node);
+            ovnha_cli_history_of(cluster, one.resource, one.guest ? one.guest : one.node);
 
         snprintf(id, sizeof id, "%s_last_failure_0", one.resource);
         one.is_degraded = is_degraded(ovnha_xml_child_by_id(history, "lrm_rsc_op", id));

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Whether the site would survive the loss of a node, who would win the race to fence, and
- * whose data is best. */
+/* Whether the site would survive the loss of a node, and whose data is best. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "cli/doctor/doctor.h"
 #include "cli/move/preflight.h"
 #include "cli/status/redundancy.h"
 #include "cli/status/service.h"
@@ -25,6 +23,7 @@
 #define IPMI(PARAMETERS) DEVICE("ipmi", "fence_ipmilan", PARAMETERS, "")
 #define OUTLET           DEVICE("outlet", "fence_apc", "", "")
 #define DISK(TYPE)       DEVICE("disk", TYPE, "", "")
+#define DELAY            DEVICE("delay", "fence_ovnha_delay", "", "")
 #define PING                                                                             \
     DEVICE("ping", "fence_heuristics_ping", PAIR("ping_targets", "192.0.2.254"), "")
 #define LEVEL(INDEX, DEVICES)                                                            \
@@ -110,6 +109,14 @@ static void test_whether_a_node_could_be_fenced(void **state)
         {"", IPMI("") DISK("fence_scsi"), LEVEL("1", "disk,ipmi"), "", ""},
         {"", IPMI("") DISK("fence_scsi"), LEVEL("1", "ipmi"), "", ""},
         {"", DISK("fence_sbd"), "", "", ""},
+        {"", DISK("fence_cisco_mds"), "", "", "only its storage"},
+        {"", DISK("fence_dummy"), "", "", "would report a success"},
+        {"", IPMI(PAIR("pcmk_reboot_action", "monitor")), "", "",
+         "would report a success"},
+        {"", IPMI(PAIR("pcmk_reboot_action", "off")), "", "", ""},
+        {"", DELAY, "", "", "no fencing device covers a"},
+        {"", IPMI("") DELAY, LEVEL("1", "delay,ipmi"), "", "no fencing device covers a"},
+        {"", IPMI("") DELAY, LEVEL("1", "delay") LEVEL("2", "ipmi"), "", ""},
     };
 
     (void)state;
@@ -121,41 +128,6 @@ static void test_whether_a_node_could_be_fenced(void **state)
             ovnha_judge_loss(&cluster, NULL, &cluster.node[0]);
 
         assert_says(survival.fencing, sites[i].expected);
-        ovnha_cli_cluster_free(&cluster);
-    }
-}
-
-#define PRIORITY PAIR("priority-fencing-delay", "5s")
-#define WAIT     DEVICE("wait", "fence_heuristics_ping", PAIR("pcmk_delay_base", "30s"), "")
-#define LEVELS   LEVEL("2", "wait,ipmi") LEVEL("1", "ping,ipmi")
-
-static void test_the_race_to_fence(void **state)
-{
-    static const struct site sites[] = {
-        {PRIORITY, IPMI("") PING WAIT, LEVELS, "", ""},
-        {"", IPMI("") PING WAIT, LEVELS, "", "ignores the data"},
-        {PRIORITY, IPMI(PAIR("pcmk_delay_max", "15")) PING WAIT, LEVELS, "",
-         "pcmk_delay_max=15"},
-        {PRIORITY, IPMI(PAIR("pcmk_delay_base", "a:0;b:9")) PING WAIT, LEVELS, "",
-         "can decide"},
-        {PRIORITY, IPMI(""), "", "", "has lost its network"},
-        {PRIORITY, IPMI("") PING, LEVEL("1", "ipmi,ping"), "", "has lost its network"},
-        {PRIORITY, IPMI("") PING OUTLET, LEVEL("1", "ping,ipmi") LEVEL("2", "outlet"), "",
-         "has lost its network"},
-        {PRIORITY, IPMI("") PING WAIT OUTLET, LEVELS LEVEL("3", "outlet"), "", ""},
-        {PRIORITY, IPMI("") PING, LEVEL("1", "ping,ipmi"), "",
-         "target of the ping is down"},
-    };
-
-    (void)state;
-    for (size_t i = 0; i < sizeof sites / sizeof sites[0]; i++) {
-        struct ovnha_cli_cluster cluster;
-
-        parse(&sites[i], &cluster);
-        memset(&findings, 0, sizeof findings);
-        ovnha_check_fencing_race(&(struct ovnha_doctor_facts){.cluster = &cluster},
-                                 &findings);
-        assert_says(findings.finding[0].text, sites[i].expected);
         ovnha_cli_cluster_free(&cluster);
     }
 }
@@ -434,7 +406,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_whether_a_node_could_be_fenced),
-        cmocka_unit_test(test_the_race_to_fence),
         cmocka_unit_test(test_whether_a_replica_could_take_over),
         cmocka_unit_test(test_an_unverified_replica_could_not_take_over),
         cmocka_unit_test(test_a_replica_that_is_starting_could_take_over),

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds fencing devices that lack evidence from the node that would use them. */
+#include "fencing_doubts.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* ipmitool waits longer than this if a controller ignores its question for the ciphers.
+ */
+#define CIPHER_WAIT_MS 8000
+
+/* One device in the plan of one node. */
+struct subject {
+    const struct ovnha_cli_cluster *cluster;
+    const struct ovnha_fencing_level *level;
+    const struct ovnha_cli_resource *device;
+    const char *target;
+};
+
+#define DOUBT(F, SUBJECT, FORMAT, ...)                                                   \
+    ovnha_findings_add(F, OVNHA_WARNING, OVNHA_FINDING_DOUBTFUL_FENCING,                 \
+                       (SUBJECT)->target, "the fencing device %s for %s " FORMAT,        \
+                       (SUBJECT)->device->id, (SUBJECT)->target, __VA_ARGS__)
+
+bool ovnha_by_speeding_up(struct ovnha_findings *f,
+                          const struct ovnha_cli_resource *device,
+                          const struct ovnha_fencing_times *times)
+{
+    if (!ovnha_uses_ipmitool(device) || times->monitor < CIPHER_WAIT_MS) {
+        return false;
+    }
+    if (ovnha_cli_pairs_get(&device->params, "cipher")) {
+        return false;
+    }
+    ovnha_advise(f,
+                 "the controller may ignore the question for its ciphers; find one that "
+                 "works with ipmitool -C (usually 3 or 17), then: pcs stonith update %s "
+                 "cipher=NUMBER",
+                 device->id);
+    return true;
+}
+
+static bool can_run_resources(const struct ovnha_cli_cluster *cluster,
+                              const struct ovnha_cli_node *node)
+{
+    const bool is_busy = node->pending || node->shutdown;
+    const bool is_set_aside = node->standby || node->maintenance;
+
+    if (!node->online || is_busy || is_set_aside) {
+        return false;
+    }
+    return ovnha_cli_is_corosync_node(cluster, node->name);
+}
+
+/* Another node that could monitor the device now, or NULL.  The other findings explain
+ * why there is none. */
+static const char *find_possible_user(const struct subject *s)
+{
+    for (size_t i = 0; i < s->cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &s->cluster->node[i];
+
+        if (strcmp(node->name, s->target) == 0) {
+            continue;
+        }
+        if (!can_run_resources(s->cluster, node)) {
+            continue;
+        }
+        if (!ovnha_is_device_banned(s->cluster, s->device, node->name)) {
+            return node->name;
+        }
+    }
+    return NULL;
+}
+
+static bool uses(const struct ovnha_fencing_plan *plan,
+                 const struct ovnha_cli_resource *device)
+{
+    for (size_t i = 0; i < plan->n; i++) {
+        for (size_t d = 0; d < plan->level[i].n; d++) {
+            if (plan->level[i].device[d] == device) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool is_shared(const struct subject *s)
+{
+    for (size_t i = 0; i < s->cluster->n_nodes; i++) {
+        const char *name = s->cluster->node[i].name;
+        const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(s->cluster, name);
+
+        if (strcmp(name, s->target) != 0 && uses(&plan, s->device)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* pcs 0.12 does not clone fencing devices.  The pipe keeps the password out of sight. */
+static void by_cloning(struct ovnha_findings *f, const char *id)
+{
+    ovnha_advise(f, "create one device for each node, or clone this one");
+    ovnha_by_pcs(f,
+                 "{ echo '<clone id=\"%s-clone\">'; cibadmin --query --xpath "
+                 "'//primitive[@id=\"%s\"]'; echo '</clone>'; } | cibadmin --replace "
+                 "--xpath '//primitive[@id=\"%s\"]' --xml-pipe",
+                 id, id, id);
+    ovnha_by_crm(f, "crm configure clone %s-clone %s", id, id);
+}
+
+static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
+                          const char *user)
+{
+    const char *id = s->device->id;
+    const bool is_on_target = s->device->n_on > 0 && !s->device->top[0];
+
+    if (!is_on_target) {
+        ovnha_advise(f, "if it does not start on %s by itself, find the cause", user);
+        ovnha_by_command(f, "crm_resource --resource %s --why", id);
+    } else if (is_shared(s)) {
+        by_cloning(f, id);
+    } else {
+        ovnha_by_pcs(f, "pcs constraint location %s avoids %s", id, s->target);
+        ovnha_by_crm(f, "crm configure location %s-avoids-%s %s -inf: %s", id, s->target,
+                     id, s->target);
+    }
+}
+
+static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
+{
+    const char *user = find_possible_user(s), *id = s->device->id;
+
+    if (!user || !s->device->managed) {
+        return;
+    }
+    if (!ovnha_has_device_failed(s->cluster, s->device, user)) {
+        DOUBT(f, s, "is not monitored on %s, which would use it", user);
+        by_monitoring(f, s, user);
+        return;
+    }
+    DOUBT(f, s, "has failed on %s", user);
+    ovnha_advise(f, "check that %s has the agent %s and reaches its addresses, then",
+                 user, s->device->type);
+    ovnha_by_pcs(f, "pcs stonith cleanup %s", id);
+    ovnha_by_crm(f, "crm resource cleanup %s", id);
+}
+
+static bool has_recurring_monitor(const struct ovnha_cli_resource *device)
+{
+    for (size_t i = 0; i < device->n_ops; i++) {
+        const struct ovnha_cli_op *op = &device->op[i];
+        const bool is_recurring = strcmp(op->name, "monitor") == 0 && op->interval_ms > 0;
+
+        if (is_recurring && ovnha_boolean_or(op->enabled, true)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_short_limit(struct ovnha_findings *f, const struct subject *s,
+                             const char *user)
+{
+    const struct ovnha_fencing_times times =
+        ovnha_fencing_times(s->cluster, s->level, s->device, s->target, user);
+
+    if (times.whole <= times.limit) {
+        return;
+    }
+    DOUBT(f, s, "can take %lld s from %s, but its time limit is %lld s",
+          times.whole / 1000, user, times.limit / 1000);
+    if (!ovnha_by_speeding_up(f, s->device, &times)) {
+        const long long seconds = 2 * times.whole / 1000;
+
+        ovnha_by_pcs(f, "pcs stonith update %s %s=%llds", s->device->id, times.limit_name,
+                     seconds);
+        ovnha_by_crm(f, "crm resource param %s set %s %llds", s->device->id,
+                     times.limit_name, seconds);
+    }
+}
+
+static void judge(struct ovnha_findings *f, const struct subject *s)
+{
+    const char *user = ovnha_device_user(s->cluster, s->device, s->target);
+    const char *id = s->device->id;
+
+    if (ovnha_is_disabled(s->device) || strcmp(s->device->type, "fence_watchdog") == 0) {
+        return;
+    }
+    if (ovnha_is_heuristic(s->device)) {
+        DOUBT(f, s,
+              "is not shown to work on any other node: the monitor of %s tests nothing",
+              s->device->type);
+        ovnha_advise(f, "replace it; on two nodes, for the commands: ovnha doctor");
+    } else if (!user) {
+        find_missing_user(f, s);
+    } else if (!has_recurring_monitor(s->device)) {
+        DOUBT(f, s, "has no recurring monitor, so its failure on %s would go unnoticed",
+              user);
+        ovnha_by_pcs(f, "pcs stonith update %s op monitor interval=60s", id);
+        ovnha_by_crm(f, "crm configure monitor %s 60s", id);
+    } else {
+        find_short_limit(f, s, user);
+    }
+}
+
+static void judge_plan(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                       const char *target)
+{
+    const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target);
+
+    for (size_t i = 0; i < plan.n; i++) {
+        const struct ovnha_fencing_level *level = &plan.level[i];
+
+        for (size_t d = 0; d < level->n && !level->is_incomplete; d++) {
+            judge(f, &(struct subject){cluster, level, level->device[d], target});
+        }
+    }
+}
+
+void ovnha_find_fencing_doubts(struct ovnha_findings *f,
+                               const struct ovnha_cli_cluster *cluster)
+{
+    if (!cluster->documents || ovnha_cli_cluster_fencing(cluster) != OVNHA_CLI_FENCED) {
+        return;
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+        const bool has_gap = node->fencing_gap.kind != OVNHA_GAP_NONE;
+
+        if (node->online && !has_gap && ovnha_cli_is_corosync_node(cluster, node->name)) {
+            judge_plan(f, cluster, node->name);
+        }
+    }
+}

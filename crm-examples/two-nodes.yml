@@ -70,7 +70,7 @@
 
         - name: Configure Corosync
           ansible.builtin.command: >-
-            pcs cluster setup ovn {{ nodes }} {{ 'totem token=1000 consensus=250' if has_witness else '' }} --force
+            pcs cluster setup ovn {{ nodes }} totem {{ 'token=1000 consensus=250' if has_witness else 'consensus=200' }} --force
           run_once: true
 
         - name: Add the witness and the watchdogs
@@ -102,10 +102,16 @@
     - name: Create the fencing devices
       ansible.builtin.command: >-
         pcs stonith create fence-{{ item }} {{ fencing_devices[item] }}
-        pcmk_host_list={{ item }} meta resource-stickiness=100
+        pcmk_host_list={{ item }}
       loop: "{{ fencing_devices | list }}"
       when: resources.stdout is not search('id="fence-' ~ item ~ '"')
       no_log: true
+      run_once: true
+
+    - name: Monitor each device from the other node
+      ansible.builtin.command: pcs constraint location fence-{{ item }} avoids {{ item }}
+      loop: "{{ fencing_devices | list }}"
+      when: resources.stdout is not search('id="fence-' ~ item ~ '"')
       run_once: true
 
     - name: Decide the race to fence
@@ -113,7 +119,7 @@
       environment:
         NODES: "{{ nodes }}"
         ROUTER: "{{ router }}"
-      when: not has_witness and resources.stdout is not search('id="fence-ping"')
+      when: not has_witness and resources.stdout is not search('type="fence_(ovnha_delay|heuristics_ping)"')
       run_once: true
 
     - name: Create the databases and the virtual IP

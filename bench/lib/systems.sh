@@ -113,11 +113,11 @@ ours_create() {
 
 note_push() { configure "cut -d' ' -f1 /proc/uptime >$PUSHED"; }
 
-# Without the sandbox's two settings, Corosync's timers are those that `pcs cluster setup` leaves.
+# Without the sandbox's two settings, Corosync's timers are those of the page's `pcs cluster setup`.
 create_site_without_witness() {
 	local host
 	for host in $(hosts); do
-		on "$host" sed -i '/^ token:/d; /^ seqno_unchanged_const:/d' /etc/corosync/corosync.conf || return
+		on "$host" sed -i 's/^ token:.*/ consensus: 200/; /^ seqno_unchanged_const:/d' /etc/corosync/corosync.conf || return
 	done
 	{
 		configure "corosync-cfgtool -R" "pcs stonith delete fencing" &&

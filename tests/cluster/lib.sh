@@ -168,9 +168,13 @@ cluster_up() { # N [OPTIONS OF sandbox up...]
 			--bind "$BUILDDIR/tests/lib/delay_proxy:/opt/delay_proxy"
 	fi
 	[[ ! $BUNDLE ]] || prepare_bundle_hosts
+	# Pacemaker finds fence agents only in /usr/sbin.  An earlier release in the prefix lacks this one.
+	printf '#!/bin/sh\nexec %s/sbin/fence_ovnha_delay "$@"\n' "$PREFIX" >"$scratch/fence_ovnha_delay"
+	chmod +x "$scratch/fence_ovnha_delay"
 	sandbox up "$size" --bind "$PREFIX:$PREFIX" \
 		--bind "$PREFIX/lib/ocf/resource.d/ovnha:/usr/lib/ocf/resource.d/ovnha" \
 		--bind "$PREFIX/libexec/ovnha:/usr/libexec/ovnha" \
+		--bind "$scratch/fence_ovnha_delay:/usr/sbin/fence_ovnha_delay" \
 		"${everywhere[@]}" "${bundle_up[@]}" "$@" >&2 ||
 		bail_out "the sandbox does not come up"
 }

@@ -64,7 +64,7 @@ replace_node2() { # NEW-NAME
 	follow administration replace-race
 	prepare_replacement "$1"
 	DOCUMENT_EDITS="$TUTORIAL_SANDBOX_FENCING; s/node3/$1/g" follow administration replace-add
-	DOCUMENT_EDITS="s/node2/$1/g" follow without-witness race
+	DOCUMENT_EDITS="s/node1 node2/$1/" follow without-witness race
 	ok_within "$LIMIT" "$1 replicates" follows "$1" node1
 	[[ $1 == node2 ]] || follow_text node1 administration "crm_node --force --remove node2"
 }

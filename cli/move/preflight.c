@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/view/fencing_doubts.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_synchronous.h"
@@ -45,6 +46,7 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
                   cluster->state);
         ovnha_advise(f, "wait for the transition to finish: crm_resource --wait");
     }
+    ovnha_find_pending_fencing(f, cluster);
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
 

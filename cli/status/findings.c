@@ -572,6 +572,7 @@ static void judge_survival(const struct ovnha_overview *o, struct ovnha_findings
     ovnha_find_fencing_gaps(f, OVNHA_WARNING, &o->cluster);
     ovnha_find_fencing_doubts(f, &o->cluster);
     ovnha_find_close_race(f, &o->cluster);
+    ovnha_find_pending_fencing(f, &o->cluster);
 }
 
 /* Pacemaker keeps the entry until a cleanup, so the resource may have recovered. */

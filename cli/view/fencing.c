@@ -399,6 +399,24 @@ static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *clu
     return best;
 }
 
+bool ovnha_is_fencing_pending(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const xmlNode *mon =
+        cluster->documents ? xmlDocGetRootElement(cluster->documents->mon) : NULL;
+
+    for (const xmlNode *event =
+             ovnha_xml_child(ovnha_xml_child(mon, "fence_history"), "fence_event");
+         event; event = ovnha_xml_next(event)) {
+        const bool is_pending = ovnha_xml_attribute_is(event, "status", "pending") &&
+                                !ovnha_xml_attribute_is(event, "action", "on");
+
+        if (is_pending && ovnha_xml_attribute_is(event, "target", node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster, const char *name)
 {
     const struct ovnha_config_node *node =

@@ -55,6 +55,9 @@ bool ovnha_has_device_failed(const struct ovnha_cli_cluster *cluster,
 /* Whether the fencer would try all its devices, and could succeed. */
 bool ovnha_can_level_succeed(const struct ovnha_fencing_level *level);
 
+/* The fencer completes an operation even if its target has rejoined meanwhile. */
+bool ovnha_is_fencing_pending(const struct ovnha_cli_cluster *cluster, const char *node);
+
 /* Only such a node fences others. */
 bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster,
                                 const char *name);

@@ -235,3 +235,22 @@ void ovnha_find_fencing_doubts(struct ovnha_findings *f,
         }
     }
 }
+
+void ovnha_find_pending_fencing(struct ovnha_findings *f,
+                                const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (!node->online || node->unclean) {
+            continue;
+        }
+        if (ovnha_is_fencing_pending(cluster, node->name)) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FENCING_PENDING,
+                               node->name, "%s is online, but its fencing is under way",
+                               node->name);
+            ovnha_advise(f,
+                         "move no role to it, and expect its reset: pcs stonith history");
+        }
+    }
+}

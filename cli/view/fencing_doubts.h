@@ -11,6 +11,10 @@
 void ovnha_find_fencing_doubts(struct ovnha_findings *f,
                                const struct ovnha_cli_cluster *cluster);
 
+/* Warns of a node that is online again, although its fencing is still under way. */
+void ovnha_find_pending_fencing(struct ovnha_findings *f,
+                                const struct ovnha_cli_cluster *cluster);
+
 /* The next step for a device whose requests are slow.  Returns false if it has none. */
 bool ovnha_by_speeding_up(struct ovnha_findings *f,
                           const struct ovnha_cli_resource *device,

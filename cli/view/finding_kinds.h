@@ -48,6 +48,7 @@ enum ovnha_finding_trait {
     X(NO_FENCING, "no-fencing", 0)                                                       \
     X(CANNOT_FENCE, "cannot-fence", 0)                                                   \
     X(DOUBTFUL_FENCING, "doubtful-fencing", 0)                                           \
+    X(FENCING_PENDING, "fencing-pending", 0)                                             \
     X(SEVERAL_PROMOTED, "several-promoted", 0)                                           \
     X(PROMOTED_MAX, "promoted-max", 0)                                                   \
     X(UNCLEAN, "unclean", 0)                                                             \

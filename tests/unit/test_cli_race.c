@@ -107,7 +107,7 @@ static void test_the_order_of_the_turns(void **state)
 /* A member that is left out has the value of the recipe. */
 struct site {
     const char *expected; /* a part of the findings, or "" for none */
-    const char *properties, *devices, *levels, *running, *failures, *state_of_b;
+    const char *properties, *devices, *levels, *running, *failures, *state_of_b, *history;
     int monitor_ms; /* of ipmi on b */
 };
 
@@ -134,12 +134,13 @@ static void parse(const struct site *site, struct ovnha_cli_cluster *cluster)
         "</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
         given_or(site->properties, ""), given_or(site->devices, IPMI("") OTHER DELAY),
         given_or(site->levels, RECIPE), site->monitor_ms);
-    snprintf(mon, sizeof mon,
-             "<pacemaker-result><nodes><node name='a' online='true'/>"
-             "<node name='b' online='true' %s/></nodes><resources>%s</resources>"
-             "<failures>%s</failures></pacemaker-result>",
-             given_or(site->state_of_b, ""), given_or(site->running, RUNNING),
-             given_or(site->failures, ""));
+    snprintf(
+        mon, sizeof mon,
+        "<pacemaker-result><nodes><node name='a' online='true'/>"
+        "<node name='b' online='true' %s/></nodes><resources>%s</resources>"
+        "<failures>%s</failures><fence_history>%s</fence_history></pacemaker-result>",
+        given_or(site->state_of_b, ""), given_or(site->running, RUNNING),
+        given_or(site->failures, ""), given_or(site->history, ""));
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, cluster, NULL), OVNHA_OK);
     cluster->node[0].votes.needed = 1;
 }
@@ -271,6 +272,24 @@ static void test_the_delay_exceeds_the_power_cut(void **state)
     EXPECT_ALL(sites, ovnha_find_close_race)
 }
 
+#define EVENT(ACTION, STATUS)                                                            \
+    "<fence_event target='b' action='" ACTION "' status='" STATUS "'/>"
+
+static void test_a_node_that_has_rejoined_is_still_fenced(void **state)
+{
+    static const struct site sites[] = {
+        {.expected = "b is online, but its fencing is under way",
+         .history = EVENT("reboot", "success") EVENT("reboot", "pending")},
+        {.expected = "", .history = EVENT("reboot", "failed") EVENT("on", "pending")},
+        {.expected = "",
+         .history = EVENT("off", "pending"),
+         .state_of_b = "unclean='true'"},
+    };
+
+    (void)state;
+    EXPECT_ALL(sites, ovnha_find_pending_fencing)
+}
+
 static void ask_doctor(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster)
 {
     ovnha_check_fencing_race(&(struct ovnha_doctor_facts){.cluster = cluster}, f);
@@ -362,6 +381,7 @@ int main(void)
         cmocka_unit_test(test_evidence_from_the_other_node),
         cmocka_unit_test(test_time_limits),
         cmocka_unit_test(test_the_delay_exceeds_the_power_cut),
+        cmocka_unit_test(test_a_node_that_has_rejoined_is_still_fenced),
         cmocka_unit_test(test_doctors_commands),
         cmocka_unit_test(test_doctor_removes_nothing_before_the_turns_work),
         cmocka_unit_test(test_a_witness_needs_no_turns),

@@ -2,6 +2,7 @@
 /* What only this node knows: looked at, never changed, and never waited for long. */
 
 #include "agent/cluster/corosync.h"
+#include "agent/cluster/corosync_addresses.h"
 #include "cli/base/common.h"
 #include "doctor.h"
 
@@ -413,7 +414,6 @@ static void look_at_ports(const struct ovnha_cli_cluster *cluster, const char *s
     const struct ovnha_node_list *given = &params->node_addresses;
     struct ovnha_cluster_nodes nodes;
     char address[OVNHA_ADDR_SIZE] = "";
-    enum ovnha_family family;
 
     read_nodes(cluster, self, &nodes);
     host->n_nodes = (int)nodes.n;
@@ -422,11 +422,11 @@ static void look_at_ports(const struct ovnha_cli_cluster *cluster, const char *s
     }
     const struct ovnha_cluster_node *node = ovnha_nodes_find(&nodes, active->name);
 
-    if (node && node->link[0].addr[0]) {
-        ovnha_text_copy(address, sizeof address, node->link[0].addr);
-    } else if (node && ovnha_addr_resolve(node->link[0].host, address, &family, NULL) !=
-                           OVNHA_OK) {
-        address[0] = '\0';
+    if (node) {
+        struct ovnha_cluster_node found = *node;
+
+        (void)!ovnha_corosync_addresses(&found, NULL);
+        ovnha_text_copy(address, sizeof address, found.link[0].addr);
     }
     for (size_t i = 0; i < given->n; i++) {
         if (strcmp(given->node[i].name, active->name) == 0) {

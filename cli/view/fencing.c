@@ -312,8 +312,8 @@ bool ovnha_is_device_banned(const struct ovnha_cli_cluster *cluster,
 
 /* A failed start shows that this node cannot use the device.  Any other failure is over
  * once the device has started again. */
-bool ovnha_has_device_failed(const struct ovnha_cli_cluster *cluster,
-                             const struct ovnha_cli_resource *device, const char *node)
+static bool has_failed_on(const struct ovnha_cli_cluster *cluster,
+                          const struct ovnha_cli_resource *device, const char *node)
 {
     for (size_t i = 0; i < cluster->n_failures; i++) {
         const struct ovnha_cli_failure *failure = &cluster->failure[i];
@@ -352,7 +352,7 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
         }
         if (ovnha_is_device_banned(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_BANNED;
-        } else if (ovnha_has_device_failed(cluster, device, other->name)) {
+        } else if (has_failed_on(cluster, device, other->name)) {
             gap.kind = OVNHA_GAP_FAILED;
         } else {
             gap.kind = OVNHA_GAP_NONE;

@@ -49,9 +49,6 @@ bool ovnha_is_disabled(const struct ovnha_cli_resource *device);
 bool ovnha_is_device_banned(const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_cli_resource *device, const char *node);
 
-bool ovnha_has_device_failed(const struct ovnha_cli_cluster *cluster,
-                             const struct ovnha_cli_resource *device, const char *node);
-
 /* Whether the fencer would try all its devices, and could succeed. */
 bool ovnha_can_level_succeed(const struct ovnha_fencing_level *level);
 

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cluster_parts.h"
+
 /* ipmitool waits longer than this if a controller ignores its question for the ciphers.
  */
 #define CIPHER_WAIT_MS 8000
@@ -128,6 +130,15 @@ static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
     }
 }
 
+static bool has_failed_on(const struct subject *s, const char *node)
+{
+    char id[OVNHA_NODE_SIZE + 32];
+
+    snprintf(id, sizeof id, "%s_last_failure_0", s->device->id);
+    return ovnha_xml_child_by_id(ovnha_cli_history_of(s->cluster, s->device->id, node),
+                                 "lrm_rsc_op", id) != NULL;
+}
+
 static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
 {
     const char *user = find_possible_user(s), *id = s->device->id;
@@ -135,7 +146,7 @@ static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
     if (!user || !s->device->managed) {
         return;
     }
-    if (!ovnha_has_device_failed(s->cluster, s->device, user)) {
+    if (!has_failed_on(s, user)) {
         DOUBT(f, s, "is not monitored on %s, which would use it", user);
         by_monitoring(f, s, user);
         return;

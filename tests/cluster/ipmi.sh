@@ -94,6 +94,11 @@ set_router() { # on|off
 
 is_down() { [[ $(hosts) != *"$1"* ]]; } # HOST
 
+# A real machine takes longer to boot than that.
+is_offline() { # HOST
+	xml_says "//nodes/node[@name='$1' and @online='false']/@unclean = 'false'" && is_idle
+}
+
 ipmi_site_up() {
 	local host
 	command -v ipmi_sim >/dev/null || skip_all "ipmi_sim is not installed"
@@ -120,6 +125,7 @@ wins() { # DESCRIPTION HOST
 	diag "$1: after $((SECONDS - began)) s"
 	ok "$1: $2 is active" is_promoted "$2"
 	ok "[data-loss] $1: it has the last write" has_switch "$2" "$last_write"
+	ok_within "$LIMIT" "$1: Pacemaker has seen the power cut" is_offline "$loser"
 	ok "$1: $loser boots" power_on "$loser"
 	ok "$1: both are online" sandbox wait-online node1 node2
 }

@@ -107,7 +107,7 @@ static void test_the_order_of_the_turns(void **state)
 /* A member that is left out has the value of the recipe. */
 struct site {
     const char *expected; /* a part of the findings, or "" for none */
-    const char *properties, *devices, *levels, *running, *failures, *state_of_b, *history;
+    const char *properties, *devices, *levels, *running, *failure, *state_of_b, *history;
     int monitor_ms; /* of ipmi on b */
 };
 
@@ -131,16 +131,15 @@ static void parse(const struct site *site, struct ovnha_cli_cluster *cluster)
         "<lrm_rsc_op operation='monitor' interval='0' rc-code='0' exec-time='1'/>"
         "<lrm_rsc_op operation='start' interval='0' rc-code='0' exec-time='19000'/>"
         "<lrm_rsc_op operation='monitor' interval='60000' rc-code='0' exec-time='%d'/>"
-        "</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
+        "</lrm_resource><lrm_resource id='delay'>%s</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
         given_or(site->properties, ""), given_or(site->devices, IPMI("") OTHER DELAY),
-        given_or(site->levels, RECIPE), site->monitor_ms);
-    snprintf(
-        mon, sizeof mon,
-        "<pacemaker-result><nodes><node name='a' online='true'/>"
-        "<node name='b' online='true' %s/></nodes><resources>%s</resources>"
-        "<failures>%s</failures><fence_history>%s</fence_history></pacemaker-result>",
-        given_or(site->state_of_b, ""), given_or(site->running, RUNNING),
-        given_or(site->failures, ""), given_or(site->history, ""));
+        given_or(site->levels, RECIPE), site->monitor_ms, given_or(site->failure, ""));
+    snprintf(mon, sizeof mon,
+             "<pacemaker-result><nodes><node name='a' online='true'/>"
+             "<node name='b' online='true' %s/></nodes><resources>%s</resources>"
+             "<fence_history>%s</fence_history></pacemaker-result>",
+             given_or(site->state_of_b, ""), given_or(site->running, RUNNING),
+             given_or(site->history, ""));
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, cluster, NULL), OVNHA_OK);
     cluster->node[0].votes.needed = 1;
 }
@@ -183,7 +182,8 @@ static void test_evidence_from_the_other_node(void **state)
          .running = CROSSWISE ON("delay", "a")},
         {.expected = "delay for a has failed on b | check that b has the agent",
          .running = CROSSWISE ON("delay", "a"),
-         .failures = "<failure op_key='delay_start_0' task='start' node='b'/>"},
+         .failure =
+             "<lrm_rsc_op id='delay_last_failure_0' operation='start' rc-code='1'/>"},
         {.expected = "outlet for a is not monitored on b",
          .devices = IPMI("") OTHER DELAY OUTLET,
          .levels = RECIPE LEVEL("a", "3", "outlet"),

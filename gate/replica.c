@@ -18,6 +18,10 @@
 /* Backpressure does not limit the gate's own replies to a peer that never reads. */
 #define MAX_UNSENT (4 * GATE_MAX_REQUEST)
 
+/* Nor does it limit incomplete requests.  Both together may take this much in all
+ * sessions. */
+#define MAX_UNCONTROLLED (16 * GATE_MAX_REQUEST)
+
 #define CHECKS_PER_PROBE 16
 
 struct replica {
@@ -28,6 +32,7 @@ struct replica {
     struct gate_read_filter filter;
     struct gate_round round;
     bool awaited, tracked;
+    bool was_refused; /* a request, so the gate has replied itself */
 
     struct gate_inactivity inactivity;
     uint64_t sent_at_check; /* at the last check for inactivity */
@@ -148,6 +153,7 @@ static bool send_refusals(struct replica *replica, struct gate_buffer *refusals)
     if (refusals->length == 0) {
         return true;
     }
+    replica->was_refused = true;
     gate_round_insert(&replica->round, refusals);
     peer->held = 0;
     return peer->output.length + replica->round.from_server.inserted.length < MAX_UNSENT;
@@ -333,12 +339,47 @@ static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_ms
     return has_output && postpone;
 }
 
+static size_t uncontrolled_memory(const struct replica *replica)
+{
+    const size_t replies = replica->session.peer.output.capacity +
+                           replica->round.from_server.inserted.capacity;
+
+    return replica->filter.message.capacity + (replica->was_refused ? replies : 0);
+}
+
+/* The largest session goes, so that stalled ones cannot lock a replica out.  Returns
+ * false if the sessions are within their limit. */
+static bool shed_memory(void)
+{
+    struct replica *replica, *largest = NULL;
+    size_t total = 0;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        total += uncontrolled_memory(replica);
+        if (!largest || uncontrolled_memory(replica) > uncontrolled_memory(largest)) {
+            largest = replica;
+        }
+    }
+    if (total <= MAX_UNCONTROLLED) {
+        return false;
+    }
+    gate_warn(
+        "closed the replication session of %s port %u: incomplete requests and unread "
+        "refusals take more than %zu MB",
+        largest->peer.host, largest->peer.port, MAX_UNCONTROLLED / 1024 / 1024);
+    gate_session_reset(&largest->session);
+    return true;
+}
+
 bool gate_replicas_run(uint64_t epoch, bool postpone)
 {
     const ovnha_msec now = ovnha_now();
     struct replica *replica, *next;
     bool postponed = false;
 
+    while (gate_buffer_total() > MAX_UNCONTROLLED && shed_memory()) {
+    }
     qb_list_for_each_entry_safe(replica, next, &replicas, node)
     {
         postponed |= run(replica, epoch, postpone, now);

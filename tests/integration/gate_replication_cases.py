@@ -214,6 +214,19 @@ def no_probe_conceals_a_stalled_server(lab):
 
 
 @case
+def incomplete_requests_stay_within_the_memory_limit(lab):
+    _, gate = start(lab)
+    replica = monitor()
+    stalled = [socket.create_connection(PORT) for _ in range(100)]
+    for connection in stalled:
+        with contextlib.suppress(ConnectionError):
+            connection.sendall(b'{"method":"echo","params":["' + b"x" * 900000)
+    wait_for(lambda: len(gate.status()["replicas"]) <= 1 + 16 * 2**20 // 900000)
+    request = "x" * 130000
+    same(replica.call("echo", request), [request])
+
+
+@case
 def the_gate_waits_for_its_port_and_exits_after_its_server(lab):
     with socket.create_server(PORT):
         active, gate = start(lab)

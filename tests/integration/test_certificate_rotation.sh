@@ -95,6 +95,16 @@ times=$(stat -c %y /etc/ovn/*)
 ok "another monitor finds no trouble" monitor_says
 is "and leaves the files alone" "$(stat -c %y /etc/ovn/*)" "$times"
 
+# `openssl pkcs12` writes names in Latin-1, and some editors add a byte order mark.
+{ printf 'subject=L = Z\xfcrich\n' && cat renewed.pem; } >annotated.pem
+{ printf '\xef\xbb\xbf' && cat second.pem; } >marked.pem
+replace annotated.pem ovn.pem
+is_renewed "a name in Latin-1" renewed.pem
+ok "[outage] it reaches the gate" serves renewed.pem 6643 127.0.0.1
+replace marked.pem ovn.pem
+is_renewed "a byte order mark" second.pem
+ok "[outage] it reaches the gate" serves second.pem 6643 127.0.0.1
+
 replace first.key ovn.key
 ok "a key without its certificate is reported" monitor_says "no matching set"
 ok "[outage] the server keeps its pair" serves second.pem

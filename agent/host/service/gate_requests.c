@@ -73,11 +73,17 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
     }
 }
 
-/* The gate rejects the empty text of an unreadable file. */
+/* The gate rejects the empty text of an unreadable file.  A request must be UTF-8, but
+ * the text around a PEM block can have any encoding, or begin with a byte order mark. */
 static const char *read_pem(const char *path, char text[PEM_SIZE])
 {
     text[0] = '\0';
     (void)!ovnha_text_file_read(path, text, PEM_SIZE, NULL);
+    for (char *at = text; *at; at++) {
+        if ((unsigned char)*at > 127) {
+            *at = '\n';
+        }
+    }
     return text;
 }
 
@@ -104,16 +110,23 @@ void ovnha_gate_credentials_free(struct ovnha_unixctl_command *command)
     free(pem);
 }
 
-/* The check of the server's files reports why a set is unusable, and a gate that does not
- * answer reads the files at its restart. */
+/* A gate that does not run reads the files at its start. */
 void ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i)
 {
     struct ovnha_unixctl_command *command =
         ovnha_gate_credentials_read(&context->params.tls[i]);
+    struct ovnha_err err;
 
-    if (command) {
-        (void)ask(context, i, command, NULL,
-                  ovnha_deadline_after(ovnha_now(), OVNHA_GATE_HUNG_MS), NULL);
-        ovnha_gate_credentials_free(command);
+    if (!command) {
+        return;
     }
+    const enum ovnha_result result =
+        ask(context, i, command, NULL,
+            ovnha_deadline_after(ovnha_now(), OVNHA_GATE_HUNG_MS), &err);
+
+    if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
+        ovnha_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
+                  context->params.settings.db[i].database->name, err.text);
+    }
+    ovnha_gate_credentials_free(command);
 }

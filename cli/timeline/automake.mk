@@ -7,6 +7,8 @@ cli_libcli_a_SOURCES += \
 	cli/timeline/events_log.c \
 	cli/timeline/failover.c \
 	cli/timeline/failover.h \
+	cli/timeline/long_outage.c \
+	cli/timeline/long_outage.h \
 	cli/timeline/sentence.c \
 	cli/timeline/sentence.h \
 	cli/timeline/timeline_print.c

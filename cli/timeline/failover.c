@@ -6,6 +6,8 @@
 
 #include <ovnha/text.h>
 
+#include "long_outage.h"
+
 /* A cause is of this role change when nothing of it is further away than that. */
 #define CAUSE_GAP_MS 30000
 #define CAUSE_MAX_MS 300000
@@ -121,6 +123,7 @@ static size_t find_last(const struct ovnha_events *events, size_t end)
     if (next < events->n) {
         find_former(events, next, &other);
         limit = find_first(events, end + 1, next, other.former);
+        limit = ovnha_find_lasting_loss(events, end + 1, limit, other.former);
     }
     while (last < limit && events->event[last].from <= until) {
         last++;
@@ -198,7 +201,21 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
     find_former(events, end, failover);
     failover->first = find_first(events, from, end, failover->former);
     failover->last = find_last(events, end);
+
+    const char *former = failover->former;
+    const size_t loss = ovnha_find_lasting_loss(events, from, failover->first, former);
+    const bool is_long = loss < failover->first;
+    const bool is_doubtful =
+        is_long && ovnha_reports_own_end(events, failover->first, end, former);
+
+    if (is_long && !is_doubtful) {
+        failover->first = find_first(events, from, loss, former);
+    }
     measure(events, end, failover);
+    if (is_doubtful) {
+        failover->lost = NULL;
+        failover->outage = -1;
+    }
     return true;
 }
 

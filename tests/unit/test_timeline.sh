@@ -295,6 +295,25 @@ told=$(timeline --cib "$data/kill-node1.txt" --resource ovndb "$data"/power-off-
 says "without a CIB, a log tells whose id it is" "outage    [0-9]+ ms: from .*link: host: 2 link: 0 is down" \
 	"Members left: 2"
 
+# --- outages in which the logs fall silent -----------------------------------------------------
+
+outage_of() { # LOG...
+	timeline --cib "$work/cib.xml" "$@" | awk '$1 == "outage" { print $2 }'
+}
+
+prompt=$(outage_of "$data"/power-off-node1*.txt)
+for minutes in 1 5; do
+	sed -E "s/^(Nov 21 16):54:(1[3-9]|[2-5][0-9])/\1:$((54 + minutes)):\2/" "$data/power-off-node1.txt" >"$work/late.txt"
+	at 13.800 node1 pacemaker-controld "Peer node2 was terminated (reboot) by node1" | sed "s/:53:/:$((54 + minutes)):/" >>"$work/late.txt"
+	is "fencing that takes $minutes min counts" "$(outage_of "$work/late.txt" "$data/power-off-node1-corosync.txt")" \
+		$((prompt + minutes * 60000))
+done
+at 50.000 node1 corosync "Sync left[1]: 2" | sed s/:53:/:40:/ >"$work/old.txt"
+is "an old loss does not, if a replica has attached since" "$(outage_of "$data"/kill-node?.txt "$work/old.txt")" 1384
+sed -E "s/^(Nov 21 16):53:(5[3-9])/\1:55:\2/" "$data"/kill-node?.txt >"$work/late.txt"
+is "two possible beginnings give no figure" \
+	"$(outage_of "$work/late.txt" <(at 52.900 node1 corosync "Sync left[1]: 2"))" unknown:
+
 # --- without --cib: what this node has, its journal where there is no detail log --------------
 
 mkdir "$work/bin"

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the start of an outage that lies long before the role change. */
+#include "long_outage.h"
+
+#include <string.h>
+
+#include "libovnha/base/text_match.h"
+
+static bool ends_service_of(const struct ovnha_event *event, const char *node)
+{
+    return event->ends_service && strcmp(event->host, node) == 0;
+}
+
+/* A late token or a failed link alone takes no node away. */
+static bool is_loss(const struct ovnha_events *events, const struct ovnha_event *event,
+                    const char *node)
+{
+    const bool is_departure =
+        event->loss == OVNHA_LOSS_LEFT || event->loss == OVNHA_LOSS_QUORUM;
+
+    if (is_departure) {
+        return ovnha_event_is_loss_of(events, event, node);
+    }
+    return ends_service_of(event, node);
+}
+
+/* The replication state names a lost node as active too, but no replica attaches to one.
+ */
+static bool shows_service(const struct ovnha_events *events,
+                          const struct ovnha_event *event, const char *node)
+{
+    const bool starts_address = ovnha_events_has_address(events, event->resource) &&
+                                strcmp(event->action, "start") == 0;
+
+    if (strcmp(event->active, node) == 0) {
+        return ovnha_starts_with(event->text, "attached to ");
+    }
+    return strcmp(event->host, node) == 0 && (event->serves || starts_address);
+}
+
+size_t ovnha_find_lasting_loss(const struct ovnha_events *events, size_t begin,
+                               size_t end, const char *former)
+{
+    size_t first = end;
+
+    for (size_t i = end; i > begin && former[0]; i--) {
+        const struct ovnha_event *event = &events->event[i - 1];
+
+        if (shows_service(events, event, former)) {
+            break;
+        }
+        if (is_loss(events, event, former)) {
+            first = i - 1;
+        }
+    }
+    return first;
+}
+
+bool ovnha_reports_own_end(const struct ovnha_events *events, size_t begin, size_t end,
+                           const char *former)
+{
+    for (size_t i = begin; i < end; i++) {
+        if (ends_service_of(&events->event[i], former)) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -90,7 +90,7 @@ PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4])
 AC_CHECK_FUNC([close_range], [],
   [AC_MSG_ERROR([the C library lacks close_range(): ovnha needs glibc 2.34 or later, as in Debian 12, Enterprise Linux 9 and Ubuntu 22.04])])
 PKG_CHECK_MODULES([LIBQB], [libqb >= 2.0])
-PKG_CHECK_MODULES([COROSYNC], [libcmap >= 3.0 libcorosync_common >= 3.0])
+PKG_CHECK_MODULES([COROSYNC], [libcmap >= 3.0 libcfg >= 3.0 libcorosync_common >= 3.0])
 PKG_CHECK_MODULES([GROUP], [libcpg >= 3.0 libquorum >= 3.0 libvotequorum >= 3.0
                            libcorosync_common >= 3.0])
 PKG_CHECK_MODULES([CIB], [pacemaker-cib >= 2.1.2])

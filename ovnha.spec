@@ -21,6 +21,7 @@ BuildRequires:  gcc
 BuildRequires:  make
 BuildRequires:  pkgconfig(cmocka) >= 1.1.5
 BuildRequires:  pkgconfig(jansson) >= 2.13
+BuildRequires:  pkgconfig(libcfg) >= 3.0
 BuildRequires:  pkgconfig(libcmap) >= 3.0
 BuildRequires:  pkgconfig(libcorosync_common) >= 3.0
 BuildRequires:  pkgconfig(libcpg) >= 3.0

@@ -48,7 +48,9 @@ agent_libhelper_a_SOURCES += \
 
 agent_libcluster_a_SOURCES += \
 	agent/cluster/corosync.c \
-	agent/cluster/corosync.h
+	agent/cluster/corosync.h \
+	agent/cluster/corosync_addresses.c \
+	agent/cluster/corosync_addresses.h
 
 # For the helper and for the command.
 noinst_LIBRARIES += agent/libforecast.a

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asks corosync, Pacemaker and the resolver which nodes there are. */
+/* Asks corosync and Pacemaker which nodes there are. */
 #include "node_lookup.h"
 
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "agent/base/log.h"
 #include "cib.h"
 #include "corosync.h"
+#include "corosync_addresses.h"
 #include "quorum_settings.h"
 
 /* Without Pacemaker's word corosync's names do. */
@@ -23,48 +24,7 @@ static json_t *ask_pacemaker(const struct ovnha_context *context)
     return names;
 }
 
-static bool was_looked_up(const struct ovnha_cluster_nodes *before, const char *host)
-{
-    for (size_t i = 0; i < before->n; i++) {
-        for (size_t k = 0; k < before->node[i].n_links; k++) {
-            if (strcmp(before->node[i].link[k].host, host) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* A node keeps its last address while its name cannot be resolved. */
-static enum ovnha_result resolve_hosts(const struct ovnha_context *context,
-                                       const struct ovnha_cluster_nodes *before,
-                                       struct ovnha_cluster_nodes *nodes,
-                                       struct ovnha_cluster_node *node,
-                                       struct ovnha_err *err)
-{
-    enum ovnha_result result = OVNHA_OK;
-
-    for (size_t i = 0; result == OVNHA_OK && i < node->n_links; i++) {
-        struct ovnha_node_link *link = &node->link[i];
-        char addr[OVNHA_ADDR_SIZE];
-        enum ovnha_family family;
-        struct ovnha_err trouble;
-
-        if (!link->host[0] || (before && was_looked_up(before, link->host))) {
-            continue;
-        }
-        if (ovnha_addr_resolve(link->host, addr, &family, &trouble) == OVNHA_OK) {
-            memcpy(link->addr, addr, sizeof link->addr);
-        } else {
-            ovnha_log(LOG_WARNING, "the address of node %s: %s", node->name,
-                      trouble.text);
-        }
-        result = ovnha_nodes_write(context, nodes, err);
-    }
-    return result;
-}
-
-enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool again,
+enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context,
                                     struct ovnha_err *err)
 {
     struct ovnha_listed_nodes listed;
@@ -93,10 +53,13 @@ enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool ag
     if (!is_first) {
         ovnha_nodes_complete(&nodes, &before);
     }
-    result = ovnha_nodes_write(context, &nodes, err);
-    for (size_t i = 0; result == OVNHA_OK && i < nodes.n; i++) {
-        result =
-            resolve_hosts(context, again ? NULL : &before, &nodes, &nodes.node[i], err);
+    for (size_t i = 0; i < nodes.n; i++) {
+        struct ovnha_err trouble;
+
+        /* A node keeps its last addresses if Corosync does not answer. */
+        if (ovnha_corosync_addresses(&nodes.node[i], &trouble) != OVNHA_OK) {
+            ovnha_log(LOG_WARNING, "%s", trouble.text);
+        }
     }
-    return result;
+    return ovnha_nodes_write(context, &nodes, err);
 }

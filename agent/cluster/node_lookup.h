@@ -4,13 +4,12 @@
 
 #include "agent/base/context.h"
 
-/* Ask corosync, Pacemaker and the resolver for the nodes of the cluster, and write down
+/* Ask corosync and Pacemaker for the nodes of the cluster, and write down
  * what they say (nodes.h).  Each of them may take as long as it likes: this is the work
  * of a process of its own, which may be killed at any time.
  *
- * Names of hosts are resolved last, when everything else is in the file; `again`: also
- * those that were looked up before.  OVNHA_ERR_UNAVAILABLE when there is no corosync. */
-enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context, bool again,
+ * OVNHA_ERR_UNAVAILABLE when there is no corosync. */
+enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -296,7 +296,7 @@ static enum ovnha_result look_up_nodes(const struct ovnha_context *context, bool
     const int ms = ovnha_deadline_left(context->deadline, ovnha_now());
 
     return context->invocation->proxied ? ovnha_proxy_look_up_nodes(context, again, ms, err)
-                                        : ovnha_node_lookup(context, again, err);
+                                        : ovnha_node_lookup(context, err);
 }
 
 static int do_once(int argc, char *argv[])

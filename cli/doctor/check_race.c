@@ -62,8 +62,7 @@ static bool pings_network(const struct ovnha_cli_resource *device)
 static void by_deleting(struct ovnha_findings *f, const struct ovnha_cli_resource *device)
 {
     ovnha_by_pcs(f, "pcs stonith delete %s", device->id);
-    ovnha_by_crm(f, "crm --wait resource stop %s && crm configure delete %s", device->id,
-                 device->id);
+    ovnha_by_crm(f, "crm --force configure delete %s", device->id);
 }
 
 /*

@@ -99,6 +99,15 @@ is_offline() { # HOST
 	xml_says "//nodes/node[@name='$1' and @online='false']/@unclean = 'false'" && is_idle
 }
 
+# If the partition has healed before the power cut, Pacemaker 3.0 can reject the host once, and fence it again.
+rejoins() { # HOST
+	if is_down "$1"; then
+		is_offline "$1" && power_on "$1"
+		return 1
+	fi
+	xml_says "//nodes/node[@name='$1' and @online='true' and @unclean='false']/@pending = 'false'" && is_idle
+}
+
 ipmi_site_up() {
 	local host
 	command -v ipmi_sim >/dev/null || skip_all "ipmi_sim is not installed"
@@ -125,9 +134,7 @@ wins() { # DESCRIPTION HOST
 	diag "$1: after $((SECONDS - began)) s"
 	ok "$1: $2 is active" is_promoted "$2"
 	ok "[data-loss] $1: it has the last write" has_switch "$2" "$last_write"
-	ok_within "$LIMIT" "$1: Pacemaker has seen the power cut" is_offline "$loser"
-	ok "$1: $loser boots" power_on "$loser"
-	ok "$1: both are online" sandbox wait-online node1 node2
+	ok_within $((2 * LIMIT)) "$1: $loser boots and rejoins" rejoins "$loser"
 }
 
 # Sets active, replica and last_write.

@@ -33,8 +33,8 @@
  * session, so each expiry doubles the timeout, up to this factor. */
 #define MAX_PATIENCE 8
 
-/* For a relay, in place of its inactivity probe.  The host of a busy server still
- * acknowledges the adapter's probes. */
+/* Ends a session that the network drops silently.  The host of a busy server still
+ * acknowledges data and keepalives. */
 #define UNACKNOWLEDGED_MS 10000
 
 struct link {
@@ -395,9 +395,7 @@ static bool start_connecting(int fd)
         return ovnha_unix_connect(fd, options->active_path) == 0;
     }
     gate_tcp_keep_alive(fd);
-    if (options->relay) {
-        gate_tcp_limit_retries(fd, UNACKNOWLEDGED_MS);
-    }
+    gate_tcp_limit_retries(fd, UNACKNOWLEDGED_MS);
     return gate_tcp_configure(fd, address->any.sa_family, GATE_DEFAULT_DSCP) &&
            (connect(fd, &address->any, address->length) == 0 || errno == EINPROGRESS);
 }

@@ -51,8 +51,8 @@ void gate_tcp_no_delay(int fd)
 void gate_tcp_keep_alive(int fd)
 {
     set(fd, SOL_SOCKET, SO_KEEPALIVE, 1);
-    set(fd, IPPROTO_TCP, TCP_KEEPIDLE, 30);
-    set(fd, IPPROTO_TCP, TCP_KEEPINTVL, 10);
+    set(fd, IPPROTO_TCP, TCP_KEEPIDLE, 4);
+    set(fd, IPPROTO_TCP, TCP_KEEPINTVL, 2);
     set(fd, IPPROTO_TCP, TCP_KEEPCNT, 3);
 }
 

@@ -19,7 +19,7 @@ int gate_tcp_listen(const struct gate_address *address, int dscp);
 
 void gate_tcp_no_delay(int fd);
 
-/* Makes the kernel notice within a minute that an idle peer has vanished. */
+/* Makes the kernel notice within 10 s that an idle peer has vanished. */
 void gate_tcp_keep_alive(int fd);
 
 /* Makes the connection fail when the peer's host has not acknowledged data for `ms`. */

@@ -48,6 +48,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/return_path.h \
 	agent/host/listeners/run_relay.c \
 	agent/host/listeners/run_relay.h \
+	agent/host/listeners/stream_silence.c \
+	agent/host/listeners/stream_silence.h \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/host/listeners/stream_silence.h"
 #include "agent/resident/instance.h"
 
 static uint16_t source_port(const struct ovnha_server_facts *server)
@@ -33,7 +34,13 @@ enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
     if (result != OVNHA_OK || daemon.pid <= 0 || port == 0) {
         return result;
     }
-    return ovnha_stream_find(daemon.pid, port, stream->name, err);
+    const enum ovnha_result found =
+        ovnha_stream_find(daemon.pid, port, stream->name, err);
+
+    if (found == OVNHA_OK && stream->name[0]) {
+        ovnha_stream_limit_silence(daemon.pid, stream->name);
+    }
+    return found;
 }
 
 struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i)

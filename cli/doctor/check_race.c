@@ -2,8 +2,8 @@
 /* Checks that two nodes take turns in the race to fence, and prints the commands for
  * that.
  *
- * Each command leaves fencing at least as good as it was, whichever of the others have
- * run. What the turns replace is therefore reported only once they are in place. */
+ * The new devices do nothing until one further command gives them their levels, and
+ * removes what they replace. */
 #include "doctor.h"
 
 #include <stdarg.h>
@@ -12,7 +12,7 @@
 #include "cli/view/fencing_race.h"
 #include "cli/view/fencing_times.h"
 
-#define OPTIONS    "pcmk_off_timeout=10min pcmk_off_retries=1"
+#define OPTIONS    "pcmk_off_timeout=600 pcmk_off_retries=1"
 #define META       "meta failure-timeout=60s"
 #define COPY       "/root/race.xml"
 #define SEE_MANUAL "see \"Fencing delay for two nodes\" in doc/pacemaker.md"
@@ -171,47 +171,45 @@ static struct levels arrange(const struct ovnha_race *race,
     return levels;
 }
 
-/* The copy makes the change atomic, and nothing changes if the device is missing. */
-static struct text levels_by_pcs(const struct ovnha_race_target *target,
-                                 struct levels *levels)
-{
-    struct text command = {.bytes = "pcs cluster cib " COPY};
+/* The same change for both tools.  With pcs it is atomic, and fails if a device is
+ * missing. */
+struct change {
+    struct text pcs, crm;
+};
 
+#define IN_COPY " && pcs -f " COPY " "
+
+static void set_levels_by_pcs(struct text *command,
+                              const struct ovnha_race_target *target,
+                              struct levels *levels)
+{
     if (target->plan.has_own_topology) {
-        append(&command, " && pcs -f " COPY " stonith level clear target %s",
-               target->name);
+        append(command, IN_COPY "stonith level clear target %s", target->name);
     }
     for (size_t i = 0; i < levels->n; i++) {
         for (char *comma = levels->ids[i]; (comma = strchr(comma, ','));) {
             *comma = ' ';
         }
-        append(&command, " && pcs -f " COPY " stonith level add %zu %s %s", i + 1,
-               target->name, levels->ids[i]);
+        append(command, IN_COPY "stonith level add %zu %s %s", i + 1, target->name,
+               levels->ids[i]);
     }
-    append(&command, " && pcs cluster cib-push " COPY " --config");
-    return command;
+    command->is_cut |= levels->n > OVNHA_FENCING_LEVELS;
 }
 
 /* crmsh replaces the levels of all nodes together. */
-static struct text levels_by_crm(const struct ovnha_race *race)
+static void set_levels(struct change *change, const struct ovnha_race *race)
 {
-    struct text command = {.bytes = ""};
-
+    append(&change->crm, " && echo 'fencing_topology");
     for (size_t t = 0; t < 2; t++) {
-        append(&command, "crm configure show %s >/dev/null && ",
-               delay_id(race, race->target[t].name).bytes);
-    }
-    append(&command, "echo 'fencing_topology");
-    for (size_t t = 0; t < 2; t++) {
-        const struct levels levels = arrange(race, &race->target[t]);
+        struct levels levels = arrange(race, &race->target[t]);
 
-        append(&command, " %s:", race->target[t].name);
+        append(&change->crm, " %s:", race->target[t].name);
         for (size_t i = 0; i < levels.n; i++) {
-            append(&command, " %s", levels.ids[i]);
+            append(&change->crm, " %s", levels.ids[i]);
         }
+        set_levels_by_pcs(&change->pcs, &race->target[t], &levels);
     }
-    append(&command, "' | crm configure load update -");
-    return command;
+    append(&change->crm, "' | crm configure load update -");
 }
 
 static bool has_other_targets(const struct ovnha_cli_cluster *cluster)
@@ -229,43 +227,36 @@ static bool has_other_targets(const struct ovnha_cli_cluster *cluster)
     return false;
 }
 
-static bool has_ping(const struct ovnha_fencing_plan *plan)
+static bool has_ping(const struct ovnha_fencing_level *level)
 {
-    for (size_t i = 0; i < plan->n; i++) {
-        for (size_t d = 0; d < plan->level[i].n; d++) {
-            if (is_ping(plan->level[i].device[d])) {
-                return true;
-            }
+    for (size_t i = 0; i < level->n; i++) {
+        if (is_ping(level->device[i])) {
+            return true;
         }
     }
     return false;
 }
 
-static void check_levels(struct ovnha_findings *f, const struct ovnha_race *race,
-                         const struct ovnha_race_target *target)
+/* Beside a ping, the device had the limit for "off" and again that for "on".  Alone in
+ * its level, it gets one reboot. */
+static void keep_limits(struct change *change, const struct ovnha_cli_cluster *cluster,
+                        const struct ovnha_fencing_level *level)
 {
-    /* Levels would end the use of a watchdog that no level names. */
-    const bool has_implicit_watchdog =
-        target->plan.has_watchdog && !target->plan.has_topology;
-    struct levels levels = arrange(race, target);
-    const struct text by_pcs = levels_by_pcs(target, &levels);
-    const struct text by_crm = levels_by_crm(race);
+    for (size_t i = 0; i < level->n && has_ping(level); i++) {
+        const struct ovnha_cli_resource *device = level->device[i];
+        const long long before =
+            ovnha_device_limit_ms(cluster, device, "pcmk_off_timeout") +
+            ovnha_device_limit_ms(cluster, device, "pcmk_on_timeout");
 
-    if (target->delay && !has_ping(&target->plan)) {
-        return;
-    }
-    ovnha_say(f, OVNHA_WARNING,
-              "the fencing levels of %s are not %s alone, followed by its real devices",
-              target->name, levels.ids[0]);
-    if (has_implicit_watchdog || by_pcs.is_cut || levels.n > OVNHA_FENCING_LEVELS) {
-        ovnha_advise(f, SEE_MANUAL);
-        return;
-    }
-    ovnha_by_pcs(f, "%s", by_pcs.bytes);
-    if (by_crm.is_cut || has_other_targets(race->cluster)) {
-        ovnha_by_crm(f, "crm configure edit");
-    } else {
-        ovnha_by_crm(f, "%s", by_crm.bytes);
+        if (is_ping(device)) {
+            continue;
+        }
+        if (ovnha_device_limit_ms(cluster, device, "pcmk_reboot_timeout") < before) {
+            append(&change->pcs, IN_COPY "stonith update %s pcmk_reboot_timeout=%lld",
+                   device->id, before / 1000);
+            append(&change->crm, " && crm resource param %s set pcmk_reboot_timeout %lld",
+                   device->id, before / 1000);
+        }
     }
 }
 
@@ -273,8 +264,7 @@ static void check_levels(struct ovnha_findings *f, const struct ovnha_race *race
  * What the turns replace.
  */
 
-static void check_device_delays(struct ovnha_findings *f,
-                                const struct ovnha_cli_resource *device)
+static void remove_delays(struct change *change, const struct ovnha_cli_resource *device)
 {
     static const char *const names[] = {"pcmk_delay_base", "pcmk_delay_max", "delay"};
 
@@ -282,13 +272,101 @@ static void check_device_delays(struct ovnha_findings *f,
         const char *value = ovnha_cli_pairs_get(&device->params, names[i]);
 
         if (value && ovnha_parse_duration(value) != 0) {
-            ovnha_say(f, OVNHA_WARNING,
-                      "%s=%s of %s shifts the turns in the race to fence", names[i],
-                      value, device->id);
-            ovnha_by_command(f, "crm_resource --resource %s --delete-parameter %s",
-                             device->id, names[i]);
+            append(&change->pcs, IN_COPY "stonith update %s %s=", device->id, names[i]);
+            append(&change->crm, " && crm resource param %s delete %s", device->id,
+                   names[i]);
         }
     }
+}
+
+static bool is_in_level(const struct ovnha_fencing_level *level,
+                        const struct ovnha_cli_resource *device)
+{
+    for (size_t i = 0; i < level->n; i++) {
+        if (level->device[i] == device) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct change remove_leftovers(const struct ovnha_race *race)
+{
+    const struct ovnha_cli_cluster *cluster = race->cluster;
+    struct change change = {0};
+
+    if (ovnha_priority_delay_ms(cluster) > 0) {
+        append(&change.pcs, IN_COPY "property set priority-fencing-delay=");
+        append(&change.crm, " && crm_attribute --name priority-fencing-delay --delete");
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *device = &cluster->resource[i];
+        const bool goes_first = is_in_level(&race->target[0].first, device) ||
+                                is_in_level(&race->target[1].first, device);
+
+        if (is_ping(device)) {
+            append(&change.pcs, IN_COPY "stonith delete %s", device->id);
+            append(&change.crm, " && crm --force configure delete %s", device->id);
+        } else if (goes_first) {
+            remove_delays(&change, device);
+        }
+    }
+    return change;
+}
+
+/* Levels would end the use of a watchdog that no level names. */
+static bool has_implicit_watchdog(const struct ovnha_race_target *target)
+{
+    return target->plan.has_watchdog && !target->plan.has_topology;
+}
+
+static void by_taking_turns(struct ovnha_findings *f, const struct ovnha_race *race,
+                            const struct change *leftovers)
+{
+    struct change change = {.pcs.bytes = "pcs cluster cib " COPY};
+
+    append(&change.crm,
+           "crm configure show %s >/dev/null && crm configure show %s >/dev/null",
+           delay_id(race, race->target[0].name).bytes,
+           delay_id(race, race->target[1].name).bytes);
+    keep_limits(&change, race->cluster, &race->target[0].first);
+    keep_limits(&change, race->cluster, &race->target[1].first);
+    set_levels(&change, race);
+    append(&change.pcs, "%s && pcs cluster cib-push " COPY " --config",
+           leftovers->pcs.bytes);
+    append(&change.crm, "%s", leftovers->crm.bytes);
+
+    const bool has_watchdog = has_implicit_watchdog(&race->target[0]) ||
+                              has_implicit_watchdog(&race->target[1]);
+
+    if (has_watchdog || change.pcs.is_cut) {
+        ovnha_advise(f, SEE_MANUAL);
+        return;
+    }
+    ovnha_by_pcs(f, "%s", change.pcs.bytes);
+    if (change.crm.is_cut || has_other_targets(race->cluster)) {
+        ovnha_by_crm(f, "crm configure edit");
+    } else {
+        ovnha_by_crm(f, "%s", change.crm.bytes);
+    }
+}
+
+static void check_levels(struct ovnha_findings *f, const struct ovnha_race *race)
+{
+    const struct change leftovers = remove_leftovers(race);
+
+    if (!ovnha_is_race_ordered(race)) {
+        ovnha_say(
+            f, OVNHA_WARNING,
+            "the first fencing level of each node must be its delay alone, followed by "
+            "its real devices");
+    } else if (leftovers.pcs.bytes[0]) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "other delays or pings shift the turns in the race to fence");
+    } else {
+        return;
+    }
+    by_taking_turns(f, race, &leftovers);
 }
 
 static void check_retries(struct ovnha_findings *f,
@@ -303,30 +381,6 @@ static void check_retries(struct ovnha_findings *f,
               delay->id);
     ovnha_by_pcs(f, "pcs stonith update %s pcmk_off_retries=1", delay->id);
     ovnha_by_crm(f, "crm resource param %s set pcmk_off_retries 1", delay->id);
-}
-
-static void check_leftovers(struct ovnha_findings *f, const struct ovnha_race *race)
-{
-    const struct ovnha_cli_cluster *cluster = race->cluster;
-
-    if (ovnha_priority_delay_ms(cluster) > 0) {
-        ovnha_say(f, OVNHA_WARNING,
-                  "priority-fencing-delay shifts the turns in the race to fence");
-        ovnha_by_command(f, "crm_attribute --name priority-fencing-delay --delete");
-    }
-    for (size_t t = 0; t < 2; t++) {
-        for (size_t d = 0; d < race->target[t].first.n; d++) {
-            check_device_delays(f, race->target[t].first.device[d]);
-        }
-        check_retries(f, race->target[t].delay);
-    }
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        if (is_ping(&cluster->resource[i])) {
-            ovnha_say(f, OVNHA_WARNING, "neither node needs %s any more",
-                      cluster->resource[i].id);
-            by_deleting(f, &cluster->resource[i]);
-        }
-    }
 }
 
 /*
@@ -356,12 +410,10 @@ static void check_race(struct ovnha_findings *f, const struct ovnha_race *race)
 
     check_device(f, race, race->target[0].name);
     check_device(f, race, race->target[1].name);
-    check_levels(f, race, &race->target[0]);
-    check_levels(f, race, &race->target[1]);
+    check_levels(f, race);
     if (f->n == n_before) {
-        check_leftovers(f, race);
-    }
-    if (f->n == n_before) {
+        check_retries(f, race->target[0].delay);
+        check_retries(f, race->target[1].delay);
         ovnha_judge_race_times(f, race);
     }
 }
@@ -372,7 +424,7 @@ static void check_needless_delays(struct ovnha_findings *f,
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *device = &cluster->resource[i];
 
-        if (ovnha_is_delay(device)) {
+        if (ovnha_is_delay(device) || is_ping(device)) {
             ovnha_say(f, OVNHA_WARNING,
                       "%s only slows fencing, because the quorum decides who may fence",
                       device->id);
@@ -385,8 +437,9 @@ void ovnha_check_fencing_race(const struct ovnha_doctor_facts *facts,
                               struct ovnha_findings *findings)
 {
     struct ovnha_race race;
+    const bool has_majority = facts->host.qdevice == OVNHA_YES || facts->host.n_nodes > 2;
 
-    if (facts->host.qdevice == OVNHA_YES || facts->host.n_nodes > 2) {
+    if (has_majority || ovnha_does_quorum_decide(facts->cluster)) {
         check_needless_delays(findings, facts->cluster);
     } else if (ovnha_read_race(facts->cluster, &race)) {
         check_race(findings, &race);

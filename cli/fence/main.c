@@ -15,6 +15,7 @@
 
 #include "agent/base/env.h"
 #include "agent/host/checks/tie_rank.h"
+#include "agent/host/listeners/client_wake.h"
 #include "cli/view/address_probe.h"
 #include "request.h"
 #include "turn.h"
@@ -92,6 +93,7 @@ static struct ovnha_contender read_contender(const struct ovnha_fence_request *r
                                    .is_promotable =
                                        state.has_rank[OVNHA_TIE_PROMOTABLE] ||
                                        state.has_rank[OVNHA_TIE_REPLICATES],
+                                   .has_idle_instance = state.has_idle_instance,
                                    .follows_target = state.follows_peer};
 
     if (lacks_network(request, start)) {
@@ -116,11 +118,11 @@ static int wait_for_turn(const struct ovnha_fence_request *request)
     struct ovnha_contender node = read_contender(request, start);
 
     if (ovnha_awaits_network(&node)) {
-        const bool has_returned =
-            await_network(request, start + OVNHA_DELAY_NETWORK_STEPS * step);
+        (void)await_network(request, start + OVNHA_DELAY_NETWORK_STEPS * step);
+        const ovnha_msec steps = (ovnha_now() - start) / step + 1;
 
-        node.steps_without_network = has_returned
-                                         ? (unsigned)((ovnha_now() - start) / step) + 1
+        node.steps_without_network = steps < OVNHA_DELAY_NETWORK_STEPS
+                                         ? (unsigned)steps
                                          : OVNHA_DELAY_NETWORK_STEPS;
     }
     sleep_until(start + ovnha_fencing_turn(&node) * step);
@@ -134,6 +136,15 @@ static int wait_for_turn(const struct ovnha_fence_request *request)
 
 static int monitor(const struct ovnha_fence_request *request)
 {
+    /* The same list on the other node would make that one wait for this one. */
+    for (size_t i = 0; i < request->n_neighbors; i++) {
+        if (ovnha_client_address_is_here(request->neighbor[i])) {
+            fprintf(stderr,
+                    "the neighbor %s is this node; use a machine outside the cluster\n",
+                    request->neighbor[i]);
+            return EXIT_FAILURE;
+        }
+    }
     if (await_network(request, ovnha_deadline_after(ovnha_now(), PROBE_MS))) {
         return EXIT_SUCCESS;
     }

@@ -11,10 +11,10 @@ enum {
     ROUND = UNFIT + 2,      /* then the turns repeat */
 };
 
-/* With several resources, each node can serve one and replicate another. */
+/* With several resources, each node can serve one of them. */
 static bool is_only_active_node(const struct ovnha_contender *node)
 {
-    return node->serves && !node->follows_target;
+    return node->serves && !node->has_idle_instance;
 }
 
 static unsigned turn_of_other_node(const struct ovnha_contender *node)

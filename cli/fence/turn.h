@@ -24,7 +24,8 @@
 struct ovnha_contender {
     bool serves;
     bool is_promotable;
-    bool follows_target; /* it has last heard that the other node is active */
+    bool has_idle_instance; /* of any resource, which does not serve */
+    bool follows_target;    /* it has last heard that the other node is active */
     bool has_lower_name;
     unsigned steps_without_network; /* from the start of the race, rounded up */
 };

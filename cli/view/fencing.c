@@ -409,7 +409,13 @@ bool ovnha_is_fencing_pending(const struct ovnha_cli_cluster *cluster, const cha
          event; event = ovnha_xml_next(event)) {
         const bool is_pending = ovnha_xml_attribute_is(event, "status", "pending") &&
                                 !ovnha_xml_attribute_is(event, "action", "on");
+        const struct ovnha_cli_node *origin =
+            ovnha_cli_cluster_node(cluster, ovnha_xml_get(event, "origin"));
 
+        /* The request of a node that was powered off stays listed until its return. */
+        if (!origin || !origin->online) {
+            continue;
+        }
         if (is_pending && ovnha_xml_attribute_is(event, "target", node)) {
             return true;
         }

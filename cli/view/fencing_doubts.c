@@ -204,7 +204,7 @@ static void judge(struct ovnha_findings *f, const struct subject *s)
         DOUBT(f, s,
               "is not shown to work on any other node: the monitor of %s tests nothing",
               s->device->type);
-        ovnha_advise(f, "replace it; on two nodes, for the commands: ovnha doctor");
+        ovnha_advise(f, "remove it; for the commands: ovnha doctor");
     } else if (!user) {
         find_missing_user(f, s);
     } else if (!has_recurring_monitor(s->device)) {
@@ -260,8 +260,9 @@ void ovnha_find_pending_fencing(struct ovnha_findings *f,
             ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FENCING_PENDING,
                                node->name, "%s is online, but its fencing is under way",
                                node->name);
-            ovnha_advise(f,
-                         "move no role to it, and expect its reset: pcs stonith history");
+            ovnha_advise(
+                f,
+                "move no role to it, and expect its reset: stonith_admin --history '*'");
         }
     }
 }

@@ -2,8 +2,9 @@
 /* Compares the delay in the race of two nodes with the time that their devices take. */
 #include "fencing_race.h"
 
+#include <string.h>
+
 #include "fencing_doubts.h"
-#include "quorum_device.h"
 
 /* Room for the nodes to notice the partition at different times. */
 #define MARGIN_S 5
@@ -72,29 +73,50 @@ long long ovnha_priority_delay_ms(const struct ovnha_cli_cluster *cluster)
     return ms > 0 ? ms : 0;
 }
 
-static long long own_delay_ms(const struct ovnha_race_target *target)
+struct delay_range {
+    long long least, most;
+};
+
+static struct delay_range own_delay(const struct ovnha_race_target *target)
 {
-    long long ms = 0;
+    struct delay_range range = {0};
 
     for (size_t i = 0; i < target->first.n; i++) {
-        ms += ovnha_device_delay_ms(target->first.device[i], target->name);
+        const struct ovnha_cli_resource *device = target->first.device[i];
+        const long long most = ovnha_device_delay_ms(device, target->name);
+        const bool is_random = ovnha_cli_pairs_get(&device->params, "pcmk_delay_max");
+
+        range.least += is_random ? ovnha_base_delay_ms(device, target->name) : most;
+        range.most += most;
     }
-    return ms;
+    return range;
 }
 
-/* The time between the orders of the two nodes.  Other delays shorten a step. */
+static long long larger(long long a, long long b)
+{
+    return a > b ? a : b;
+}
+
+static bool has_priority(const struct ovnha_cli_cluster *cluster)
+{
+    return ovnha_parse_score(ovnha_cli_meta(cluster->db, "priority")) > 0;
+}
+
+/* The least time between the orders of the two nodes. */
 static long long lead_ms(const struct ovnha_race *race)
 {
-    const long long a = own_delay_ms(&race->target[0]),
-                    b = own_delay_ms(&race->target[1]);
-    const long long others = ovnha_priority_delay_ms(race->cluster) + (a > b ? a : b);
+    const struct delay_range a = own_delay(&race->target[0]),
+                             b = own_delay(&race->target[1]);
+    const long long priority = ovnha_priority_delay_ms(race->cluster);
+    const long long skew = larger(a.most - b.least, b.most - a.least);
 
-    if (!ovnha_is_race_ordered(race)) {
-        return others;
+    if (ovnha_is_race_ordered(race)) {
+        return larger(ovnha_delay_step_ms(race->target[0].delay) - priority - skew, 0);
     }
-    const long long step = ovnha_delay_step_ms(race->target[0].delay);
-
-    return step > others ? step - others : 0;
+    if (priority > 0 && has_priority(race->cluster)) {
+        return larger(priority - skew, 0);
+    }
+    return larger(larger(a.least - b.most, b.least - a.most), 0);
 }
 
 static void by_setting_step(struct ovnha_findings *f, const struct ovnha_race *race,
@@ -174,6 +196,21 @@ void ovnha_judge_race_times(struct ovnha_findings *f, const struct ovnha_race *r
     judge_target(f, race, &race->target[1], race->target[0].name);
 }
 
+bool ovnha_does_quorum_decide(const struct ovnha_cli_cluster *cluster)
+{
+    const char *policy = ovnha_cli_cluster_property(cluster, "no-quorum-policy", "");
+
+    if (strcmp(policy, "ignore") == 0) {
+        return false;
+    }
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (cluster->node[i].votes.needed > 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool are_votes_known(const struct ovnha_cli_cluster *cluster)
 {
     for (size_t i = 0; i < cluster->n_nodes; i++) {
@@ -189,7 +226,7 @@ void ovnha_find_close_race(struct ovnha_findings *f,
 {
     struct ovnha_race race;
 
-    if (!are_votes_known(cluster) || ovnha_has_quorum_device(cluster)) {
+    if (!are_votes_known(cluster) || ovnha_does_quorum_decide(cluster)) {
         return;
     }
     if (ovnha_read_race(cluster, &race)) {

@@ -21,8 +21,11 @@ struct ovnha_race {
 };
 
 /* Returns false unless fencing is on, and the cluster has two nodes, each with a device.
- * The caller knows whether a quorum device prevents the race. */
+ * The caller knows whether the quorum prevents the race. */
 bool ovnha_read_race(const struct ovnha_cli_cluster *cluster, struct ovnha_race *race);
+
+/* Whether a node alone lacks the votes to fence.  False if they are unknown. */
+bool ovnha_does_quorum_decide(const struct ovnha_cli_cluster *cluster);
 
 /* Whether both nodes wait for their turn. */
 bool ovnha_is_race_ordered(const struct ovnha_race *race);

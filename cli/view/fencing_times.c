@@ -37,8 +37,7 @@ static long long parameter_ms(const struct ovnha_cli_resource *device, const cha
 }
 
 /* The value is a duration, or a map such as "node1:0s;node2:5s". */
-static long long base_delay_ms(const struct ovnha_cli_resource *device,
-                               const char *target)
+long long ovnha_base_delay_ms(const struct ovnha_cli_resource *device, const char *target)
 {
     const char *map = ovnha_cli_pairs_get(&device->params, "pcmk_delay_base");
     const size_t length = strlen(target);
@@ -63,7 +62,8 @@ static long long base_delay_ms(const struct ovnha_cli_resource *device,
 long long ovnha_device_delay_ms(const struct ovnha_cli_resource *device,
                                 const char *target)
 {
-    return larger(base_delay_ms(device, target), parameter_ms(device, "pcmk_delay_max")) +
+    return larger(ovnha_base_delay_ms(device, target),
+                  parameter_ms(device, "pcmk_delay_max")) +
            parameter_ms(device, "delay");
 }
 
@@ -161,17 +161,37 @@ static long long count_requests(const struct ovnha_cli_resource *device, bool is
            (is_reboot ? IPMI_REQUESTS_TO_BOOT : 0);
 }
 
-/* Pacemaker adds its delays to the limit, but 2.1.5 and older add only pcmk_delay_max. */
+static bool is_older_than(const struct ovnha_cli_cluster *cluster, const char *release)
+{
+    const char *version = ovnha_cli_cluster_property(cluster, "dc-version", "");
+
+    return version[0] && strverscmp(version, release) < 0;
+}
+
+/* Since 2.1.6, Pacemaker adds its own delays to the limit. */
 static long long delay_within_limit_ms(const struct ovnha_cli_cluster *cluster,
                                        const struct ovnha_cli_resource *device,
                                        const char *target)
 {
-    const char *version = ovnha_cli_cluster_property(cluster, "dc-version", "");
-    const bool omits_base = version[0] && strverscmp(version, "2.1.6") < 0 &&
-                            parameter_ms(device, "pcmk_delay_max") == 0;
+    return is_older_than(cluster, "2.1.6") ? ovnha_device_delay_ms(device, target)
+                                           : parameter_ms(device, "delay");
+}
 
-    return parameter_ms(device, "delay") +
-           (omits_base ? base_delay_ms(device, target) : 0);
+long long ovnha_device_limit_ms(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_resource *device, const char *name)
+{
+    const char *value = ovnha_cli_pairs_get(&device->params, name);
+    long long ms = parameter_ms(device, name);
+
+    /* Such a version takes "2min" for 2 s. */
+    if (value && is_older_than(cluster, "2.1.8")) {
+        ms = ms > 0 ? strtol(value, NULL, 10) * 1000LL : 0;
+    }
+    if (ms > 0) {
+        return ms;
+    }
+    return ovnha_parse_duration(
+        fencing_property(cluster, "fencing-timeout", "stonith-timeout", DEFAULT_LIMIT));
 }
 
 struct ovnha_fencing_times ovnha_fencing_times(const struct ovnha_cli_cluster *cluster,
@@ -186,11 +206,7 @@ struct ovnha_fencing_times ovnha_fencing_times(const struct ovnha_cli_cluster *c
     const long long request = larger(times.monitor - AGENT_START_MS, 0);
     const long long fall = ovnha_uses_ipmitool(device) ? POWER_FALL_MS : 0;
 
-    times.limit = parameter_ms(device, times.limit_name);
-    if (times.limit == 0) {
-        times.limit = ovnha_parse_duration(fencing_property(
-            cluster, "fencing-timeout", "stonith-timeout", DEFAULT_LIMIT));
-    }
+    times.limit = ovnha_device_limit_ms(cluster, device, times.limit_name);
     if (ovnha_is_delay(device)) {
         times.whole = OVNHA_DELAY_MAX_STEPS * ovnha_delay_step_ms(device);
         return times;

@@ -30,6 +30,15 @@ const char *ovnha_device_user(const struct ovnha_cli_cluster *cluster,
 long long ovnha_device_delay_ms(const struct ovnha_cli_resource *device,
                                 const char *target);
 
+/* The part of that which pcmk_delay_base guarantees. */
+long long ovnha_base_delay_ms(const struct ovnha_cli_resource *device,
+                              const char *target);
+
+/* The limit that the parameter `name`, such as pcmk_off_timeout, or its default sets. */
+long long ovnha_device_limit_ms(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_resource *device,
+                                const char *name);
+
 /* The step of a device with ovnha_is_delay(). */
 long long ovnha_delay_step_ms(const struct ovnha_cli_resource *device);
 

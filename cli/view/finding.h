@@ -27,7 +27,7 @@ struct ovnha_severity_words {
 
 extern const struct ovnha_severity_words ovnha_severities[];
 
-#define OVNHA_FINDING_TEXT 700
+#define OVNHA_FINDING_TEXT 1500
 
 struct ovnha_cli_failure;
 

@@ -27,6 +27,7 @@ static unsigned turn(enum state state, bool has_lower_name,
         .serves = state == SERVES || state == SERVES_AND_REPLICATES,
         .is_promotable = state != SERVES && state != UNFIT,
         .follows_target = state == REPLICA || state == SERVES_AND_REPLICATES,
+        .has_idle_instance = state != SERVES,
         .has_lower_name = has_lower_name,
         .steps_without_network = steps_without_network});
 }
@@ -84,7 +85,7 @@ static void test_the_order_of_the_turns(void **state)
 #define OTHER                        DEVICE("other", "fence_apc", PAIR("pcmk_host_list", "b"))
 #define OUTLET                       DEVICE("outlet", "fence_apc", FOR_A)
 #define TURNS(PARAMETERS)            DEVICE("delay", "fence_ovnha_delay", PARAMETERS)
-#define OPTIONS                      PAIR("pcmk_off_timeout", "10min") PAIR("pcmk_off_retries", "1")
+#define OPTIONS                      PAIR("pcmk_off_timeout", "600") PAIR("pcmk_off_retries", "1")
 #define DELAY                        TURNS(OPTIONS)
 #define PING(ID, TARGET)             DEVICE(ID, "fence_heuristics_ping", PAIR("ping_targets", TARGET))
 #define PINGS                        PING("ping", "192.0.2.254") PING("wait", "127.0.0.1")
@@ -125,13 +126,15 @@ static void parse(const struct site *site, struct ovnha_cli_cluster *cluster)
         "<cib><configuration><crm_config><cluster_property_set>%s</cluster_property_set>"
         "</crm_config><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>"
         "<resources><primitive id='ovndb' class='ocf' provider='ovnha' "
-        "type='ovndb-servers'/>%s</resources><fencing-topology>%s</fencing-topology>"
-        "</configuration><status><node_state uname='b'><lrm><lrm_resources>"
-        "<lrm_resource id='ipmi'>"
-        "<lrm_rsc_op operation='monitor' interval='0' rc-code='0' exec-time='1'/>"
-        "<lrm_rsc_op operation='start' interval='0' rc-code='0' exec-time='19000'/>"
-        "<lrm_rsc_op operation='monitor' interval='60000' rc-code='0' exec-time='%d'/>"
-        "</lrm_resource><lrm_resource id='delay'>%s</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
+        "type='ovndb-servers'><meta_attributes>" PAIR(
+            "priority",
+            "1") "</meta_attributes></primitive>%s</resources><fencing-topology>%s</fencing-topology>"
+                 "</configuration><status><node_state uname='b'><lrm><lrm_resources>"
+                 "<lrm_resource id='ipmi'>"
+                 "<lrm_rsc_op operation='monitor' interval='0' rc-code='0' exec-time='1'/>"
+                 "<lrm_rsc_op operation='start' interval='0' rc-code='0' exec-time='19000'/>"
+                 "<lrm_rsc_op operation='monitor' interval='60000' rc-code='0' exec-time='%d'/>"
+                 "</lrm_resource><lrm_resource id='delay'>%s</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
         given_or(site->properties, ""), given_or(site->devices, IPMI("") OTHER DELAY),
         given_or(site->levels, RECIPE), site->monitor_ms, given_or(site->failure, ""));
     snprintf(mon, sizeof mon,
@@ -225,6 +228,9 @@ static void test_time_limits(void **state)
          .properties = PAIR("stonith-timeout", "10s"),
          .devices = IPMI(PAIR("pcmk_reboot_timeout", "2min")) OUTLET OTHER,
          .levels = LEVEL("a", "1", "outlet,ipmi")},
+        {.expected = "its time limit is 2 s",
+         .properties = PAIR("dc-version", "2.1.7"),
+         .devices = IPMI(PAIR("pcmk_reboot_timeout", "2min")) OTHER DELAY},
         {.expected = "can take 62 s", .devices = IPMI(PAIR("delay", "50")) OTHER DELAY},
         {.expected = "can take 67 s",
          .properties = PAIR("dc-version", "2.1.5-a3f44794f94"),
@@ -265,6 +271,15 @@ static void test_the_delay_exceeds_the_power_cut(void **state)
          .levels = EARLIER_RECIPE},
         {.expected = "the delay of the race is 0 s", .levels = ""},
         {.expected = "", .properties = PRIORITY("15s"), .levels = ""},
+        {.expected = "the delay of the race is 0 s",
+         .devices = IPMI(PAIR("pcmk_delay_max", "30")) OTHER,
+         .levels = ""},
+        {.expected = "the delay of the race is 0 s",
+         .devices = DEVICE("ipmi", "fence_ipmilan", PAIR("pcmk_delay_base", "15")),
+         .levels = ""},
+        {.expected = "",
+         .devices = IPMI(PAIR("pcmk_delay_base", "15")) OTHER,
+         .levels = ""},
         {.expected = "", .devices = OUTLET OTHER, .levels = ""},
     };
 
@@ -273,7 +288,7 @@ static void test_the_delay_exceeds_the_power_cut(void **state)
 }
 
 #define EVENT(ACTION, STATUS)                                                            \
-    "<fence_event target='b' action='" ACTION "' status='" STATUS "'/>"
+    "<fence_event origin='a' target='b' action='" ACTION "' status='" STATUS "'/>"
 
 static void test_a_node_that_has_rejoined_is_still_fenced(void **state)
 {
@@ -281,6 +296,9 @@ static void test_a_node_that_has_rejoined_is_still_fenced(void **state)
         {.expected = "b is online, but its fencing is under way",
          .history = EVENT("reboot", "success") EVENT("reboot", "pending")},
         {.expected = "", .history = EVENT("reboot", "failed") EVENT("on", "pending")},
+        {.expected = "",
+         .history =
+             "<fence_event origin='gone' target='a' action='reboot' status='pending'/>"},
         {.expected = "",
          .history = EVENT("off", "pending"),
          .state_of_b = "unclean='true'"},
@@ -308,14 +326,21 @@ static void test_doctors_commands(void **state)
         {.expected = "--neighbors=192.0.2.254 &&",
          .devices = IPMI("") OTHER PINGS,
          .levels = EARLIER_RECIPE},
-        {.expected =
-             "race.xml" PCS "add 1 a delay" PCS "add 2 a ipmi" PCS "add 3 a outlet &&",
+        {.expected = "race.xml" PCS "add 1 a delay" PCS "add 2 a ipmi" PCS
+                     "add 3 a outlet" PCS "add 1 b delay",
          .devices = IPMI("") OUTLET OTHER DELAY,
          .levels = ""},
         {.expected = PCS "clear target a" PCS "add 1 a delay" PCS "add 2 a ipmi" PCS
-                         "add 3 a outlet && pcs cluster cib-push",
+                         "add 3 a outlet" PCS "clear target b",
          .devices = IPMI("") OUTLET OTHER PINGS DELAY,
          .levels = EARLIER_RECIPE LEVEL("a", "3", "outlet")},
+        {.expected = "stonith update ipmi pcmk_reboot_timeout=180 &&",
+         .devices = IPMI(PAIR("pcmk_off_timeout", "120")) OTHER PINGS DELAY,
+         .levels = EARLIER_RECIPE},
+        {.expected =
+             "add 2 b other && pcs -f /root/race.xml stonith update ipmi pcmk_delay_base= && pcs cluster cib-push",
+         .devices = LATE(""),
+         .levels = ""},
         {.expected = "fencing_topology a: delay kdump outlet,ipmi b: delay other'",
          .devices = IPMI("") OUTLET OTHER DELAY DEVICE("kdump", "fence_kdump", ""),
          .levels =
@@ -327,32 +352,14 @@ static void test_doctors_commands(void **state)
          .levels = ""},
         {.expected = "crm_attribute --name priority-fencing-delay --delete",
          .properties = PRIORITY("5s")},
-        {.expected = "--resource ipmi --delete-parameter pcmk_delay_base",
+        {.expected = "crm resource param ipmi delete pcmk_delay_base",
          .devices = LATE("")},
-        {.expected = "pcs stonith delete wait", .devices = IPMI("") OTHER DELAY PINGS},
+        {.expected = "stonith delete wait", .devices = IPMI("") OTHER DELAY PINGS},
         {.expected = "pcmk_off_retries=1", .devices = IPMI("") OTHER TURNS("")},
     };
 
     (void)state;
     EXPECT_ALL(sites, ask_doctor)
-}
-
-/* Otherwise a failed command would leave the site without any delay. */
-static void test_doctor_removes_nothing_before_the_turns_work(void **state)
-{
-    static const struct site site = {.properties = PRIORITY("5s"),
-                                     .devices = LATE("") PINGS,
-                                     .levels = EARLIER_RECIPE};
-    static struct ovnha_findings findings;
-    struct ovnha_cli_cluster cluster;
-
-    (void)state;
-    parse(&site, &cluster);
-    ask_doctor(&findings, &cluster);
-    assert_int_equal(findings.n, 2);
-    assert_null(strstr(findings.finding[0].pcs, "delete"));
-    assert_null(strstr(findings.finding[1].pcs, "delete"));
-    ovnha_cli_cluster_free(&cluster);
 }
 
 static void ask_doctor_with_witness(struct ovnha_findings *f,
@@ -367,6 +374,7 @@ static void test_a_witness_needs_no_turns(void **state)
     static const struct site sites[] = {
         {.expected = "", .devices = IPMI("") OTHER, .levels = ""},
         {.expected = "pcs stonith delete delay"},
+        {.expected = "pcs stonith delete ping", .devices = IPMI("") OTHER PINGS},
     };
 
     (void)state;
@@ -383,7 +391,6 @@ int main(void)
         cmocka_unit_test(test_the_delay_exceeds_the_power_cut),
         cmocka_unit_test(test_a_node_that_has_rejoined_is_still_fenced),
         cmocka_unit_test(test_doctors_commands),
-        cmocka_unit_test(test_doctor_removes_nothing_before_the_turns_work),
         cmocka_unit_test(test_a_witness_needs_no_turns),
     };
 

@@ -157,6 +157,7 @@ static void add_resource(const char *root, const char *resource, const char *pee
     const enum ovnha_tie_rank result = rank(directory, memory);
 
     state->has_rank[result] = true;
+    state->has_idle_instance |= memory && result != OVNHA_TIE_SERVES;
     if (peer && result != OVNHA_TIE_CANNOT_SERVE) {
         state->follows_peer |=
             strcasecmp(ovnha_json_string_or_empty(memory, "promoted"), peer) == 0;

@@ -15,6 +15,7 @@ enum ovnha_tie_rank {
 
 struct ovnha_tie_state {
     bool has_rank[OVNHA_TIE_SERVES + 1]; /* for any resource */
+    bool has_idle_instance;              /* which does not serve, or is stopped */
     bool follows_peer; /* one that can be promoted has last heard that `peer` is active */
 };
 

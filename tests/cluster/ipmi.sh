@@ -5,7 +5,7 @@
 #
 # The management controllers are ipmi_sim.  They run on the clients' host, which is also the router.  Each node reaches them
 # by a cable of its own, or through the switch if MANAGEMENT is "shared".  A node that they power off stays off until
-# power_on.
+# boot_host.
 
 # shellcheck disable=SC2317 # questions are called by ok and ok_within
 
@@ -46,7 +46,7 @@ set_controller() { # HOST on|off
 	sandbox client ip address "$change" "$(controller_of "$1")/32" dev lo
 }
 
-accepted_orders() { # prints the hosts whose controller has accepted "off" since their last power_on
+accepted_orders() { # prints the hosts whose controller has accepted "off" since their last boot_host
 	local host
 	for host in node1 node2; do
 		[[ ! -e $scratch/$host/ordered ]] || echo "$host"
@@ -80,7 +80,7 @@ use_management() { # own|shared
 	route_to_controllers node1 && route_to_controllers node2
 }
 
-power_on() { # HOST
+boot_host() { # HOST
 	echo 1 >"$scratch/$1/power"
 	rm -f "$scratch/$1/ordered"
 	sandbox boot "$1" --no-cluster && plug_management "$1" && sandbox start-cluster "$1"
@@ -102,23 +102,28 @@ is_offline() { # HOST
 # If the partition has healed before the power cut, Pacemaker 3.0 can reject the host once, and fence it again.
 rejoins() { # HOST
 	if is_down "$1"; then
-		is_offline "$1" && power_on "$1"
+		is_offline "$1" && boot_host "$1"
 		return 1
 	fi
 	xml_says "//nodes/node[@name='$1' and @online='true' and @unclean='false']/@pending = 'false'" && is_idle
 }
 
-ipmi_site_up() {
+ipmi_hosts_up() { # [OPTION OF sandbox up...]
 	local host
 	command -v ipmi_sim >/dev/null || skip_all "ipmi_sim is not installed"
 	[[ -x $HOSTS_ROOT/usr/sbin/fence_ipmilan && -x $HOSTS_ROOT/usr/bin/ipmitool ]] || skip_all "fence_ipmilan is not installed"
-	cluster_up 2 --two-node --fencing --boot-delay 3600 --token 3000 --consensus 200
+	cluster_up 2 --two-node --fencing --boot-delay 3600 --token 3000 --consensus 200 "$@"
 	ok "the router is up" set_router on
 	for host in node1 node2; do
 		ok "$host has a controller" start_controller "$host"
 		ok "$host has a cable to the controllers" plug_management "$host"
 	done
 	ok "the sandbox's own device is deleted" on node1 pcs stonith delete fencing
+}
+
+# Without the recipe for the race.
+ipmi_site_up() {
+	ipmi_hosts_up
 	DOCUMENT_EDITS=$IPMI_EDITS follow without-witness fencing
 	follow without-witness create
 }

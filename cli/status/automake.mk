@@ -17,6 +17,8 @@ cli_libcli_a_SOURCES += \
 	cli/status/histories.c \
 	cli/status/histories.h \
 	cli/status/histories_text.c \
+	cli/status/translation.c \
+	cli/status/translation.h \
 	cli/status/node_table.c \
 	cli/status/service.c \
 	cli/status/service.h \

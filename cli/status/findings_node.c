@@ -9,6 +9,7 @@
 #include "cli/base/text_codes.h"
 #include "damage.h"
 #include "outage.h"
+#include "translation.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -499,6 +500,7 @@ static void judge_sync(const struct ovnha_overview *o,
     if (ovnha_reason_has_remedy(node->reason_code)) {
         return;
     }
+    ovnha_by_ending_translation(f, o, node);
     if (active_cannot_write(o)) {
         ovnha_advise(f, "it cannot get in sync while the active node cannot write, so do "
                         "not reinitialize it; fix the active node's disk");

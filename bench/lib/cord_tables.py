@@ -64,6 +64,13 @@ def site_table(samples: Samples, ports: int = 0) -> str:
                   for row in ROWS if row.system == "witness"])
 
 
+def ipmi_table(samples: Samples) -> str:
+    """The site without a witness has Corosync's default token."""
+    rows = (("The active host is lost", "lose_dc-default"), ("The replica is lost", "lose_replica-default"))
+    return table(["Pause in writes", "ovnha"],
+                 [[label, cell(samples, "ipmi-two-nodes", event, PAUSE)] for label, event in rows])
+
+
 def lost_writes(samples: Samples) -> str:
     """Of all events of ovnha's sites with a witness."""
     def total(wanted: str) -> float:
@@ -74,4 +81,8 @@ def lost_writes(samples: Samples) -> str:
 
 if __name__ == "__main__":
     run = Samples(Path(sys.argv[1]))
-    print(cord_table(run), site_table(run, int(sys.argv[2])), f"Writes lost: {lost_writes(run)}", *run.problems(), sep="\n\n")
+    if any(key[0] == "ipmi-two-nodes" for key in run.rounds):
+        tables = [ipmi_table(run)]
+    else:
+        tables = [cord_table(run), site_table(run, int(sys.argv[2])), f"Writes lost: {lost_writes(run)}"]
+    print(*tables, *run.problems(), sep="\n\n")

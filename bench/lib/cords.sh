@@ -43,7 +43,7 @@ pull_cord() { # HOST
 	[[ $1 == witness || $family == raft ]] || await_quietly counts_as_fenced "$1"
 	end_load
 	[[ $1 != "$former" ]] || keep_timeline "$at" "$former"
-	sandbox boot "$1"
+	if [[ $system == ipmi* ]]; then await_quietly rejoins "$1"; else sandbox boot "$1"; fi
 	[[ $family != raft ]] || repair "$1"
 }
 
@@ -67,6 +67,7 @@ cord_events() {
 	case $system in
 	witness) echo lose_dc kill lose_replica lose_witness standby lose_other ;;
 	witness-fast) echo lose_dc lose_other ;;
+	ipmi*) echo lose_dc lose_replica ;;
 	raft*) echo lose_dc kill ;;
 	*) echo standby ;;
 	esac

@@ -28,14 +28,14 @@ RELAY_IPS=10.77.0.101,10.77.0.102,10.77.0.103 # as `example` sets them
 ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
-# witness[-fast] (the tutorial), two-nodes (the tutorial without a witness), durable (also on two nodes),
-# earlier[-synchronous|-two-nodes], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# witness[-fast] (the tutorial), [ipmi-]two-nodes (the tutorial without a witness),
+# durable (also on two nodes), earlier[-synchronous|-two-nodes], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
 	ours | ours-unguarded | ours-unordered | synchronous | strict | durable | bundle | two-nodes) family=ours ;;
-	witness | witness-fast) family=ours ;;
+	witness | witness-fast | ipmi-two-nodes) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
 	earlier | earlier-synchronous | earlier-two-nodes)
@@ -92,6 +92,10 @@ ours_create() {
 		create_large_site
 		return
 	fi
+	if [[ $system == ipmi-two-nodes ]]; then
+		create_site_with_ipmi >&2
+		return
+	fi
 	if [[ $system == *two-nodes ]]; then
 		create_site_without_witness
 		return
@@ -122,8 +126,17 @@ create_site_without_witness() {
 	{
 		configure "corosync-cfgtool -R" "pcs stonith delete fencing" &&
 			DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING run_step without-witness fencing &&
-			run_step without-witness race && run_step without-witness create && note_push
+			{ [[ $system == earlier* ]] || run_step without-witness race; } &&
+			run_step without-witness create && note_push
 	} >&2
+}
+
+create_site_with_ipmi() {
+	local step
+	for step in fencing race create; do
+		DOCUMENT_EDITS=$IPMI_EDITS run_step without-witness $step || return
+	done
+	note_push
 }
 
 # The shipped example, and for comparison the same without client_resume or without its relays.

@@ -3,6 +3,7 @@
 #include "doctor.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include <ovnha/progress.h>
 
@@ -96,6 +97,32 @@ static long long longest_pause_ms(const struct ovnha_doctor_facts *facts)
            (depends_on_fencing(facts) ? fencing_timeout_ms(facts->cluster) : 0);
 }
 
+/* Names only the clients of the synchronous databases, because no others are paused. */
+static void advise_client_probes(struct ovnha_findings *findings, unsigned databases,
+                                 const char *interval)
+{
+    char names[64] = "";
+    bool has_nb = false, has_sb = false;
+
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        const char *name = ovnha_databases[i].name;
+        const size_t used = strlen(names);
+
+        if (databases & 1U << i) {
+            snprintf(names + used, sizeof names - used, "%s%s", used ? " and " : "",
+                     name);
+            has_nb |= ovnha_is(name, "nb");
+            has_sb |= ovnha_is(name, "sb");
+        }
+    }
+    ovnha_advise(findings,
+                 "set the probe intervals for the clients of %s to at least %s ms: "
+                 "%s%sinactivity_probe in any Connection row of your own",
+                 names, interval,
+                 has_nb || has_sb ? "ovsdb_probe_interval for Neutron, " : "",
+                 has_sb ? "ovn-remote-probe-interval for ovn-controller, " : "");
+}
+
 /* The gate holds probes like all other output, and an unanswered one ends the session. */
 void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
                                     struct ovnha_findings *findings)
@@ -109,24 +136,22 @@ void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
     const long long pause = longest_pause_ms(facts), seconds = (pause + 999) / 1000;
     char proposed[32];
 
+    /* The next full minute leaves a margin for the flushes that follow the pause. */
+    snprintf(proposed, sizeof proposed, "%lld", (pause / 60000 + 1) * 60000);
     if (probe > 0 && probe < pause) {
         ovnha_say(findings, OVNHA_WARNING,
                   "%s is %ld ms, but a lost replica can pause the clients of a "
                   "synchronous database for %lld s: they would be disconnected, and "
                   "reload the database",
                   name, probe, seconds);
-        snprintf(proposed, sizeof proposed, "%lld", (pause / 60000 + 1) * 60000);
         ovnha_by_parameter(findings, facts->cluster->db->id, name, proposed);
     }
     ovnha_say(findings, OVNHA_FINE,
               "a lost replica can pause the clients of a synchronous database for %lld "
               "s, including their own inactivity probes",
               seconds);
-    ovnha_advise(findings,
-                 "set the clients' probe intervals above %lld ms: ovsdb_probe_interval "
-                 "for Neutron, ovn-remote-probe-interval for ovn-controller, and "
-                 "inactivity_probe in any Connection row of your own",
-                 seconds * 1000);
+    advise_client_probes(findings, ovnha_cli_synchronous_databases(facts->cluster->db),
+                         proposed);
 }
 
 void ovnha_check_synchronous(const struct ovnha_doctor_facts *facts,

@@ -181,7 +181,8 @@ const struct ovnha_check ovnha_checks[] = {
     {"synchronous-probes",
      "inactive_probe_interval is shorter than the pause after the loss of a replica: "
      "2.2 times the Corosync token timeout, at least 5 s, plus the fencing timeout on "
-     "two nodes. Also gives that figure for the clients' own probes (info).",
+     "two nodes without a quorum device. Also proposes an interval for the clients of "
+     "the synchronous databases (info).",
      CLUSTER, ovnha_check_synchronous_probes},
     {"connections",
      "A Connection row contradicts the parameters, or a replication listener is "

@@ -477,6 +477,37 @@ static void test_doctor(void **state)
                         "warning synchronous-maintenance; info synchronous-probes; ");
 }
 
+static const char *probe_advice(const char *parameters, int n_nodes)
+{
+    (void)examine(parameters, n_nodes, 3000);
+    for (size_t i = 0; i < findings.n; i++) {
+        if (strstr(findings.finding[i].text, "their own inactivity probes")) {
+            return findings.finding[i].advice;
+        }
+    }
+    return "";
+}
+
+static void test_doctor_names_only_paused_clients(void **state)
+{
+    (void)state;
+    assert_string_equal(probe_advice(PARAMETER("synchronous", "nb"), 3),
+                        "set the probe intervals for the clients of nb to at least 60000 "
+                        "ms: ovsdb_probe_interval for Neutron, inactivity_probe in any "
+                        "Connection row of your own");
+    assert_string_equal(
+        probe_advice(PARAMETER("synchronous", "nb sb"), 2),
+        "set the probe intervals for the clients of nb and sb to at least "
+        "120000 ms: ovsdb_probe_interval for Neutron, "
+        "ovn-remote-probe-interval for ovn-controller, inactivity_probe "
+        "in any Connection row of your own");
+    assert_string_equal(
+        probe_advice(PARAMETER("databases", "nb ic-nb") PARAMETER("synchronous", "ic-nb"),
+                     3),
+        "set the probe intervals for the clients of ic-nb to at least 60000 ms: "
+        "inactivity_probe in any Connection row of your own");
+}
+
 static struct ovnha_overview_node *node_named(const char *name)
 {
     return ovnha_overview_node(all, name);
@@ -571,6 +602,7 @@ int main(void)
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),
+        cmocka_unit_test_teardown(test_doctor_names_only_paused_clients, tear_down),
         cmocka_unit_test_teardown(test_one_earlier_node_ends_the_promise, tear_down),
         cmocka_unit_test_teardown(test_an_awaited_disk_is_named, tear_down),
         cmocka_unit_test_teardown(test_what_accepting_the_loss_risks, tear_down),

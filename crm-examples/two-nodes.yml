@@ -17,6 +17,9 @@
     hacluster_password: CHANGE-ME
     witness: witness
     watchdog: /dev/watchdog
+    # A production site needs TLS.  The first node gets the CAs of doc/security.md, with which you sign the
+    # clients' certificates.  To use your own files instead, put tls_files into its /etc/ovn beforehand.
+    tls: false
     # With a device for each node, the site is that of doc/without-witness.md, and uses the router.
     fencing_devices: {}
     #   node1: fence_ipmilan ip=192.0.2.101 username=fence password=CHANGE-ME lanplus=1
@@ -26,6 +29,13 @@
     nodes: "{{ ansible_play_hosts_all | join(' ') }}"
     machines: "{{ ansible_play_hosts_all + ([witness] if has_witness else []) }}"
     backup_units: /usr/share/ovnha/examples
+    has_databases: >-
+      {{ resources.stdout is search('id="ovndb"') }}
+    tls_files: [ovn.key, ovn.pem, ca.pem, sb-ca.pem]
+    tls_parameters: >-
+      nb_master_protocol=ssl sb_master_protocol=ssl
+      ovn_nb_db_privkey=/etc/ovn/ovn.key ovn_nb_db_cert=/etc/ovn/ovn.pem ovn_nb_db_cacert=/etc/ovn/ca.pem
+      ovn_sb_db_privkey=/etc/ovn/ovn.key ovn_sb_db_cert=/etc/ovn/ovn.pem ovn_sb_db_cacert=/etc/ovn/sb-ca.pem
   tasks:
     # A cluster without a CIB has never run, so it is set up again.
     - name: Read the name of the cluster
@@ -122,12 +132,58 @@
       when: not has_witness and resources.stdout is not search('type="fence_(ovnha_delay|heuristics_ping)"')
       run_once: true
 
+    - name: Stop if the databases already run without TLS
+      ansible.builtin.assert:
+        that: resources.stdout is search('name="nb_master_protocol" value="ssl"')
+        fail_msg: To turn on TLS, follow "Converting a running cluster" in doc/security.md.
+      when: tls | bool and has_databases
+      run_once: true
+
+    - name: Install the TLS files
+      when: tls | bool and not has_databases
+      block:
+        # The key comes last, so that an interrupted run is repeated.
+        - name: Create the CAs and the certificate of the nodes
+          ansible.builtin.shell:
+            cmd: |
+              set -e
+              work=$(mktemp -d)
+              trap 'rm -rf "$work"' EXIT
+              cd "$work"
+              pki=/var/lib/openvswitch/pki
+              test -e $pki/controllerca/cacert.pem || ovs-pki init
+              ovs-pki req+sign ovn controller
+              install -m 644 ovn-cert.pem /etc/ovn/ovn.pem
+              install -m 644 $pki/controllerca/cacert.pem /etc/ovn/ca.pem
+              cat $pki/controllerca/cacert.pem $pki/switchca/cacert.pem >/etc/ovn/sb-ca.pem
+              install -m 600 ovn-privkey.pem /etc/ovn/ovn.key
+            creates: /etc/ovn/ovn.key
+          run_once: true
+
+        - name: Read the files from the first node
+          ansible.builtin.slurp:
+            src: /etc/ovn/{{ item }}
+          loop: "{{ tls_files }}"
+          register: first_node
+          no_log: true
+          run_once: true
+
+        - name: Copy them to the other node
+          ansible.builtin.copy:
+            content: "{{ item.content | b64decode }}"
+            dest: "{{ item.source }}"
+            force: false
+            mode: "{{ '0600' if item.source.endswith('.key') else '0644' }}"
+          loop: "{{ first_node.results }}"
+          no_log: true
+
     - name: Create the databases and the virtual IP
       ansible.builtin.script: "{{ 'witness.pcs' if has_witness else 'two-nodes.pcs' }}"
       environment:
         VIP: "{{ vip }}"
         PREFIX: "{{ vip_prefix }}"
-      when: resources.stdout is not search('id="ovndb"')
+        PARAMETERS: "{{ tls_parameters if tls | bool else '' }}"
+      when: not has_databases
       run_once: true
 
     - name: Install the units for the nightly backup

@@ -73,6 +73,11 @@ survives_pulled_cord() {
 	ok_within "$LIMIT" "the fencing follows the promotion" answers "Result of promote*Peer*" last_promotion_and_fencing "$survivor"
 }
 
+refuses_plain_clients() {
+	refused "Northbound refuses a plain client" from_client ovn-nbctl --timeout=5 --db="tcp:$VIP:6641" show
+	refused "so does Southbound" from_client ovn-sbctl --timeout=5 --db="tcp:$VIP:6642" show
+}
+
 # It measures the load every 30 s.
 is_unthrottled() {
 	local host modes

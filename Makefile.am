@@ -100,6 +100,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/topologies.md \
 	doc/troubleshooting.md \
 	doc/tutorial.md \
+	doc/two-nodes.svg \
 	doc/upgrade.md \
 	doc/verification.md \
 	doc/watch.c \

@@ -109,9 +109,11 @@ packages_of_a_node() { # programs bring the library's part of themselves
 
 is "doc/development/architecture.md has all folders" "$(folders_without_a_row)" ""
 is "doc/development/architecture.md names files that are there" "$(missing_files)" ""
-is "the demonstration types what the README has" \
-	"$(commands_of 'type_on node1 ' tests/cluster/demo | grep '^pcs ' | sed 's/[$]VIP/192.0.2.10/')" \
-	"$(commands_of '' README | grep '^pcs ')"
+is "the README builds the tutorial's site" \
+	"$(commands_of '' README | grep '^pcs ')" \
+	"$(commands_of '' <(document_commands doc/tutorial.md create; document_commands doc/tutorial.md start))"
+is "the tutorial creates the TLS files as doc/security.md does" \
+	"$(document_commands doc/tutorial.md tls | sed '/req+sign client/,$d')" "$(document_commands doc/security.md authority)"
 is "doc/install.md installs what is needed on a node" \
 	"$(grep -oE '[a-z0-9-]+_\*\.deb' doc/install.md | sort)" "$(packages_of_a_node)"
 if [[ -x $OVNHA_BUILDDIR/agent/ovn-relay ]] && command -v python3 >/dev/null; then

@@ -75,6 +75,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/architecture.svg \
 	doc/development/benchmarks.md \
 	doc/development/contributing.md \
+	doc/development/decision.md \
 	doc/development/events.md \
 	doc/development/files.md \
 	doc/development/log-messages.md \
@@ -82,7 +83,6 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/messages.md \
 	doc/development/comparisons.md \
 	doc/development/protocol.md \
-	doc/decision.md \
 	doc/disaster-recovery.md \
 	doc/doctor.md \
 	doc/guarantees.md \

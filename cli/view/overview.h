@@ -141,7 +141,7 @@ struct ovnha_overview_synchronous {
     char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 
-/* The row that decided in one table of doc/decision.md. */
+/* The row that decided in one table of doc/development/decision.md. */
 struct ovnha_overview_row {
     char name[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
     char reason[OVNHA_OVERVIEW_TEXT];

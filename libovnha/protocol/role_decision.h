@@ -256,7 +256,7 @@ enum ovnha_response {
     OVNHA_RESPONSE_REFUSE, /* only for an attempt */
 };
 
-/* The row of a table that applied first.  doc/decision.md lists the names. */
+/* The row of a table that applied first.  doc/development/decision.md has its name. */
 struct ovnha_deciding_row {
     const char *name;
     char reason[256];

@@ -259,7 +259,7 @@ int main(int argc, char *argv[])
             test_mutation(&cases, row, true);
         }
     }
-    snprintf(text, sizeof text, "%s/doc/decision.md", source ? source : ".");
+    snprintf(text, sizeof text, "%s/doc/development/decision.md", source ? source : ".");
     for (const struct row *row = rows; row < rows + n_rows; row++) {
         report(is_in_manual(text, row->name), row->name, "the manual describes the row");
     }

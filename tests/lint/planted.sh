@@ -47,6 +47,9 @@ plant_faults() {
 		compute
 		echo "$answer" "$unset"
 	SH
+	seq $((MANUAL_WORD_LIMIT - 1)) | plant doc/long.md
+	echo last | plant doc/short.md
+	echo uncounted | plant doc/development/details.md
 	plant tests/field/test-waits <<-'SH'
 		#!/bin/bash
 		sleep 1
@@ -76,6 +79,7 @@ check_linters() { # DIRECTORY: where the small tree is made
 		"$(sed -En 's/.*new\/sourcing:[0-9:]+ [a-z]+: ([a-z]+) .*/\1/p' <<<"$found")" $'unread\nunset'
 	is "waits.awk finds the sleeps and loops without a mark" \
 		"$(sed -En 's/.*test-waits:([0-9]+):1: a .* without a mark/\1/p' <<<"$found" | xargs)" "2 3 4 6 10"
+	ok "a manual that reaches its limit is too long" grep "the manual has $MANUAL_WORD_LIMIT words" <<<"$found"
 	refused "none looks at a released file" grep 'old/untidy\.c' <<<"$found"
 	ok "a released file that was moved is missed" grep 'old/moved\.c' <<<"$found"
 	echo '#include "null.h"' | plant new/outer.h

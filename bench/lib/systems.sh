@@ -101,7 +101,7 @@ ours_create() {
 		return
 	fi
 	if [[ $system == witness* ]]; then
-		run_step tutorial create >&2 && note_push
+		run_step tutorial create >&2 && run_step tutorial start >&2 && note_push
 		return
 	fi
 	! is_synchronous || mode=synchronous=nb

@@ -353,7 +353,7 @@ static void test_other_sites(void **state)
     static const struct site files[] = {
         {{NULL}, "info requires; warning synchronous-probes; ", NULL},
         {{WAIT("10s"), "", IPMI},
-         "warning fencing-race; warning fencing-race; warning fencing-race; info requires; warning synchronous-probes; ",
+         "warning fencing; warning fencing; warning fencing-race; warning fencing-race; warning fencing-race; info requires; warning synchronous-probes; ",
          NULL},
         {{WAIT("10s"), NO_FENCING},
          "critical fencing; info requires; critical synchronous-fencing; warning synchronous-probes; ",
@@ -492,7 +492,7 @@ static void test_a_missing_watchdog(void **state)
              "pcmk_host_list",
              "a") "</instance_attributes>"
                   "</primitive><primitive id='ipmi' class='stonith' type='fence_ipmilan'/></resources>"},
-        "",
+        "warning doubtful-fencing; warning doubtful-fencing; ", /* ipmi runs nowhere */
         NULL};
 
     (void)state;

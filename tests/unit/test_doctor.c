@@ -326,7 +326,9 @@ static void make_good(void)
     replace(changed, good, "name=\"stonith-enabled\" value=\"false\"",
             "name=\"stonith-enabled\" value=\"true\"");
     replace(good, changed, RESOURCES_END,
-            "<primitive id=\"fence\" class=\"stonith\" type=\"fence_x\"/>" RESOURCES_END);
+            "<primitive id=\"fence\" class=\"stonith\" type=\"fence_x\">"
+            "<operations><op id=\"f\" name=\"monitor\" interval=\"1min\"/></operations>"
+            "</primitive>" RESOURCES_END);
     free(plain);
 }
 
@@ -335,7 +337,14 @@ static void examine_running(const char *mon, const char *cib,
 {
     struct ovnha_doctor_facts facts = {.all = &all, .cluster = &cluster, .self = &self};
     struct ovnha_err err = {""};
+    static char monitored[sizeof changed];
 
+    if (strstr(mon, "</resources>")) {
+        replace(monitored, mon, "</resources>",
+                "<resource id=\"fence\" active=\"true\" managed=\"true\"><node name=\"node1\"/>"
+                "<node name=\"node2\"/></resource></resources>");
+        mon = monitored;
+    }
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, &err),
                      OVNHA_OK);
     if (host) {

@@ -94,15 +94,17 @@ set_router() { # on|off
 
 is_down() { [[ $(hosts) != *"$1"* ]]; } # HOST
 
-# A real machine takes longer to boot than that.
-is_offline() { # HOST
+# A real machine boots after about a minute, and the test goes on sooner once Pacemaker has seen the power cut.  Pacemaker
+# may have no DC until then, if the power falls during an election.
+may_boot() { # HOST
+	[[ ! $(find "$scratch/$1" -name ordered -mmin +1) ]] || return 0
 	xml_says "//nodes/node[@name='$1' and @online='false']/@unclean = 'false'" && is_idle
 }
 
 # If the partition has healed before the power cut, Pacemaker 3.0 can reject the host once, and fence it again.
 rejoins() { # HOST
 	if is_down "$1"; then
-		is_offline "$1" && boot_host "$1"
+		may_boot "$1" && boot_host "$1"
 		return 1
 	fi
 	xml_says "//nodes/node[@name='$1' and @online='true' and @unclean='false']/@pending = 'false'" && is_idle

@@ -7,7 +7,7 @@
 # by a cable of its own, or through the switch if MANAGEMENT is "shared".  A node that they power off stays off until
 # boot_host.
 
-# shellcheck disable=SC2317 # questions are called by ok and ok_within
+# shellcheck disable=SC2317,SC2154 # questions are called by ok and ok_within; lib.sh sets scratch
 
 readonly ROUTER=10.77.0.253
 readonly IPMI_EDITS="s/192\.0\.2\.10\([12]\)/10.79.0.\1/; s/10\.77\.0\.254/$ROUTER/; s/lanplus=1/& cipher=3/"
@@ -124,8 +124,9 @@ ipmi_hosts_up() { # [OPTION OF sandbox up...]
 }
 
 # Without the recipe for the race.
-ipmi_site_up() {
-	ipmi_hosts_up
+# shellcheck disable=SC2120 # the options are optional
+ipmi_site_up() { # [OPTION OF sandbox up...]
+	ipmi_hosts_up "$@"
 	DOCUMENT_EDITS=$IPMI_EDITS follow without-witness fencing
 	follow without-witness create
 }

@@ -206,7 +206,7 @@ static void test_evidence_from_the_other_node(void **state)
     EXPECT_ALL(sites, ovnha_find_fencing_doubts)
 }
 
-#define LATE(PARAMETERS) IPMI(PAIR("pcmk_delay_base", "b:0;a:55") PARAMETERS) OTHER DELAY
+#define LATE IPMI(PAIR("pcmk_delay_base", "b:0;a:55")) OTHER DELAY
 
 static void test_time_limits(void **state)
 {
@@ -234,8 +234,8 @@ static void test_time_limits(void **state)
         {.expected = "can take 62 s", .devices = IPMI(PAIR("delay", "50")) OTHER DELAY},
         {.expected = "can take 67 s",
          .properties = PAIR("dc-version", "2.1.5-a3f44794f94"),
-         .devices = LATE("")},
-        {.expected = "", .properties = PAIR("dc-version", "2.1.10"), .devices = LATE("")},
+         .devices = LATE},
+        {.expected = "", .properties = PAIR("dc-version", "2.1.10"), .devices = LATE},
         {.expected = "delay for a can take 450 s from b, but its time limit is 60 s",
          .devices = IPMI("") OTHER TURNS("")},
         {.expected = "pcs stonith update delay pcmk_off_timeout=1800s",
@@ -339,7 +339,7 @@ static void test_doctors_commands(void **state)
          .levels = EARLIER_RECIPE},
         {.expected =
              "add 2 b other && pcs -f /root/race.xml stonith update ipmi pcmk_delay_base= && pcs cluster cib-push",
-         .devices = LATE(""),
+         .devices = LATE,
          .levels = ""},
         {.expected = "fencing_topology a: delay kdump outlet,ipmi b: delay other'",
          .devices = IPMI("") OUTLET OTHER DELAY DEVICE("kdump", "fence_kdump", ""),
@@ -352,8 +352,7 @@ static void test_doctors_commands(void **state)
          .levels = ""},
         {.expected = "crm_attribute --name priority-fencing-delay --delete",
          .properties = PRIORITY("5s")},
-        {.expected = "crm resource param ipmi delete pcmk_delay_base",
-         .devices = LATE("")},
+        {.expected = "crm resource param ipmi delete pcmk_delay_base", .devices = LATE},
         {.expected = "stonith delete wait", .devices = IPMI("") OTHER DELAY PINGS},
         {.expected = "pcmk_off_retries=1", .devices = IPMI("") OTHER TURNS("")},
     };

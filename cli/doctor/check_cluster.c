@@ -13,6 +13,7 @@ void ovnha_check_fencing(const struct ovnha_doctor_facts *facts,
     if (ovnha_cli_cluster_fencing(facts->cluster) == OVNHA_CLI_FENCED) {
         ovnha_find_fencing_gaps(findings, OVNHA_CRITICAL, facts->cluster);
         ovnha_find_fencing_doubts(findings, facts->cluster);
+        ovnha_find_movable_devices(findings, facts->cluster);
     }
 }
 

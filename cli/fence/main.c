@@ -14,11 +14,12 @@
 #include <ovnha/spawn.h>
 
 #include "agent/base/env.h"
+#include "agent/cluster/corosync.h"
+#include "agent/cluster/corosync_addresses.h"
 #include "agent/host/checks/tie_rank.h"
-#include "agent/host/listeners/client_wake.h"
 #include "cli/view/address_probe.h"
 #include "request.h"
-#include "turn.h"
+#include "libovnha/rules/fencing_turn.h"
 
 /* Long enough for several requests, of which one may be lost. */
 #define PROBE_MS 2000
@@ -134,13 +135,41 @@ static int wait_for_turn(const struct ovnha_fence_request *request)
     return EXIT_FAILURE;
 }
 
+static bool has_address(struct ovnha_cluster_node *node, const char *address)
+{
+    (void)!ovnha_corosync_addresses(node, NULL);
+    for (size_t i = 0; i < node->n_links; i++) {
+        if (strcmp(node->link[i].addr, address) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* False also if Corosync does not answer. */
+static bool is_cluster_node(const char *address)
+{
+    static struct ovnha_listed_nodes listed;
+    static struct ovnha_cluster_nodes nodes;
+
+    if (ovnha_corosync_nodes(&listed, NULL) != OVNHA_OK) {
+        return false;
+    }
+    ovnha_nodes_name(&listed, NULL, "", &nodes);
+    for (size_t i = 0; i < nodes.n; i++) {
+        if (has_address(&nodes.node[i], address)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int monitor(const struct ovnha_fence_request *request)
 {
-    /* The same list on the other node would make that one wait for this one. */
+    /* The survivor would take the loss of the other node for that of its own network. */
     for (size_t i = 0; i < request->n_neighbors; i++) {
-        if (ovnha_client_address_is_here(request->neighbor[i])) {
-            fprintf(stderr,
-                    "the neighbor %s is this node; use a machine outside the cluster\n",
+        if (is_cluster_node(request->neighbor[i])) {
+            fprintf(stderr, "the neighbor %s is a cluster node; use a router instead\n",
                     request->neighbor[i]);
             return EXIT_FAILURE;
         }
@@ -159,6 +188,13 @@ int main(int argc, char *argv[])
 {
     struct ovnha_fence_request request;
     struct ovnha_err err;
+
+    if (argc == 2 && strcmp(argv[1], "--help") == 0) {
+        puts("usage: " OVNHA_DELAY_AGENT
+             " -o monitor|validate-all|metadata --neighbors=ADDRESSES "
+             "[--step=SECONDS]");
+        return EXIT_SUCCESS;
+    }
     const enum ovnha_result result =
         ovnha_fence_request_read(argv + (argc > 0), &request, &err);
 

@@ -9,7 +9,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/scalar.h"
-#include "turn.h"
+#include "libovnha/rules/fencing_turn.h"
 
 #define MIN_STEP_MS 1000
 #define MAX_STEP_MS 600000

@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "agent/cib/xml.h"
-#include "cli/fence/turn.h"
+#include "libovnha/rules/fencing_turn.h"
 #include "cluster_parts.h"
 #include "libovnha/base/text_match.h"
 #include "relay.h"

@@ -112,6 +112,15 @@ static void by_cloning(struct ovnha_findings *f, const char *id)
     ovnha_by_crm(f, "crm configure clone %s-clone %s", id, id);
 }
 
+static void by_banning(struct ovnha_findings *f, const struct subject *s)
+{
+    const char *id = s->device->id;
+
+    ovnha_by_pcs(f, "pcs constraint location %s avoids %s", id, s->target);
+    ovnha_by_crm(f, "crm configure location %s-avoids-%s %s -inf: %s", id, s->target, id,
+                 s->target);
+}
+
 static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
                           const char *user)
 {
@@ -124,9 +133,7 @@ static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
     } else if (is_shared(s)) {
         by_cloning(f, id);
     } else {
-        ovnha_by_pcs(f, "pcs constraint location %s avoids %s", id, s->target);
-        ovnha_by_crm(f, "crm configure location %s-avoids-%s %s -inf: %s", id, s->target,
-                     id, s->target);
+        by_banning(f, s);
     }
 }
 
@@ -152,8 +159,17 @@ static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
         return;
     }
     DOUBT(f, s, "has failed on %s", user);
-    ovnha_advise(f, "check that %s has the agent %s and reaches its addresses, then",
-                 user, s->device->type);
+    if (ovnha_is_delay(s->device)) {
+        const char *neighbors = ovnha_cli_pairs_get(&s->device->params, "neighbors");
+
+        ovnha_advise(
+            f,
+            "for the cause, run on %s: %s -o monitor --neighbors=%s; once that succeeds",
+            user, s->device->type, neighbors ? neighbors : "");
+    } else {
+        ovnha_advise(f, "check that %s has the agent %s and reaches its addresses, then",
+                     user, s->device->type);
+    }
     ovnha_by_pcs(f, "pcs stonith cleanup %s", id);
     ovnha_by_crm(f, "crm resource cleanup %s", id);
 }
@@ -192,7 +208,7 @@ static void find_short_limit(struct ovnha_findings *f, const struct subject *s,
     }
 }
 
-static void judge(struct ovnha_findings *f, const struct subject *s)
+static void judge_evidence(struct ovnha_findings *f, const struct subject *s)
 {
     const char *user = ovnha_device_user(s->cluster, s->device, s->target);
     const char *id = s->device->id;
@@ -204,7 +220,8 @@ static void judge(struct ovnha_findings *f, const struct subject *s)
         DOUBT(f, s,
               "is not shown to work on any other node: the monitor of %s tests nothing",
               s->device->type);
-        ovnha_advise(f, "remove it; for the commands: ovnha doctor");
+        ovnha_advise(
+            f, "remove it with the commands of the check fencing-race in: ovnha doctor");
     } else if (!user) {
         find_missing_user(f, s);
     } else if (!has_recurring_monitor(s->device)) {
@@ -217,8 +234,25 @@ static void judge(struct ovnha_findings *f, const struct subject *s)
     }
 }
 
+/* A device stays where it is, so it would move in the next standby, and not return. */
+static void judge_placement(struct ovnha_findings *f, const struct subject *s)
+{
+    if (s->device->top[0] || is_shared(s)) {
+        return;
+    }
+    if (!ovnha_device_user(s->cluster, s->device, s->target)) {
+        return;
+    }
+    if (!ovnha_is_device_banned(s->cluster, s->device, s->target)) {
+        DOUBT(f, s, "can move to %s, where its monitor would prove nothing", s->target);
+        by_banning(f, s);
+    }
+}
+
+typedef void judgment(struct ovnha_findings *f, const struct subject *s);
+
 static void judge_plan(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
-                       const char *target)
+                       const char *target, judgment *judge)
 {
     const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target);
 
@@ -231,8 +265,8 @@ static void judge_plan(struct ovnha_findings *f, const struct ovnha_cli_cluster 
     }
 }
 
-void ovnha_find_fencing_doubts(struct ovnha_findings *f,
-                               const struct ovnha_cli_cluster *cluster)
+static void judge_plans(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                        judgment *judge)
 {
     if (!cluster->documents || ovnha_cli_cluster_fencing(cluster) != OVNHA_CLI_FENCED) {
         return;
@@ -242,9 +276,21 @@ void ovnha_find_fencing_doubts(struct ovnha_findings *f,
         const bool has_gap = node->fencing_gap.kind != OVNHA_GAP_NONE;
 
         if (node->online && !has_gap && ovnha_cli_is_corosync_node(cluster, node->name)) {
-            judge_plan(f, cluster, node->name);
+            judge_plan(f, cluster, node->name, judge);
         }
     }
+}
+
+void ovnha_find_fencing_doubts(struct ovnha_findings *f,
+                               const struct ovnha_cli_cluster *cluster)
+{
+    judge_plans(f, cluster, judge_evidence);
+}
+
+void ovnha_find_movable_devices(struct ovnha_findings *f,
+                                const struct ovnha_cli_cluster *cluster)
+{
+    judge_plans(f, cluster, judge_placement);
 }
 
 void ovnha_find_pending_fencing(struct ovnha_findings *f,

@@ -11,6 +11,10 @@
 void ovnha_find_fencing_doubts(struct ovnha_findings *f,
                                const struct ovnha_cli_cluster *cluster);
 
+/* Warns of each device that has such evidence only because of where it happens to run. */
+void ovnha_find_movable_devices(struct ovnha_findings *f,
+                                const struct ovnha_cli_cluster *cluster);
+
 /* Warns of a node that is online again, although its fencing is still under way. */
 void ovnha_find_pending_fencing(struct ovnha_findings *f,
                                 const struct ovnha_cli_cluster *cluster);

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/fence/turn.h"
+#include "libovnha/rules/fencing_turn.h"
 #include "cluster_parts.h"
 
 /* On a busy node, an agent takes this long to start.  The rest of a monitor is one

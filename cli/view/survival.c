@@ -249,7 +249,7 @@ static void by_restoring_fencing(struct ovnha_findings *f,
     case OVNHA_GAP_NO_DEVICE:
         ovnha_advise(
             f,
-            "create a device with pcmk_host_list=%s, and add it to each fencing level of that node; see \"Fencing\" in doc/pacemaker.md",
+            "create a device with pcmk_host_list=%s; if that node has fencing levels, add the device to one that has no delay; see \"Fencing\" in doc/pacemaker.md",
             lost->name);
         break;
     case OVNHA_GAP_NO_SBD:

@@ -10,6 +10,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/busy_rule.h \
 	libovnha/rules/client_path.c \
 	libovnha/rules/client_path.h \
+	libovnha/rules/fencing_turn.c \
+	libovnha/rules/fencing_turn.h \
 	libovnha/rules/reachability.c \
 	libovnha/rules/reachability.h \
 	libovnha/rules/outage_rule.c \

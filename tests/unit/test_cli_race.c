@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "cli/doctor/doctor.h"
-#include "cli/fence/turn.h"
+#include "libovnha/rules/fencing_turn.h"
 #include "cli/view/fencing_doubts.h"
 #include "cli/view/fencing_race.h"
 
@@ -183,7 +183,7 @@ static void test_evidence_from_the_other_node(void **state)
         {.expected = "delay for a is not monitored on b, which would use it | create one "
                      "device for each node, or clone this one",
          .running = CROSSWISE ON("delay", "a")},
-        {.expected = "delay for a has failed on b | check that b has the agent",
+        {.expected = "delay for a has failed on b | for the cause, run on b",
          .running = CROSSWISE ON("delay", "a"),
          .failure =
              "<lrm_rsc_op id='delay_last_failure_0' operation='start' rc-code='1'/>"},
@@ -204,6 +204,8 @@ static void test_evidence_from_the_other_node(void **state)
 
     (void)state;
     EXPECT_ALL(sites, ovnha_find_fencing_doubts)
+    expect(&(struct site){.expected = "ipmi for a can move to a"},
+           ovnha_find_movable_devices);
 }
 
 #define LATE IPMI(PAIR("pcmk_delay_base", "b:0;a:55")) OTHER DELAY

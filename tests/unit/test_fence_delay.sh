@@ -53,7 +53,7 @@ for step in 0 601 -1 soon ''; do
 done
 says "an unknown option is refused" "$(run --neighbours=192.0.2.254)" "invalid argument '--neighbours'; *, 1"
 says "so is a reboot" "$(as_fencer action=reboot nodename=node2 neighbors=192.0.2.254)" "cannot perform 'reboot'; *, 1"
-says "an own address is no neighbor" "$(run -o monitor --neighbors=127.0.0.1)" "the neighbor 127.0.0.1 is this node; *, 1"
+says "an own address is no neighbor" "$(run -o monitor --neighbors=127.0.0.1)" "no neighbor answers, not even 127.0.0.1; *, 1"
 
 waits "a node without an instance" "cannot serve" 5
 echo '{"format": 1}' >"$OVNHA_STATE_DIR/ovndb/standing.json"

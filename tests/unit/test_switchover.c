@@ -48,7 +48,7 @@ __attribute__((format(printf, 2, 3))) static void add_event(struct ovnha_cli_wor
 
 static void add_findings(struct text *out, const struct ovnha_findings *findings)
 {
-    char line[3000];
+    char line[5 * OVNHA_FINDING_TEXT];
 
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Orders two nodes that race to fence each other. */
-#include "turn.h"
+#include "fencing_turn.h"
 
 enum {
     ACTIVE,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_CLI_FENCE_TURN_H
-#define OVNHA_CLI_FENCE_TURN_H
+#ifndef OVNHA_RULES_FENCING_TURN_H
+#define OVNHA_RULES_FENCING_TURN_H
 
 #include <stdbool.h>
 

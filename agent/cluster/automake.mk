@@ -50,7 +50,9 @@ agent_libcluster_a_SOURCES += \
 	agent/cluster/corosync.c \
 	agent/cluster/corosync.h \
 	agent/cluster/corosync_addresses.c \
-	agent/cluster/corosync_addresses.h
+	agent/cluster/corosync_addresses.h \
+	agent/cluster/corosync_stall.c \
+	agent/cluster/corosync_stall.h
 
 # For the helper and for the command.
 noinst_LIBRARIES += agent/libforecast.a

@@ -16,6 +16,7 @@
 #include "agent/base/env.h"
 #include "agent/cluster/corosync.h"
 #include "agent/cluster/corosync_addresses.h"
+#include "agent/cluster/corosync_stall.h"
 #include "agent/host/checks/tie_rank.h"
 #include "cli/view/address_probe.h"
 #include "request.h"
@@ -100,6 +101,7 @@ static struct ovnha_contender read_contender(const struct ovnha_fence_request *r
     if (lacks_network(request, start)) {
         node.steps_without_network = 1;
     }
+    node.is_late = ovnha_corosync_has_stalled(request->step_ms);
     node.has_lower_name = has_lower_name(request->target);
     return node;
 }
@@ -107,7 +109,7 @@ static struct ovnha_contender read_contender(const struct ovnha_fence_request *r
 static const char *describe(const struct ovnha_contender *node)
 {
     if (node->serves) {
-        return "serves";
+        return node->is_late ? "serves after a stall" : "serves";
     }
     return node->is_promotable ? "can be promoted" : "cannot serve";
 }
@@ -184,6 +186,13 @@ static int monitor(const struct ovnha_fence_request *request)
     return EXIT_FAILURE;
 }
 
+/* pcmk_off_action can give "off" the name of an action that succeeds.  Only "status" has
+ * a target too. */
+static bool is_race(const struct ovnha_fence_request *request)
+{
+    return request->target[0] && strcmp(request->action, "status") != 0;
+}
+
 int main(int argc, char *argv[])
 {
     struct ovnha_fence_request request;
@@ -198,7 +207,7 @@ int main(int argc, char *argv[])
     const enum ovnha_result result =
         ovnha_fence_request_read(argv + (argc > 0), &request, &err);
 
-    if (strcmp(request.action, "metadata") == 0) {
+    if (!is_race(&request) && strcmp(request.action, "metadata") == 0) {
         fputs(ovnha_fence_metadata, stdout);
         return EXIT_SUCCESS;
     }
@@ -206,7 +215,7 @@ int main(int argc, char *argv[])
         fprintf(stderr, "%s\n", err.text);
     }
     /* A race needs an order even if an option is invalid. */
-    if (strcmp(request.action, "off") == 0 && request.target[0]) {
+    if (is_race(&request)) {
         return wait_for_turn(&request);
     }
     if (result != OVNHA_OK) {

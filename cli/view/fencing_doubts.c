@@ -4,8 +4,10 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cluster_parts.h"
+#include "vip.h"
 
 /* ipmitool waits longer than this if a controller ignores its question for the ciphers.
  */
@@ -55,9 +57,11 @@ static bool can_run_resources(const struct ovnha_cli_cluster *cluster,
 }
 
 /* Another node that could monitor the device now, or NULL.  The other findings explain
- * why there is none. */
+ * why there is none.  One from which the device is banned is the last choice. */
 static const char *find_possible_user(const struct subject *s)
 {
+    const char *user = NULL;
+
     for (size_t i = 0; i < s->cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &s->cluster->node[i];
 
@@ -67,11 +71,12 @@ static const char *find_possible_user(const struct subject *s)
         if (!can_run_resources(s->cluster, node)) {
             continue;
         }
-        if (!ovnha_is_device_banned(s->cluster, s->device, node->name)) {
-            return node->name;
+        user = node->name;
+        if (!ovnha_is_device_banned(s->cluster, s->device, user)) {
+            break;
         }
     }
-    return NULL;
+    return user;
 }
 
 static bool uses(const struct ovnha_fencing_plan *plan,
@@ -153,6 +158,11 @@ static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
     if (!user || !s->device->managed) {
         return;
     }
+    if (ovnha_is_device_banned(s->cluster, s->device, user)) {
+        DOUBT(f, s, "is banned from %s, which would use it", user);
+        ovnha_advise(f, "delete that constraint; to find it: crm_mon -1 --include=bans");
+        return;
+    }
     if (!has_failed_on(s, user)) {
         DOUBT(f, s, "is not monitored on %s, which would use it", user);
         by_monitoring(f, s, user);
@@ -208,6 +218,23 @@ static void find_short_limit(struct ovnha_findings *f, const struct subject *s,
     }
 }
 
+static bool has_virtual_ip_as_neighbor(const struct subject *s)
+{
+    const char *address = ovnha_cli_vip_address(s->cluster);
+    const char *list = ovnha_cli_pairs_get(&s->device->params, "neighbors");
+
+    while (ovnha_is_delay(s->device) && list && *list) {
+        const size_t length = strcspn(list, ", ");
+
+        if (length > 0 && length == strlen(address) &&
+            strncasecmp(list, address, length) == 0) {
+            return true;
+        }
+        list += length + strspn(list + length, ", ");
+    }
+    return false;
+}
+
 static void judge_evidence(struct ovnha_findings *f, const struct subject *s)
 {
     const char *user = ovnha_device_user(s->cluster, s->device, s->target);
@@ -222,6 +249,10 @@ static void judge_evidence(struct ovnha_findings *f, const struct subject *s)
               s->device->type);
         ovnha_advise(
             f, "remove it with the commands of the check fencing-race in: ovnha doctor");
+    } else if (has_virtual_ip_as_neighbor(s)) {
+        DOUBT(f, s, "has the virtual IP %s as a neighbor, which is lost with its node",
+              ovnha_cli_vip_address(s->cluster));
+        ovnha_advise(f, "set its parameter neighbors to the address of a router");
     } else if (!user) {
         find_missing_user(f, s);
     } else if (!has_recurring_monitor(s->device)) {

@@ -47,7 +47,9 @@ bool ovnha_awaits_network(const struct ovnha_contender *node)
 unsigned ovnha_fencing_turn(const struct ovnha_contender *node)
 {
     if (is_only_active_node(node)) {
-        return node->steps_without_network == 0 ? ACTIVE : ISOLATED_ACTIVE;
+        const bool is_fit = node->steps_without_network == 0 && !node->is_late;
+
+        return is_fit ? ACTIVE : ISOLATED_ACTIVE;
     }
     return first_round(node) * ROUND + turn_of_other_node(node);
 }

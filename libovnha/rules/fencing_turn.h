@@ -27,6 +27,7 @@ struct ovnha_contender {
     bool has_idle_instance; /* of any resource, which does not serve */
     bool follows_target;    /* it has last heard that the other node is active */
     bool has_lower_name;
+    bool is_late; /* it has stalled, so the other node may have started long before */
     unsigned steps_without_network; /* from the start of the race, rounded up */
 };
 

@@ -62,6 +62,9 @@ static void test_the_order_of_the_turns(void **state)
     assert_int_equal(turn(SERVES, false, 0), 0);
     assert_int_equal(turn(REPLICA, false, 0), 1);
     assert_int_equal(turn(SERVES, false, 1), 2);
+    assert_int_equal(
+        ovnha_fencing_turn(&(struct ovnha_contender){.serves = true, .is_late = true}),
+        2);
     assert_true(turn(DEMOTED, false, 0) < turn(UNFIT, true, 0));
     for (unsigned away = 1; away <= OVNHA_DELAY_NETWORK_STEPS; away++) {
         /* The active node's last attempt can begin just before the network returns. */
@@ -108,7 +111,8 @@ static void test_the_order_of_the_turns(void **state)
 /* A member that is left out has the value of the recipe. */
 struct site {
     const char *expected; /* a part of the findings, or "" for none */
-    const char *properties, *devices, *levels, *running, *failure, *state_of_b, *history;
+    const char *properties, *devices, *levels, *running, *failure, *state_of_b, *history,
+        *bans;
     int monitor_ms; /* of ipmi on b */
 };
 
@@ -126,7 +130,7 @@ static void parse(const struct site *site, struct ovnha_cli_cluster *cluster)
         "<cib><configuration><crm_config><cluster_property_set>%s</cluster_property_set>"
         "</crm_config><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>"
         "<resources><primitive id='ovndb' class='ocf' provider='ovnha' "
-        "type='ovndb-servers'><meta_attributes>" PAIR(
+        "type='ovndb-servers'><instance_attributes>" PAIR("master_ip", "192.0.2.10") "</instance_attributes><meta_attributes>" PAIR(
             "priority",
             "1") "</meta_attributes></primitive>%s</resources><fencing-topology>%s</fencing-topology>"
                  "</configuration><status><node_state uname='b'><lrm><lrm_resources>"
@@ -140,9 +144,9 @@ static void parse(const struct site *site, struct ovnha_cli_cluster *cluster)
     snprintf(mon, sizeof mon,
              "<pacemaker-result><nodes><node name='a' online='true'/>"
              "<node name='b' online='true' %s/></nodes><resources>%s</resources>"
-             "<fence_history>%s</fence_history></pacemaker-result>",
+             "<fence_history>%s</fence_history><bans>%s</bans></pacemaker-result>",
              given_or(site->state_of_b, ""), given_or(site->running, RUNNING),
-             given_or(site->history, ""));
+             given_or(site->history, ""), given_or(site->bans, ""));
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, cluster, NULL), OVNHA_OK);
     cluster->node[0].votes.needed = 1;
 }
@@ -187,6 +191,14 @@ static void test_evidence_from_the_other_node(void **state)
          .running = CROSSWISE ON("delay", "a"),
          .failure =
              "<lrm_rsc_op id='delay_last_failure_0' operation='start' rc-code='1'/>"},
+        {.expected = "delay for a is banned from b",
+         .running = CROSSWISE,
+         .bans = "<ban id='x' resource='delay' node='b' weight='-1000000'/>"},
+        {.expected = "has the virtual IP 192.0.2.10 as a neighbor",
+         .devices =
+             IPMI("") OTHER TURNS(OPTIONS PAIR("neighbors", "192.0.2.1,192.0.2.10"))},
+        {.expected = "",
+         .devices = IPMI("") OTHER TURNS(OPTIONS PAIR("neighbors", "192.0.2.101"))},
         {.expected = "outlet for a is not monitored on b",
          .devices = IPMI("") OTHER DELAY OUTLET,
          .levels = RECIPE LEVEL("a", "3", "outlet"),

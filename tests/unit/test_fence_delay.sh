@@ -34,9 +34,9 @@ says() { # DESCRIPTION TEXT PATTERN
 }
 
 # Without a valid neighbor, the agent sends nothing to the network.
-waits() { # DESCRIPTION STATE STEPS
+waits() { # DESCRIPTION STATE STEPS [ACTION]
 	local text seconds
-	text=$(as_fencer action=off nodename=node2 neighbors=ROUTER step=1)
+	text=$(as_fencer "action=${4-off}" nodename=node2 neighbors=ROUTER step=1)
 	says "$1" "$text" "this node $2, so it has waited * s; the next fencing level follows, 1"
 	seconds=${text#*waited }
 	ok "$1: it waits for at least $3 steps" test "${seconds%% *}" -ge "$3"
@@ -52,12 +52,13 @@ for step in 0 601 -1 soon ''; do
 	says "the step '$step' is refused" "$(as_fencer action=validate-all neighbors=192.0.2.254 "step=$step")" "invalid step '$step'; *, 1"
 done
 says "an unknown option is refused" "$(run --neighbours=192.0.2.254)" "invalid argument '--neighbours'; *, 1"
-says "so is a reboot" "$(as_fencer action=reboot nodename=node2 neighbors=192.0.2.254)" "cannot perform 'reboot'; *, 1"
+says "so is the status" "$(as_fencer action=status nodename=node2 neighbors=192.0.2.254)" "cannot perform 'status'; *, 1"
 says "an own address is no neighbor" "$(run -o monitor --neighbors=127.0.0.1)" "no neighbor answers, not even 127.0.0.1; *, 1"
 
 waits "a node without an instance" "cannot serve" 5
 echo '{"format": 1}' >"$OVNHA_STATE_DIR/ovndb/standing.json"
 echo '{"format": 1, "role": "backup", "promoted": "node2"}' >"$OVNHA_STATE_DIR/ovndb/memory.json"
 waits "a replica" "can be promoted" 1
+waits "a remapped action" "can be promoted" 1 metadata
 
 finish

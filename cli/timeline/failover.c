@@ -93,6 +93,7 @@ static size_t find_first(const struct ovnha_events *events, size_t begin, size_t
                          const char *former)
 {
     const int64_t at = events->event[end].from;
+    const bool moves = former[0] && !events->event[end].restarted;
     int64_t last = at;
     size_t first = end;
 
@@ -100,6 +101,9 @@ static size_t find_first(const struct ovnha_events *events, size_t begin, size_t
         const struct ovnha_event *event = &events->event[i - 1];
 
         if (last - event->from > CAUSE_GAP_MS || at - event->from > CAUSE_MAX_MS) {
+            break;
+        }
+        if (moves && ovnha_shows_service(events, event, former)) {
             break;
         }
         if (event->loss != OVNHA_LOSS_NONE

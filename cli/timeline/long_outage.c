@@ -26,8 +26,8 @@ static bool is_loss(const struct ovnha_events *events, const struct ovnha_event 
 
 /* The replication state names a lost node as active too, but no replica attaches to one.
  */
-static bool shows_service(const struct ovnha_events *events,
-                          const struct ovnha_event *event, const char *node)
+bool ovnha_shows_service(const struct ovnha_events *events,
+                         const struct ovnha_event *event, const char *node)
 {
     const bool starts_address = ovnha_events_has_address(events, event->resource) &&
                                 strcmp(event->action, "start") == 0;
@@ -46,7 +46,7 @@ size_t ovnha_find_lasting_loss(const struct ovnha_events *events, size_t begin,
     for (size_t i = end; i > begin && former[0]; i--) {
         const struct ovnha_event *event = &events->event[i - 1];
 
-        if (shows_service(events, event, former)) {
+        if (ovnha_shows_service(events, event, former)) {
             break;
         }
         if (is_loss(events, event, former)) {

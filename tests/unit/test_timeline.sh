@@ -310,6 +310,7 @@ for minutes in 1 5; do
 done
 at 50.000 node1 corosync "Sync left[1]: 2" | sed s/:53:/:40:/ >"$work/old.txt"
 is "an old loss does not, if a replica has attached since" "$(outage_of "$data"/kill-node?.txt "$work/old.txt")" 1384
+is "nor does a recent one" "$(outage_of "$data"/kill-node?.txt <(at 48.500 node1 corosync "Sync left[1]: 2"))" 1384
 sed -E "s/^(Nov 21 16):53:(5[3-9])/\1:55:\2/" "$data"/kill-node?.txt >"$work/late.txt"
 is "two possible beginnings give no figure" \
 	"$(outage_of "$work/late.txt" <(at 52.900 node1 corosync "Sync left[1]: 2"))" unknown:

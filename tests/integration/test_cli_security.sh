@@ -14,7 +14,9 @@ set -eu
 
 data=$OVNHA_SRCDIR/tests/data/pacemaker
 mkdir -p cli-bin answers cli-state/ovndb
-cat "$data/plain.crm_mon.xml" >mon.xml
+sed "s|</resources>|<resource id='fence' active='true' managed='true'><node name='node1'/><node name='node2'/></resource>&|" \
+	"$data/plain.crm_mon.xml" >fenced.xml
+cp fenced.xml mon.xml
 printf '#!/bin/sh\ncat %s\n' "$work/mon.xml" >cli-bin/crm_mon
 # shellcheck disable=SC2016
 printf '#!/bin/sh\n[ "$1" = --query ] && cat %s\n' "$work/cib.xml" >cli-bin/cibadmin
@@ -30,11 +32,11 @@ ovnha() { # ARGUMENT...
 
 resources=
 parameters() { # NAME=VALUE...: of the resource in the CIB
-	local pair pairs=
+	local pair pairs='' monitor="<operations><op id='f' name='monitor' interval='60s'/></operations>"
 	for pair; do pairs+="<nvpair id='${pair%%=*}' name='${pair%%=*}' value='${pair#*=}'/>"; done
 	sed -e "s|10.77.0.100|$vip|; s|<instance_attributes id=\"ovndb-instance_attributes\">|&$pairs|" \
 		-e '/"stonith-enabled"/s/false/true/' \
-		-e "s|</resources>|<primitive id='fence' class='stonith' type='fence_x'/>$resources&|" \
+		-e "s|</resources>|<primitive id='fence' class='stonith' type='fence_x'>$monitor</primitive>$resources&|" \
 		"$data/plain.cib.xml" >cib.xml
 }
 
@@ -143,7 +145,7 @@ ok "status exits with 0" exits_with 0 status
 
 # --- failures of separate resources, and quorum -----------------------------------------------
 
-crm_mon_shows() { sed "$1" "$data/plain.crm_mon.xml" >mon.xml; } # SED-SCRIPT
+crm_mon_shows() { sed "$1" fenced.xml >mon.xml; } # SED-SCRIPT
 
 failures=
 for agent_name in ovnha:ovn-northd ovnha:ovn-relay heartbeat:Dummy; do

@@ -2,8 +2,8 @@
 /* fence_ovnha_delay, which waits until this node may fence the other one.
  *
  * It has the first fencing level to itself, and always fails.  The real devices therefore
- * keep their levels, actions and time limits, and no mistake in the configuration can
- * make Pacemaker believe that a running node is off. */
+ * keep their levels, actions and time limits, and a missing level cannot make Pacemaker
+ * believe that a running node is off. */
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -186,11 +186,14 @@ static int monitor(const struct ovnha_fence_request *request)
     return EXIT_FAILURE;
 }
 
-/* pcmk_off_action can give "off" the name of an action that succeeds.  Only "status" has
- * a target too. */
+/* pcmk_off_action can give "off" the name of an action that succeeds.  Pacemaker also
+ * passes a target when it asks for the status, or has the options validated. */
 static bool is_race(const struct ovnha_fence_request *request)
 {
-    return request->target[0] && strcmp(request->action, "status") != 0;
+    const bool is_question = strcmp(request->action, "status") == 0 ||
+                             strcmp(request->action, "validate-all") == 0;
+
+    return request->target[0] && !is_question;
 }
 
 int main(int argc, char *argv[])

@@ -228,16 +228,6 @@ bool ovnha_is_delay(const struct ovnha_cli_resource *device)
     return strcmp(device->type, OVNHA_DELAY_AGENT) == 0;
 }
 
-bool ovnha_can_level_succeed(const struct ovnha_fencing_level *level)
-{
-    for (size_t i = 0; i < level->n; i++) {
-        if (ovnha_is_delay(level->device[i])) {
-            return false;
-        }
-    }
-    return !level->is_incomplete;
-}
-
 /* Such a device succeeds without acting on the node. */
 static bool has_no_effect(const struct ovnha_cli_resource *device)
 {
@@ -252,6 +242,16 @@ static bool has_no_effect(const struct ovnha_cli_resource *device)
         }
     }
     return ovnha_is_heuristic(device) || strcmp(device->type, "fence_dummy") == 0;
+}
+
+bool ovnha_can_level_succeed(const struct ovnha_fencing_level *level)
+{
+    for (size_t i = 0; i < level->n; i++) {
+        if (ovnha_is_delay(level->device[i]) && !has_no_effect(level->device[i])) {
+            return false;
+        }
+    }
+    return !level->is_incomplete;
 }
 
 /* Such a device leaves the host and its network running. */

@@ -44,7 +44,7 @@ waits() { # DESCRIPTION STATE STEPS [ACTION]
 
 ok "the metadata is XML" xmllint --noout <("$AGENT" -o metadata)
 is "it offers no reboot" "$(echo action=metadata | "$AGENT" | xmllint --xpath 'count(//action[@name="reboot"])' -)" 0
-is "valid options pass" "$(as_fencer action=validate-all neighbors=192.0.2.254,2001:db8::1 step=20s)" ", 0"
+is "valid options pass" "$(as_fencer action=validate-all nodename=node1 neighbors=192.0.2.254,2001:db8::1 step=20s)" ", 0"
 says "the neighbors are required" "$(as_fencer action=monitor)" "neighbors is not set; *, 1"
 says "a placeholder is refused" "$(run -o monitor --neighbors=ROUTER)" "the neighbor 'ROUTER' is not an IP address; *, 1"
 says "so are five neighbors" "$(run -o validate-all --neighbors=::2,::3,::4,::5,::6)" "too many neighbors at '::6'; *, 1"

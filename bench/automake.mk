@@ -28,7 +28,6 @@ EXTRA_DIST += \
 	bench/lib/mode_tables.py \
 	bench/lib/modes.sh \
 	bench/lib/ovsdb_client.py \
-	bench/lib/phases.py \
 	bench/lib/samples.py \
 	bench/lib/scale.sh \
 	bench/lib/systems.sh \

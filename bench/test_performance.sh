@@ -110,19 +110,9 @@ tr ' ' '\t' >"$work/known" <<'SAMPLES'
 3 synchronous stall lost 2
 1 bundle stall failed 1
 SAMPLES
-add_phases() { # ROUND TOTAL DETECTION MEMBERSHIP FENCING PROMOTION
-	printf "$1\ttwo-nodes\tpoweroff-default\t%s_ms\t%s\n" outage "$2" detection "$3" membership "$4" fencing "$5" \
-		promotion "$6" >>"$work/known"
-}
-add_phases 1 9000 1000 2000 5500 500
-add_phases 2 20000 3000 4000 12000 1000
-add_phases 3 12160 2440 3640 5540 540
 cp -R "$results/failover" "$work/failover"
 grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/failover/samples.tsv"
 ok "a run with known values is published" "$generate" --failover "$work/failover"
-is "with the phases of the median round, which add up" \
-	"$(sed -n '/^| Phase/,/^$/p' "$summary" | grep -o '[0-9.]* s |$' | xargs)" \
-	"2.4 s | 3.7 s | 5.5 s | 0.6 s | 12.2 s |"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.2 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.5 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
@@ -132,8 +122,6 @@ ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not compl
 ok "the stored run generates the same page" "$generate" --check
 sed -i '/\tbundle\t/d' "$work/failover/samples.tsv"
 ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --failover "$work/failover"
-sed -i '/^3\ttwo-nodes\t.*\tfencing_ms\t/d' "$work/failover/samples.tsv"
-ok "and so is one without a phase" fails_with "lacks the phases" --failover "$work/failover"
 printf 'ovnha\tabc1234-dirty\n' >>"$work/failover/facts.tsv"
 ok "or from a changed clone" fails_with "in a clone without changes" --failover "$work/failover"
 

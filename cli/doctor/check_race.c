@@ -369,20 +369,6 @@ static void check_levels(struct ovnha_findings *f, const struct ovnha_race *race
     by_taking_turns(f, race, &leftovers);
 }
 
-static void check_retries(struct ovnha_findings *f,
-                          const struct ovnha_cli_resource *delay)
-{
-    const char *retries = ovnha_cli_pairs_get(&delay->params, "pcmk_off_retries");
-
-    if (retries && strcmp(retries, "1") == 0) {
-        return;
-    }
-    ovnha_say(f, OVNHA_WARNING, "Pacemaker repeats %s, so a failover waits twice",
-              delay->id);
-    ovnha_by_pcs(f, "pcs stonith update %s pcmk_off_retries=1", delay->id);
-    ovnha_by_crm(f, "crm resource param %s set pcmk_off_retries 1", delay->id);
-}
-
 /*
  * Together.
  */
@@ -412,8 +398,6 @@ static void check_race(struct ovnha_findings *f, const struct ovnha_race *race)
     check_device(f, race, race->target[1].name);
     check_levels(f, race);
     if (f->n == n_before) {
-        check_retries(f, race->target[0].delay);
-        check_retries(f, race->target[1].delay);
         ovnha_judge_race_times(f, race);
     }
 }

@@ -149,6 +149,24 @@ static bool find_unequal_steps(struct ovnha_findings *f, const struct ovnha_race
     return true;
 }
 
+/* A replica that waits twice meets the turn of an isolated active node. */
+static void find_retries(struct ovnha_findings *f, const struct ovnha_race_target *target)
+{
+    const char *id = target->delay->id;
+    const char *retries = ovnha_cli_pairs_get(&target->delay->params, "pcmk_off_retries");
+
+    if (retries && strcmp(retries, "1") == 0) {
+        return;
+    }
+    ovnha_findings_add(
+        f, OVNHA_WARNING, OVNHA_FINDING_DOUBTFUL_FENCING, target->name,
+        "Pacemaker repeats %s, so a failover waits twice, and the turns of the "
+        "nodes in the race to fence can coincide",
+        id);
+    ovnha_by_pcs(f, "pcs stonith update %s pcmk_off_retries=1", id);
+    ovnha_by_crm(f, "crm resource param %s set pcmk_off_retries 1", id);
+}
+
 static void by_widening(struct ovnha_findings *f, const struct ovnha_race *race,
                         const struct ovnha_race_target *target, long long cut_ms)
 {
@@ -191,6 +209,10 @@ void ovnha_judge_race_times(struct ovnha_findings *f, const struct ovnha_race *r
 {
     if (ovnha_is_race_ordered(race) && find_unequal_steps(f, race)) {
         return;
+    }
+    if (ovnha_is_race_ordered(race)) {
+        find_retries(f, &race->target[0]);
+        find_retries(f, &race->target[1]);
     }
     judge_target(f, race, &race->target[0], race->target[1].name);
     judge_target(f, race, &race->target[1], race->target[0].name);

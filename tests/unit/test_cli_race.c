@@ -276,6 +276,7 @@ static void test_the_delay_exceeds_the_power_cut(void **state)
              IPMI("") OTHER DELAY DEVICE("slow", "fence_ovnha_delay", PAIR("step", "20")),
          .levels = LEVEL("a", "1", "delay") LEVEL("a", "2", "ipmi")
              LEVEL("b", "1", "slow") LEVEL("b", "2", "other")},
+        {.expected = "Pacemaker repeats delay", .devices = IPMI("") OTHER TURNS("")},
         {.expected = "remove the other delays", .properties = PRIORITY("5s")},
         {.expected = "remove the other delays",
          .devices = IPMI(PAIR("pcmk_delay_max", "20")) OTHER DELAY},

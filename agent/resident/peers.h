@@ -19,6 +19,9 @@
 
 #define RESIDENT_VERSION_SIZE 32
 
+/* The interval between heartbeats. */
+#define BEAT_MS 1000
+
 /* A replica's connection for one database, and how far its server has read. */
 struct resident_stream {
     char name[OVNHA_STREAM_SIZE]; /* "": unknown */

@@ -52,6 +52,8 @@ bool ovnha_reachability_has_given_way(const struct resident *r, const char *node
 /* Whether this replica reaches a client port, or a replica reaches one of this active
  * node.  It is OVNHA_NO only if that has worked before. */
 enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r);
+/* Whether clients can connect only at master_ip, and that is not on this host. */
+bool ovnha_reachability_lacks_address(const struct resident *r);
 /* Whether a client port of this active node may be failing. */
 bool ovnha_reachability_is_in_doubt(const struct resident *r);
 /* Whether only the nodes' own attempts have ever connected to this client port. */

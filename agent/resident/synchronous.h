@@ -40,8 +40,11 @@ json_t *ovnha_synchronous_missing_to_json(const struct resident *r);
 int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* Whether the gates hold the reply to a write until a replica has confirmed it. */
 bool ovnha_synchronous_awaits_replica(const struct resident *r);
-/* Whether a reply can escape that: a listener bypasses a gate, or the server has failed
- * the ordering probe. */
+/* Whether a write would have to wait, because a replica that must confirm it has no
+ * working session. */
+bool ovnha_synchronous_lacks_replica(const struct resident *r);
+/* Whether a reply can escape the gates: a listener bypasses a gate, or the server has
+ * failed the ordering probe. */
 bool ovnha_synchronous_may_leak(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute
  * must not be written. */

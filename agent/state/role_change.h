@@ -49,11 +49,16 @@ enum ovnha_role_cause ovnha_role_cause_classify(const char *from, const char *to
 /* The times of a role change.  They count from the start of the outage, or from the
  * promotion if the duration is unknown. */
 enum ovnha_role_time {
-    OVNHA_TIME_DURATION, /* until the new active node served */
+    OVNHA_TIME_DURATION, /* until clients could write on the new active node */
     OVNHA_TIME_NORTHD,   /* until its ovn-northd had caught up */
     OVNHA_TIME_IN_SYNC,  /* until the first replica was in sync */
     OVNHA_N_TIMES,
 };
+
+/* The new active node logs these if clients cannot write at once, for `ovnha timeline`.
+ */
+#define OVNHA_LINE_CLIENTS_WAIT   "clients wait for %s"
+#define OVNHA_LINE_CLIENTS_SERVED "clients no longer wait"
 
 struct ovnha_role_change {
     int64_t at;                 /* seconds since the epoch */

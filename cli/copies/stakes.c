@@ -17,8 +17,7 @@ static int64_t last_write(const struct ovnha_overview_node *node)
     return at;
 }
 
-/* The end of the generation that change `i` began, or its start if the end was not
- * observed. */
+/* A lower bound for the end of the generation that change `i` began. */
 static int64_t served_until(const struct ovnha_role_changes *history, size_t i)
 {
     const struct ovnha_role_change *change = &history->change[i];
@@ -32,8 +31,9 @@ static int64_t served_until(const struct ovnha_role_changes *history, size_t i)
     const struct ovnha_role_change *next = change + 1;
     const int64_t outage_ms = next->ms[OVNHA_TIME_DURATION];
     const bool saw_end = outage_ms >= 0 && strcmp(next->from, change->to) == 0;
+    const int64_t end = next->at - outage_ms / 1000; /* early if clients waited on */
 
-    return saw_end ? next->at - outage_ms / 1000 : change->at;
+    return saw_end && end > change->at ? end : change->at;
 }
 
 /* In seconds since 1970, or 0.  The last write on this node came from the active node. */

@@ -7,8 +7,10 @@ cli_libcli_a_SOURCES += \
 	cli/timeline/events_log.c \
 	cli/timeline/failover.c \
 	cli/timeline/failover.h \
-	cli/timeline/long_outage.c \
-	cli/timeline/long_outage.h \
+	cli/timeline/outage_end.c \
+	cli/timeline/outage_end.h \
+	cli/timeline/outage_start.c \
+	cli/timeline/outage_start.h \
 	cli/timeline/sentence.c \
 	cli/timeline/sentence.h \
 	cli/timeline/timeline_print.c

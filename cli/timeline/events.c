@@ -20,9 +20,10 @@
  */
 #define OPERATION_MS 3600000
 
-/* From the token that is missing to the membership without its node: corosync's timeouts
- * are longer in large clusters. */
-#define MEMBERSHIP_MS 120000
+/* The membership without a lost node follows the report of a missing token within this
+ * time, plus this multiple of the time for which the token was missing. */
+#define MEMBERSHIP_MS     2000
+#define MEMBERSHIP_FACTOR 4
 
 static struct ovnha_event *add(struct ovnha_events *events, const char *kind,
                                const char *host, int64_t at)
@@ -104,6 +105,13 @@ static bool has_word(const char *words, const char *word)
         words += length + strspn(words + length, " ");
     }
     return false;
+}
+
+bool ovnha_event_starts_address(const struct ovnha_events *events,
+                                const struct ovnha_event *event)
+{
+    return ovnha_events_has_address(events, event->resource) &&
+           strcmp(event->action, "start") == 0;
 }
 
 bool ovnha_event_is_loss_of(const struct ovnha_events *events,
@@ -392,9 +400,11 @@ static bool is_repeated(const struct ovnha_events *events, size_t index)
 static void name_lost(struct ovnha_events *events, struct ovnha_event *token)
 {
     const struct ovnha_event *end = events->event + events->n;
+    const int64_t missing_ms = token->from - token->earliest;
+    const int64_t until = token->from + MEMBERSHIP_MS + MEMBERSHIP_FACTOR * missing_ms;
 
-    for (const struct ovnha_event *next = token + 1;
-         next < end && next->from - token->from <= MEMBERSHIP_MS; next++) {
+    for (const struct ovnha_event *next = token + 1; next < end && next->from <= until;
+         next++) {
         if (next->loss == OVNHA_LOSS_LEFT && strcmp(next->host, token->host) == 0) {
             ovnha_text_copy(token->lost, sizeof token->lost, next->lost);
             return;

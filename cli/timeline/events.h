@@ -27,6 +27,9 @@ enum ovnha_event_loss {
     OVNHA_LOSS_QUORUM, /* it says so of itself: its partition has no quorum */
 };
 
+/* That the clients of a new active node cannot write yet, or now can. */
+enum ovnha_event_wait { OVNHA_WAIT_NONE, OVNHA_WAIT_BEGINS, OVNHA_WAIT_ENDS };
+
 #define OVNHA_EVENT_TEXT 400
 #define OVNHA_EVENT_LOST 256
 
@@ -38,7 +41,8 @@ enum ovnha_event_loss {
 struct ovnha_event {
     const char *kind;
     int64_t from, to;  /* milliseconds since the epoch */
-    int64_t earliest;  /* when it may have begun: the CIB has whole seconds */
+    int64_t earliest;  /* when it may have begun: the CIB has whole seconds, and a
+                        * missing token is reported later */
     size_t sequence;   /* in the order of reading */
     bool cause;        /* may be what a role change came from */
     bool detail;       /* of interest to few */
@@ -48,6 +52,7 @@ struct ovnha_event {
     bool repeated;     /* another event tells the same */
     char host[OVNHA_LOG_WORD];
     char text[OVNHA_EVENT_TEXT];
+    enum ovnha_event_wait wait;
     enum ovnha_event_loss loss;
     char lost[OVNHA_EVENT_LOST]; /* of which nodes: names, or corosync's ids */
     /* By the record, or by who follows it: */
@@ -67,6 +72,7 @@ struct ovnha_event {
 struct ovnha_events {
     char resource[OVNHA_LOG_WORD]; /* whose story it is */
     char bundle[OVNHA_LOG_WORD];   /* that contains the resource, or "" */
+    bool is_synchronous;           /* by the CIB */
     size_t n_addresses;            /* resources that bring up virtual addresses */
     char address[8][OVNHA_LOG_WORD];
     size_t n_nodes; /* of the cluster, as the CIB or a log names them */
@@ -99,6 +105,9 @@ void ovnha_events_settle(struct ovnha_events *events);
 /* Whether it is an operation of that kind of our resource that has succeeded. */
 bool ovnha_event_is(const struct ovnha_events *events, const struct ovnha_event *event,
                     const char *action);
+
+bool ovnha_event_starts_address(const struct ovnha_events *events,
+                                const struct ovnha_event *event);
 
 /* Whether it is a sign that this node is lost. */
 bool ovnha_event_is_loss_of(const struct ovnha_events *events,

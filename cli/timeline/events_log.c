@@ -3,11 +3,13 @@
 #include "events.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
+#include "agent/state/role_change.h"
 #include "libovnha/base/text_match.h"
 #include "libovnha/protocol/repl_state.h"
 
@@ -117,12 +119,23 @@ static const struct foreign_line {
     {"pacemaker-controld", "Quorum lost%s", QUORUM, 0},
     {"pacemaker-attrd", "Setting master-%s[%s]%s: %s -> %s", SCORE, 0},
     {"pacemaker-schedulerd", "Calculated transition %d%s, saving inputs in %s", GRAPH, 0},
-    {"corosync", "A processor failed, forming new configuration%s", TOKEN, 0},
+    {"corosync",
+     "A processor failed, forming new configuration: token timed out (%dms)%s", TOKEN, 0},
     {"corosync", "Token has not been received in %d ms%s", TOKEN, 0},
     {"corosync", "link: host: %d link: %d is down%s", LINK, 0},
     {"corosync", "Sync left[%d]: %s", LEFT, 1},
     {"corosync", "A new membership (%s) was formed. Members left: %s", LEFT, 1},
 };
+
+/* Corosync's timers are far shorter; this only keeps a damaged line from overflowing. */
+#define TOKEN_MAX_MS 600000
+
+static int64_t parse_missing_ms(const char *text)
+{
+    const long long ms = strtoll(text, NULL, 10);
+
+    return ms >= 0 && ms <= TOKEN_MAX_MS ? ms : 0;
+}
 
 static void add_foreign(struct ovnha_events *events, const struct ovnha_log_entry *entry,
                         const struct foreign_line *line,
@@ -143,6 +156,9 @@ static void add_foreign(struct ovnha_events *events, const struct ovnha_log_entr
                         line->what == TOKEN    ? ""
                         : line->what == QUORUM ? entry->host
                                                : subject);
+        if (line->what == TOKEN) {
+            event->earliest -= parse_missing_ms(subject);
+        }
         return;
     case GRAPH:
         ovnha_events_add_text(events, OVNHA_EVENT_GRAPH, entry);
@@ -257,6 +273,22 @@ static const struct ovnha_log_line *find_line(const char *text,
     return ovnha_log_line_find(padded, values);
 }
 
+/* These lines are not in ovnha_log_lines, whose length is part of the library's ABI. */
+static void read_wait(struct ovnha_events *events, const struct ovnha_log_entry *entry)
+{
+    struct ovnha_line_values values;
+
+    if (ovnha_log_line_match(OVNHA_LINE_CLIENTS_WAIT, entry->text, &values)) {
+        ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry)->wait = OVNHA_WAIT_BEGINS;
+    } else if (strcmp(entry->text, OVNHA_LINE_CLIENTS_SERVED) == 0) {
+        struct ovnha_event *event =
+            ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry);
+
+        event->wait = OVNHA_WAIT_ENDS;
+        event->serves = true;
+    }
+}
+
 static void read_own(struct ovnha_events *events, const struct ovnha_log_entry *entry)
 {
     struct ovnha_line_values values;
@@ -273,6 +305,8 @@ static void read_own(struct ovnha_events *events, const struct ovnha_log_entry *
         if (line->kind == OVNHA_LINE_IS_RECORD) {
             shorten_record(event, line, entry->text);
         }
+    } else {
+        read_wait(events, entry);
     }
 }
 

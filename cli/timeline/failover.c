@@ -6,7 +6,8 @@
 
 #include <ovnha/text.h>
 
-#include "long_outage.h"
+#include "outage_end.h"
+#include "outage_start.h"
 
 /* A cause is of this role change when nothing of it is further away than that. */
 #define CAUSE_GAP_MS 30000
@@ -117,7 +118,8 @@ static size_t find_first(const struct ovnha_events *events, size_t begin, size_t
 }
 
 /* Some seconds, or until the next one's first cause. */
-static size_t find_last(const struct ovnha_events *events, size_t end)
+static void find_last(const struct ovnha_events *events, size_t end,
+                      struct ovnha_failover *failover)
 {
     const int64_t until = events->event[end].to + AFTERMATH_MS;
     const size_t next = find_end(events, end + 1);
@@ -132,7 +134,8 @@ static size_t find_last(const struct ovnha_events *events, size_t end)
     while (last < limit && events->event[last].from <= until) {
         last++;
     }
-    return last;
+    failover->last = last;
+    ovnha_extend_to_service(events, limit, failover);
 }
 
 static bool is_lost(const struct ovnha_events *events, const struct ovnha_event *event,
@@ -141,7 +144,7 @@ static bool is_lost(const struct ovnha_events *events, const struct ovnha_event 
     if (failover->in_place) {
         return event->ends_service && strcmp(event->host, failover->now) == 0;
     }
-    return failover->former[0] &&
+    return failover->former[0] && event->loss != OVNHA_LOSS_LINK &&
            ((strcmp(event->host, failover->former) == 0 &&
              (event->ends_service ||
               ovnha_events_has_address(events, event->resource))) ||
@@ -154,8 +157,7 @@ static bool is_served(const struct ovnha_events *events, const struct ovnha_even
 {
     return strcmp(event->host, failover->now) == 0 &&
            (event->serves || is_end(events, event) ||
-            (ovnha_events_has_address(events, event->resource) &&
-             strcmp(event->action, "start") == 0));
+            ovnha_event_starts_address(events, event));
 }
 
 /* The last thing that is served counts.  A promotion that has told when it let clients in
@@ -170,8 +172,8 @@ static void measure(const struct ovnha_events *events, size_t end,
     for (size_t i = failover->first; i < failover->last; i++) {
         const struct ovnha_event *event = &events->event[i];
 
-        if (!failover->lost && i <= end && is_lost(events, event, failover)) {
-            failover->lost = event;
+        if (i <= end && is_lost(events, event, failover)) {
+            failover->lost = ovnha_earlier_loss(failover->lost, event);
         }
         if (i != end && is_served(events, event, failover) &&
             (!served || event->to >= served->to)) {
@@ -184,11 +186,11 @@ static void measure(const struct ovnha_events *events, size_t end,
         served = promotion;
     }
     failover->served = served;
-    failover->zero = failover->lost ? failover->lost->from : failover->from;
+    failover->zero = failover->lost ? ovnha_loss_began(failover->lost) : failover->from;
+    failover->from = failover->zero < failover->from ? failover->zero : failover->from;
     failover->coarse = served->of_cib || (failover->lost && failover->lost->of_cib);
-    failover->outage = failover->lost && served->to >= failover->lost->from
-                           ? served->to - failover->lost->from
-                           : -1;
+    failover->outage =
+        failover->lost && served->to >= failover->zero ? served->to - failover->zero : -1;
 }
 
 bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
@@ -204,7 +206,7 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
     ovnha_text_copy(failover->now, sizeof failover->now, events->event[end].host);
     find_former(events, end, failover);
     failover->first = find_first(events, from, end, failover->former);
-    failover->last = find_last(events, end);
+    find_last(events, end, failover);
 
     const char *former = failover->former;
     const size_t loss = ovnha_find_lasting_loss(events, from, failover->first, former);
@@ -216,8 +218,10 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
         failover->first = find_first(events, from, loss, former);
     }
     measure(events, end, failover);
-    if (is_doubtful) {
+    if (is_doubtful || ovnha_is_mere_departure(failover->lost)) {
         failover->lost = NULL;
+    }
+    if (!failover->lost || ovnha_end_is_doubtful(events, failover)) {
         failover->outage = -1;
     }
     return true;

@@ -93,6 +93,7 @@ static bool begin(const struct ovnha_cli *cli, const char *cib,
     } else {
         fprintf(stderr, "ovnha: %s\n", err.text);
     }
+    events->is_synchronous = known && ovnha_cli_synchronous_databases(cluster.db) != 0;
     if (known && cluster.bundle.id) {
         ovnha_text_copy(events->bundle, sizeof events->bundle, cluster.bundle.id);
     }

@@ -53,14 +53,14 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
     char from[40], to[40];
 
     if (failover->outage < 0) {
-        fprintf(out,
-                "outage    unknown: no log shows when the former active node stopped "
-                "serving\n");
+        fprintf(out, "outage    unknown: no log shows when %s\n",
+                failover->lost ? "clients were served again"
+                               : "the former active node stopped serving");
         return;
     }
     fprintf(out, "outage    %s%lld ms: from %s (%s: %.70s) to %s (%s: %.70s)\n",
             failover->coarse ? "at most " : "", (long long)failover->outage,
-            clock_of(failover->lost->from, false, from), failover->lost->host,
+            clock_of(failover->zero, false, from), failover->lost->host,
             ovnha_event_sentence(failover->lost).text, clock_of(failover->served->to, false, to),
             failover->served->host, ovnha_event_sentence(failover->served).text);
     fprintf(out, "          estimated from the logs; clients may have seen a different "
@@ -303,7 +303,7 @@ void ovnha_timeline_svg(FILE *out, const struct ovnha_events *events,
     draw_head(out, failover);
     draw_scale(out, &scale, failover->zero, failover->to, bottom);
     if (failover->outage >= 0) {
-        draw_line(out, place(&scale, failover->lost->from), TOP - 8, bottom, "#d73a49",
+        draw_line(out, place(&scale, failover->zero), TOP - 8, bottom, "#d73a49",
                   "3 3");
         draw_line(out, place(&scale, failover->served->to), TOP - 8, bottom, "#22863a",
                   "3 3");

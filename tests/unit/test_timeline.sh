@@ -262,6 +262,8 @@ loss_of() { # KIND N: how node1 tells that the host nodeN is lost
 	esac
 }
 
+# A link alone takes no node away.  A missing token dates the loss, but a departure does not.
+declare -A outage_after=([link]='1384 ms' [processor]='6365 ms' [token]='5952 ms' [quorum]='4715 ms')
 for kind in link sync members processor token state dc fenced terminated quorum; do
 	loss_of "$kind" 3 >"$work/loss.txt"
 	told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt "$work/loss.txt")
@@ -270,10 +272,12 @@ for kind in link sync members processor token state dc fenced terminated quorum;
 	told=$(timeline --cib "$work/cib.xml" --all --since 400d "$data"/kill-node?.txt "$work/loss.txt")
 	says "the loss of another, $kind: --all has it" "16:53:50.000"
 	told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(loss_of "$kind" 2))
-	says "the loss of the active, $kind: is the outage" "outage    4715 ms: from " "16:53:50.000 "
+	says "the loss of the active, $kind: is told" "outage    ${outage_after[$kind]-unknown}: " "16:53:50.000 "
 done
-told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(at 50.000 node1 corosync "Sync left[2]: 2 3"))
-says "the loss of both is the outage" "outage    4715 ms: from "
+told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(loss_of token '2 3'))
+says "the loss of both is the outage" "outage    5952 ms: from "
+told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(loss_of token 2 | sed 's/:50.000/:30.000/; s/:51.000/:54.000/'))
+says "a token that was late long before a departure is not" "outage    1384 ms: from "
 told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(at 50.000 node1 corosync "Sync left[2]: 12 3"))
 says "the loss of one with an id like that is not" "outage    1384 ms: from "
 told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt <(at 50.000 node1 pacemaker-controld "Node node state is now lost"))
@@ -292,7 +296,7 @@ refused "... and not drawn" grep -q "node3 state is now lost" "$work/loss.svg"
 told=$(timeline --cib "$work/cib.xml" --all "$data"/kill-node?.txt "$work/loss.txt")
 says "... but told of by --all" "outage    1384 ms: from " "node3 state is now lost"
 told=$(timeline --cib "$data/kill-node1.txt" --resource ovndb "$data"/power-off-node1*.txt)
-says "without a CIB, a log tells whose id it is" "outage    [0-9]+ ms: from .*link: host: 2 link: 0 is down" \
+says "without a CIB, a log tells whose id it is" "outage    [0-9]+ ms: from 16:54:08.193 .*token timed out" \
 	"Members left: 2"
 
 # --- outages in which the logs fall silent -----------------------------------------------------
@@ -314,6 +318,29 @@ is "nor does a recent one" "$(outage_of "$data"/kill-node?.txt <(at 48.500 node1
 sed -E "s/^(Nov 21 16):53:(5[3-9])/\1:55:\2/" "$data"/kill-node?.txt >"$work/late.txt"
 is "two possible beginnings give no figure" \
 	"$(outage_of "$work/late.txt" <(at 52.900 node1 corosync "Sync left[1]: 2"))" unknown:
+is "nor does Pacemaker's log without Corosync's" "$(outage_of "$data/power-off-node1.txt")" unknown:
+
+# --- clients that wait after the promotion -----------------------------------------------------
+
+agent_says() { # MINUTE:SECOND HOST TEXT
+	at "${1#*:}" "$2" "ovndb-servers(ovndb)" "$3" | sed "s/:53:/:${1%:*}:/"
+}
+
+agent_says 53:54.600 node1 "clients wait for a replica" >"$work/wait.txt"
+told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt "$work/wait.txt")
+says "a wait without an end gives no figure" "outage    unknown: no log shows when clients were served again"
+for end in 53:56.331=3000 59:53.331=360000; do
+	is "a wait until ${end%=*} counts" \
+		"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says "${end%=*}" node1 "clients no longer wait"))" "${end#*=}"
+done
+is "the end of another node's wait does not" \
+	"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says 53:56.331 node3 "clients no longer wait"))" unknown:
+sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"
+told=$(timeline --cib "$work/gated.xml")
+says "the CIB alone does not show the wait for a replica" "outage    unknown: no log shows when clients were served again"
+sed '/<lrm_rsc_op id="vip_last_0".*operation="start"/d' "$data/move-cib.xml" >"$work/no-address.xml"
+told=$(timeline --cib "$work/no-address.xml")
+says "a virtual IP that has not started gives no figure" "outage    unknown: no log shows when clients were served again"
 
 # --- without --cib: what this node has, its journal where there is no detail log --------------
 

@@ -9,8 +9,6 @@
 #include "client_stamp.h"
 #include "periods.h"
 
-#define BEAT_MS 1000
-
 /* A replica that keeps up can appear to be one beat behind. */
 #define SLOW_MS ((ovnha_msec)2 * BEAT_MS)
 

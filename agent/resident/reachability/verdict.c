@@ -84,11 +84,11 @@ static bool is_stale(const struct resident *r, const struct resident_port *port)
            (strcmp(relay, "cut-off") == 0 || strcmp(relay, "stale") == 0);
 }
 
-static bool lacks_address(const struct resident *r)
+bool ovnha_reachability_lacks_address(const struct resident *r)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
 
-    return settings->listen_on_master_ip_only &&
+    return settings->listen_on_master_ip_only && settings->master_ip[0] &&
            !ovnha_client_address_is_here(settings->master_ip);
 }
 
@@ -310,7 +310,7 @@ static enum ovnha_fault find_fault(const struct resident *r,
                                    const struct resident_port *port,
                                    const struct ovnha_service_facts *facts)
 {
-    if (lacks_address(r)) {
+    if (ovnha_reachability_lacks_address(r)) {
         return OVNHA_FAULT_ADDRESS;
     }
     if (facts->is_exhausted || facts->is_busy) {

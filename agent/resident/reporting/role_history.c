@@ -19,13 +19,16 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
 
 #define MESSAGE_KEY "role-change"
+#define WAIT_KEY    "clients-wait"
 
 /* After a role change, the disk is left to the replication state for this long. */
 #define QUIET_MS 1000
@@ -41,6 +44,11 @@
 /* Observations are at most a second apart, unless this daemon was stalled. */
 #define STALLED_MS 3000
 
+/* While clients wait, the next observation comes after this time and this part of the
+ * outage so far. */
+#define WAIT_STEP_MS 50
+#define WAIT_STEPS   10
+
 /* At its exit, the daemon waits this long for a write that is under way. */
 #define LAST_WRITE_MS 500
 
@@ -55,6 +63,9 @@ struct ovnha_role_history {
     enum ovnha_former_state state;
     bool unheard;        /* that node's daemon went away while the node was serving */
     ovnha_msec ended_at; /* when service ended, in this generation or before; or 0 */
+    bool clients_wait;   /* the outage before this generation has not ended yet */
+    const char
+        *awaited; /* what this active node has logged that they wait for; or NULL */
 
     /* The last promotion attempt that was seen on top of the current generation. */
     char attempt[OVNHA_UUID_SIZE];
@@ -161,6 +172,8 @@ static void begin_generation(const struct resident *r, struct ovnha_role_history
         change.cause = OVNHA_CAUSE_ACCEPT_LOSS;
     }
     h->ended_at = saw_attempt ? find_outage(h, change.cause) : 0;
+    h->clients_wait = saw_attempt;
+    h->awaited = NULL;
     h->is_own = saw_attempt && strcmp(change.to, ovnha_instance_node(r)) == 0;
     h->restore_began_at = h->timed_from = 0;
     stop_timing_northd(h);
@@ -177,10 +190,44 @@ static void set_time(struct ovnha_role_history *h, enum ovnha_role_time which, i
     }
 }
 
+static void end_outage(struct ovnha_role_history *h)
+{
+    if (h->ended_at) {
+        set_time(h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
+    }
+    h->clients_wait = false;
+    h->is_untold = h->is_own;
+}
+
+/* What keeps the clients of this active node from writing, or NULL. */
+static const char *find_awaited(const struct resident *r)
+{
+    if (ovnha_reachability_lacks_address(r)) {
+        return "the virtual IP";
+    }
+    return ovnha_synchronous_lacks_replica(r) ? "a replica" : NULL;
+}
+
+static void watch_clients(const struct resident *r, struct ovnha_role_history *h)
+{
+    const char *awaited = find_awaited(r);
+
+    if (!awaited) {
+        if (h->awaited) {
+            qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_SERVED);
+        }
+        end_outage(h);
+    } else if (awaited != h->awaited) {
+        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT, awaited);
+    }
+    h->awaited = awaited;
+}
+
+/* Only the active node sees the end of the outage, and it tells the others. */
 static void see_service(const struct resident *r, struct ovnha_role_history *h)
 {
-    if (h->state == OVNHA_FORMER_NOT_SERVING && h->ended_at) {
-        set_time(h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
+    if (h->clients_wait && h->is_own) {
+        watch_clients(r, h);
     }
     if (h->state == OVNHA_FORMER_NOT_SERVING && h->is_own) {
         h->timed_from = h->ended_at ? h->ended_at : h->observed_at;
@@ -193,13 +240,32 @@ static void see_service(const struct resident *r, struct ovnha_role_history *h)
         set_time(h, OVNHA_TIME_IN_SYNC, h->observed_at - h->timed_from);
     }
     h->state = OVNHA_FORMER_SERVING;
-    h->ended_at = 0;
+    h->ended_at = h->clients_wait ? h->ended_at : 0;
 }
 
 static void lose_sight(struct ovnha_role_history *h)
 {
     h->state = OVNHA_FORMER_UNOBSERVED;
     h->ended_at = 0;
+}
+
+/* When the service ended, or 0.  Corosync reports the loss of `lost` only seconds later,
+ * and unmanaged servers may continue without the cluster. */
+static ovnha_msec find_end_of_service(const struct ovnha_role_history *h,
+                                      const struct resident_peer *lost)
+{
+    if (h->clients_wait) {
+        return 0;
+    }
+    if (!lost) {
+        return h->observed_at;
+    }
+    if (lost->beat.is_unmanaged) {
+        return 0;
+    }
+    const ovnha_msec between_beats = lost->beat.at + BEAT_MS / 2;
+
+    return between_beats < h->observed_at ? between_beats : h->observed_at;
 }
 
 /* `peer` is the active node, which does not serve; NULL if that is this node.  An active
@@ -211,7 +277,8 @@ static void see_outage(const struct resident *r, struct ovnha_role_history *h,
     const bool has_barrier = peer ? peer->barrier[0] : ovnha_roles_barrier(r)[0];
 
     if (h->state == OVNHA_FORMER_SERVING) {
-        h->ended_at = h->observed_at;
+        h->ended_at = find_end_of_service(h, is_lost ? peer : NULL);
+        h->clients_wait = false;
         h->state = is_lost ? OVNHA_FORMER_LOST : OVNHA_FORMER_RESTARTING;
         if (h->unheard && !is_lost) {
             lose_sight(h);
@@ -238,7 +305,8 @@ static void watch_active(const struct resident *r, struct ovnha_role_history *h)
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         /* Another partition may be serving; only the local outage is known. */
         if (is_self && h->state == OVNHA_FORMER_SERVING && !serves) {
-            h->ended_at = h->observed_at;
+            h->ended_at = find_end_of_service(h, NULL);
+            h->clients_wait = false;
         }
         if (h->state != OVNHA_FORMER_NOT_SERVING && !(is_self && serves)) {
             h->state = OVNHA_FORMER_UNOBSERVED;
@@ -375,6 +443,27 @@ static void count_from_outage(struct ovnha_role_change *news, int64_t own_durati
     }
 }
 
+static void take_news(struct ovnha_role_history *h, struct ovnha_role_change *news,
+                      bool clients_wait)
+{
+    if (h->clients_wait && !clients_wait) {
+        end_outage(h);
+    }
+    count_from_outage(news, h->current.ms[OVNHA_TIME_DURATION]);
+    if (ovnha_role_change_update(&h->current, news)) {
+        add_current(h);
+    }
+}
+
+static void tell_others(struct resident *r, struct ovnha_role_history *h)
+{
+    json_t *json = ovnha_role_change_to_json(&h->current);
+
+    json_object_set_new(json, WAIT_KEY, json_boolean(h->clients_wait));
+    h->is_untold = false;
+    ovnha_resident_beat_with(r, MESSAGE_KEY, json);
+}
+
 bool ovnha_role_history_hear(struct resident *r, json_t *message)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
@@ -383,10 +472,8 @@ bool ovnha_role_history_hear(struct resident *r, json_t *message)
 
     if (h && json && ovnha_role_change_parse(json, &news)) {
         ovnha_role_history_observe(r);
-        count_from_outage(&news, h->current.ms[OVNHA_TIME_DURATION]);
-        if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0 &&
-            ovnha_role_change_update(&h->current, &news)) {
-            add_current(h);
+        if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0) {
+            take_news(h, &news, json_is_true(json_object_get(json, WAIT_KEY)));
         }
     }
     return json != NULL;
@@ -480,8 +567,11 @@ void ovnha_role_history_run(struct resident *r)
         start_writing(r);
     }
     if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
-        h->is_untold = false;
-        ovnha_resident_beat_with(r, MESSAGE_KEY, ovnha_role_change_to_json(&h->current));
+        tell_others(r, h);
+    }
+    if (h->clients_wait && h->awaited) {
+        ovnha_resident_turn_by(r, h->observed_at + WAIT_STEP_MS +
+                                      (h->observed_at - h->timed_from) / WAIT_STEPS);
     }
 }
 

@@ -164,6 +164,35 @@ bool ovnha_synchronous_awaits_replica(const struct resident *r)
     return false;
 }
 
+static bool has_confirmed_at_every_gate(const struct resident *r, size_t p)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const struct gate_connection *gate = &r->synchronous->gate[g].connection;
+
+        if (ovnha_gate_status_session(gate->status, gate->bound.id[p]).confirmed <= 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ovnha_synchronous_lacks_replica(const struct resident *r)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    if (!ovnha_synchronous_is_on(r)) {
+        return false;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_awaited_requires(&r->synchronous->awaited, record,
+                                   ovnha_peers_at(r, p)->state.node) &&
+            !has_confirmed_at_every_gate(r, p)) {
+            return true;
+        }
+    }
+    return r->context->params.synchronous_strict && record->in_sync.n < 2;
+}
+
 const char *ovnha_synchronous_attribute(const struct resident *r)
 {
     if (!ovnha_synchronous_is_on(r) || !ovnha_resident_may_acknowledge(r)) {

@@ -13,6 +13,7 @@
 #   4. No operation fails, except on a node whose own process was killed.  A promotion may also fail if Pacemaker's log
 #      shows that its node had lost a majority of the nodes, and so the quorum (promotions).  Pacemaker stops that instance
 #      anyway.  With quorum, a promotion that lacks voters must be abandoned without a failure.
+#   5. `ovnha timeline` and `ovnha history` report the outages that a client has measured, or that they do not know.
 #
 # Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
 #
@@ -306,8 +307,21 @@ lost_rows_are_reported() {
 	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxF -f "$round/reported" -f "$round/discarded"
 }
 
+# Each host reports from its own logs.  The text is for the reader of a failed round.
+reports_of_outages_are_true() {
+	local host
+	for host in $(hosts); do
+		on "$host" "$PREFIX/sbin/ovnha" timeline --since 1h --all >"$round/timeline-$host.txt" || continue
+		on "$host" "$PREFIX/sbin/ovnha" timeline --since 1h --json >"$round/timeline-$host.json" &&
+			on "$host" "$PREFIX/sbin/ovnha" history --json >"$round/history-$host.json" || return
+	done
+	"$OUTAGES" compare "$round/probes" "$round"/{timeline,history}-*.json
+}
+
 check_history_with_fault() {
 	kill_writers
+	check "timeline and history agree with the client's outages, or say that they do not know" \
+		reports_of_outages_are_true || true
 	check_one_writer || true
 	check '[data-loss]' "no more is lost than the fault allows" only_allowed_rows_are_lost || true
 	check '[data-loss]' "every lost row is reported" lost_rows_are_reported || true

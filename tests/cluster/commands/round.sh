@@ -18,7 +18,7 @@
 NORTHD=no
 # Longer than the interval between two rows, so that a promotion without a handover loses some.
 readonly DELAY=100-200
-readonly CLIENTS=$HERE/commands/clients
+readonly CLIENTS=$HERE/commands/clients OUTAGES=$HERE/commands/outages
 
 declare -A node role_nodes
 has_fencing='' has_witness=''
@@ -55,6 +55,10 @@ start_clients() {
 	OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
 		"$CLIENTS" write "$title" "${endpoints[@]}" </dev/null >>"$round/acks" &
 	writers=($!)
+	[[ ${has_faults-} ]] || return 0
+	OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
+		"$OUTAGES" probe "$title" "$VIP" </dev/null >>"$round/probes" &
+	writers+=($!)
 }
 
 delete_rows() {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the start of an outage that lies long before the role change. */
-#include "long_outage.h"
+/* Finds the start of an outage, which can lie long before the role change. */
+#include "outage_start.h"
 
 #include <string.h>
 
@@ -29,13 +29,11 @@ static bool is_loss(const struct ovnha_events *events, const struct ovnha_event 
 bool ovnha_shows_service(const struct ovnha_events *events,
                          const struct ovnha_event *event, const char *node)
 {
-    const bool starts_address = ovnha_events_has_address(events, event->resource) &&
-                                strcmp(event->action, "start") == 0;
-
     if (strcmp(event->active, node) == 0) {
         return ovnha_starts_with(event->text, "attached to ");
     }
-    return strcmp(event->host, node) == 0 && (event->serves || starts_address);
+    return strcmp(event->host, node) == 0 &&
+           (event->serves || ovnha_event_starts_address(events, event));
 }
 
 size_t ovnha_find_lasting_loss(const struct ovnha_events *events, size_t begin,
@@ -65,4 +63,20 @@ bool ovnha_reports_own_end(const struct ovnha_events *events, size_t begin, size
         }
     }
     return false;
+}
+
+int64_t ovnha_loss_began(const struct ovnha_event *event)
+{
+    return event->loss == OVNHA_LOSS_TOKEN ? event->earliest : event->from;
+}
+
+const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
+                                             const struct ovnha_event *event)
+{
+    return known && ovnha_loss_began(known) <= ovnha_loss_began(event) ? known : event;
+}
+
+bool ovnha_is_mere_departure(const struct ovnha_event *event)
+{
+    return event && event->loss == OVNHA_LOSS_LEFT;
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_CLI_TIMELINE_LONG_OUTAGE_H
-#define OVNHA_CLI_TIMELINE_LONG_OUTAGE_H
+#ifndef OVNHA_CLI_TIMELINE_OUTAGE_START_H
+#define OVNHA_CLI_TIMELINE_OUTAGE_START_H
 
 #include "events.h"
 
-/* Outages in which the logs fall silent, as they do while fencing waits.  Pure.  The
- * events are those from `begin` up to, but without, `end`. */
+/* The start of an outage, also if the logs fall silent, as they do while fencing waits.
+ * Pure.  The events are those from `begin` up to, but without, `end`. */
 
 /* Whether `node` served at that time, which refutes every earlier sign of its loss. */
 bool ovnha_shows_service(const struct ovnha_events *events,
@@ -20,5 +20,16 @@ size_t ovnha_find_lasting_loss(const struct ovnha_events *events, size_t begin,
  * then. */
 bool ovnha_reports_own_end(const struct ovnha_events *events, size_t begin, size_t end,
                            const char *former);
+
+/* When the loss that `event` reports happened. */
+int64_t ovnha_loss_began(const struct ovnha_event *event);
+
+/* Of two signs of a loss; `known` may be NULL. */
+const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
+                                             const struct ovnha_event *event);
+
+/* Whether `event`, which may be NULL, says only that a node has left.  Its service may
+ * have ended long before, or may have continued without the cluster. */
+bool ovnha_is_mere_departure(const struct ovnha_event *event);
 
 #endif

@@ -10,6 +10,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/quorum_promotion.h"
 #include "cli/view/vip.h"
 
 #define DEFAULT_TOKEN_MS   3000
@@ -83,6 +84,12 @@ static long long fencing_timeout_ms(const struct ovnha_cli_cluster *cluster)
     return ms > 0 ? ms : DEFAULT_FENCING_MS;
 }
 
+/* A CIB cannot show the witness that requires=quorum needs; another check says so. */
+static bool presumes_witness(const struct ovnha_doctor_facts *facts)
+{
+    return !facts->host.knows_quorum && ovnha_cli_requires_quorum(facts->cluster->db);
+}
+
 /* Corosync forms a new membership after the token timeout and the consensus timeout,
  * which is 1.2 times as long. */
 static long long longest_pause_ms(const struct ovnha_doctor_facts *facts)
@@ -93,8 +100,10 @@ static long long longest_pause_ms(const struct ovnha_doctor_facts *facts)
     const long long detection =
         membership > OVNHA_PROGRESS_LIMIT_MS ? membership : OVNHA_PROGRESS_LIMIT_MS;
 
-    return detection +
-           (depends_on_fencing(facts) ? fencing_timeout_ms(facts->cluster) : 0);
+    if (!depends_on_fencing(facts) || presumes_witness(facts)) {
+        return detection;
+    }
+    return detection + fencing_timeout_ms(facts->cluster);
 }
 
 /* Names only the clients of the synchronous databases, because no others are paused. */

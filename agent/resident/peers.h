@@ -32,6 +32,7 @@ struct resident_stream {
 /* A peer's last heartbeat, and what was derived from it. */
 struct resident_peer_beat {
     bool serves;
+    bool clients_wait;    /* for its address or a replica, although it serves */
     bool measures;        /* it reported this node's lag, so it may acknowledge writes */
     ovnha_msec lag_ms;    /* that lag, or 0 */
     uint64_t counter;     /* of this node's generation when the heartbeat arrived */

@@ -55,10 +55,9 @@ enum ovnha_role_time {
     OVNHA_N_TIMES,
 };
 
-/* The new active node logs these if clients cannot write at once, for `ovnha timeline`.
- */
+/* The active node logs these for `ovnha timeline`. */
 #define OVNHA_LINE_CLIENTS_WAIT   "clients wait for %s"
-#define OVNHA_LINE_CLIENTS_SERVED "clients no longer wait"
+#define OVNHA_LINE_CLIENTS_SERVED "clients can write"
 
 struct ovnha_role_change {
     int64_t at;                 /* seconds since the epoch */

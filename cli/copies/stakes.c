@@ -31,7 +31,8 @@ static int64_t served_until(const struct ovnha_role_changes *history, size_t i)
     const struct ovnha_role_change *next = change + 1;
     const int64_t outage_ms = next->ms[OVNHA_TIME_DURATION];
     const bool saw_end = outage_ms >= 0 && strcmp(next->from, change->to) == 0;
-    const int64_t end = next->at - outage_ms / 1000; /* early if clients waited on */
+    /* Too early by the time that clients waited after that promotion. */
+    const int64_t end = next->at - outage_ms / 1000;
 
     return saw_end && end > change->at ? end : change->at;
 }

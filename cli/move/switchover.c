@@ -6,6 +6,7 @@
 
 #include "cli/base/progress.h"
 #include "cli/view/overview.h"
+#include "cli/view/vip.h"
 #include "mover.h"
 #include "preflight.h"
 
@@ -55,9 +56,10 @@ static void report_time(struct ovnha_cli_work *work, const json_t *change,
 /* After a switchover to `node`: reports how long ovn-northd needed to catch up and the
  * first replica to get in sync, as that node's daemon has measured it for `ovnha
  * history`.  Waits only while the daemon is still timing ovn-northd. */
-static void report_recovery(struct ovnha_cli_work *work, const char *resource,
-                            const char *node)
+static void report_recovery(struct ovnha_cli_work *work,
+                            const struct ovnha_cli_resource *db, const char *node)
 {
+    const char *resource = db->id;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
     json_t *answer = ask_node(resource, node);
 
@@ -70,6 +72,10 @@ static void report_recovery(struct ovnha_cli_work *work, const char *resource,
     }
     const json_t *change = json_object_get(answer, "role-change");
 
+    /* The probe changes nothing, so it does not wait for a replica as a write does. */
+    if (ovnha_cli_synchronous_databases(db)) {
+        report_time(work, change, "duration_ms", "a replica could confirm writes");
+    }
     report_time(work, change, "northd_ms", "ovn-northd had caught up");
     report_time(work, change, "in_sync_ms", "a replica was in sync");
     if (northd_is_failing(answer)) {
@@ -120,7 +126,7 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
     const int code = ovnha_cli_move(work, cluster, preflight.to);
 
     if (code == EXIT_OK || code == EXIT_WARNING) {
-        report_recovery(work, resource, preflight.to);
+        report_recovery(work, cluster->db, preflight.to);
     }
     return code;
 }

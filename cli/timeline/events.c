@@ -22,7 +22,7 @@
 
 /* The membership without a lost node follows the report of a missing token within this
  * time, plus this multiple of the time for which the token was missing. */
-#define MEMBERSHIP_MS     2000
+#define MEMBERSHIP_MS     5000
 #define MEMBERSHIP_FACTOR 4
 
 static struct ovnha_event *add(struct ovnha_events *events, const char *kind,

@@ -27,7 +27,7 @@ enum ovnha_event_loss {
     OVNHA_LOSS_QUORUM, /* it says so of itself: its partition has no quorum */
 };
 
-/* That the clients of a new active node cannot write yet, or now can. */
+/* That the clients of an active node cannot write, or now can. */
 enum ovnha_event_wait { OVNHA_WAIT_NONE, OVNHA_WAIT_BEGINS, OVNHA_WAIT_ENDS };
 
 #define OVNHA_EVENT_TEXT 400

@@ -130,6 +130,9 @@ static const struct foreign_line {
 /* Corosync's timers are far shorter; this only keeps a damaged line from overflowing. */
 #define TOKEN_MAX_MS 600000
 
+/* What a time stamp with whole seconds lacks on average. */
+#define HALF_SECOND_MS 500
+
 static int64_t parse_missing_ms(const char *text)
 {
     const long long ms = strtoll(text, NULL, 10);
@@ -158,6 +161,7 @@ static void add_foreign(struct ovnha_events *events, const struct ovnha_log_entr
                                                : subject);
         if (line->what == TOKEN) {
             event->earliest -= parse_missing_ms(subject);
+            event->earliest += entry->stamp.coarse ? HALF_SECOND_MS : 0;
         }
         return;
     case GRAPH:
@@ -281,11 +285,7 @@ static void read_wait(struct ovnha_events *events, const struct ovnha_log_entry 
     if (ovnha_log_line_match(OVNHA_LINE_CLIENTS_WAIT, entry->text, &values)) {
         ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry)->wait = OVNHA_WAIT_BEGINS;
     } else if (strcmp(entry->text, OVNHA_LINE_CLIENTS_SERVED) == 0) {
-        struct ovnha_event *event =
-            ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry);
-
-        event->wait = OVNHA_WAIT_ENDS;
-        event->serves = true;
+        ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry)->wait = OVNHA_WAIT_ENDS;
     }
 }
 

@@ -117,25 +117,33 @@ static size_t find_first(const struct ovnha_events *events, size_t begin, size_t
     return first;
 }
 
-/* Some seconds, or until the next one's first cause. */
-static void find_last(const struct ovnha_events *events, size_t end,
-                      struct ovnha_failover *failover)
+/* The next one's first cause. */
+static size_t find_limit(const struct ovnha_events *events, size_t end)
 {
-    const int64_t until = events->event[end].to + AFTERMATH_MS;
     const size_t next = find_end(events, end + 1);
     struct ovnha_failover other = {0};
-    size_t limit = next, last = end + 1;
+    size_t limit = next;
 
     if (next < events->n) {
         find_former(events, next, &other);
         limit = find_first(events, end + 1, next, other.former);
         limit = ovnha_find_lasting_loss(events, end + 1, limit, other.former);
     }
-    while (last < limit && events->event[last].from <= until) {
+    return limit;
+}
+
+/* Some seconds after the end, or until clients were served. */
+static size_t find_last(const struct ovnha_events *events, size_t end, size_t limit,
+                        const struct ovnha_event *service)
+{
+    const int64_t until = events->event[end].to + AFTERMATH_MS;
+    size_t last = end + 1;
+
+    while (last < limit && (events->event[last].from <= until ||
+                            (service && &events->event[last] <= service))) {
         last++;
     }
-    failover->last = last;
-    ovnha_extend_to_service(events, limit, failover);
+    return last;
 }
 
 static bool is_lost(const struct ovnha_events *events, const struct ovnha_event *event,
@@ -163,7 +171,7 @@ static bool is_served(const struct ovnha_events *events, const struct ovnha_even
 /* The last thing that is served counts.  A promotion that has told when it let clients in
  * goes on with northd: that is not waited for. */
 static void measure(const struct ovnha_events *events, size_t end,
-                    struct ovnha_failover *failover)
+                    const struct ovnha_event *service, struct ovnha_failover *failover)
 {
     const struct ovnha_event *promotion = &events->event[end], *served = NULL;
     bool lets_in = false;
@@ -184,6 +192,9 @@ static void measure(const struct ovnha_events *events, size_t end,
     }
     if (!served || (!lets_in && promotion->to >= served->to)) {
         served = promotion;
+    }
+    if (service && service->to > served->to) {
+        served = service;
     }
     failover->served = served;
     failover->zero = failover->lost ? ovnha_loss_began(failover->lost) : failover->from;
@@ -206,7 +217,12 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
     ovnha_text_copy(failover->now, sizeof failover->now, events->event[end].host);
     find_former(events, end, failover);
     failover->first = find_first(events, from, end, failover->former);
-    find_last(events, end, failover);
+
+    const size_t limit = find_limit(events, end);
+    const int64_t since = events->event[failover->in_place ? failover->first : end].from;
+    const struct ovnha_event *service = ovnha_find_service(events, failover, since, limit);
+
+    failover->last = find_last(events, end, limit, service);
 
     const char *former = failover->former;
     const size_t loss = ovnha_find_lasting_loss(events, from, failover->first, former);
@@ -217,11 +233,12 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
     if (is_long && !is_doubtful) {
         failover->first = find_first(events, from, loss, former);
     }
-    measure(events, end, failover);
-    if (is_doubtful || ovnha_is_mere_departure(failover->lost)) {
+    measure(events, end, service, failover);
+    if (is_doubtful || ovnha_is_mere_departure(failover->lost) ||
+        ovnha_clients_waited_before(events, former, failover->zero)) {
         failover->lost = NULL;
     }
-    if (!failover->lost || ovnha_end_is_doubtful(events, failover)) {
+    if (!failover->lost || (!service && ovnha_clients_may_wait(events, failover))) {
         failover->outage = -1;
     }
     return true;

@@ -16,9 +16,8 @@
  *
  * The outage is what logs can know of it.  It begins with the first sign that the former
  * active does not serve any more (its server ended, its clients were cut, its address
- * went, corosync missed its host) and ends when the new one has let clients in and the
- * virtual address is up. When the last write before and the first one after it were, only
- * clients know. */
+ * went, its last token) and ends when clients can write on the new one.  When the last
+ * write before and the first one after it were, only clients know. */
 
 struct ovnha_failover {
     size_t first, last; /* events of it: from `first` up to, not with, `last` */

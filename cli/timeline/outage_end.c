@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the end of an outage that lies after the role change. */
+/* Finds the end of an outage, which can lie long after the role change. */
 #include "outage_end.h"
 
 #include <string.h>
@@ -10,58 +10,38 @@ static bool is_on_new_active(const struct ovnha_event *event,
     return strcmp(event->host, failover->now) == 0;
 }
 
-static bool clients_still_wait(const struct ovnha_events *events,
-                               const struct ovnha_failover *failover)
+const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
+                                             const struct ovnha_failover *failover,
+                                             int64_t since, size_t limit)
 {
-    for (size_t i = failover->last; i > failover->first; i--) {
-        const struct ovnha_event *event = &events->event[i - 1];
-
-        if (event->wait != OVNHA_WAIT_NONE && is_on_new_active(event, failover)) {
-            return event->wait == OVNHA_WAIT_BEGINS;
-        }
-    }
-    return false;
-}
-
-void ovnha_extend_to_service(const struct ovnha_events *events, size_t limit,
-                             struct ovnha_failover *failover)
-{
-    if (!clients_still_wait(events, failover)) {
-        return;
-    }
-    for (size_t i = failover->last; i < limit; i++) {
+    for (size_t i = failover->first; i < limit; i++) {
         const struct ovnha_event *event = &events->event[i];
 
-        if (event->wait == OVNHA_WAIT_ENDS && is_on_new_active(event, failover)) {
-            failover->last = i + 1;
-            return;
+        if (event->wait == OVNHA_WAIT_ENDS && event->from >= since &&
+            is_on_new_active(event, failover)) {
+            return event;
         }
     }
+    return NULL;
 }
 
-static bool starts_address(const struct ovnha_events *events,
-                           const struct ovnha_failover *failover)
+/* The new active node's log may be missing, or from a version that reports no wait. */
+bool ovnha_clients_may_wait(const struct ovnha_events *events,
+                            const struct ovnha_failover *failover)
 {
+    const bool moves = strcmp(failover->former, failover->now) != 0;
+    bool lacks_address = moves && events->n_addresses > 0;
+
     for (size_t i = failover->first; i < failover->last; i++) {
         const struct ovnha_event *event = &events->event[i];
 
-        if (ovnha_event_starts_address(events, event) &&
-            is_on_new_active(event, failover)) {
+        if (!is_on_new_active(event, failover)) {
+            continue;
+        }
+        if (event->wait == OVNHA_WAIT_BEGINS) {
             return true;
         }
+        lacks_address &= !ovnha_event_starts_address(events, event);
     }
-    return false;
-}
-
-/* Only the new active node logs a wait, and the CIB shows none for a replica. */
-bool ovnha_end_is_doubtful(const struct ovnha_events *events,
-                           const struct ovnha_failover *failover)
-{
-    if (!failover->served->of_cib) {
-        return clients_still_wait(events, failover);
-    }
-    if (events->is_synchronous) {
-        return true;
-    }
-    return events->n_addresses > 0 && !starts_address(events, failover);
+    return events->is_synchronous || lacks_address;
 }

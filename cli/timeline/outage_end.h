@@ -4,15 +4,17 @@
 
 #include "failover.h"
 
-/* Outages that outlast the promotion, because clients wait for the virtual IP or for a
- * replica.  Pure. */
+/* The end of an outage, which outlasts the promotion if clients wait for the virtual IP
+ * or for a replica.  Pure. */
 
-/* Extends `failover->last` to the end of that wait, if an event before `limit` has it. */
-void ovnha_extend_to_service(const struct ovnha_events *events, size_t limit,
-                             struct ovnha_failover *failover);
+/* The first report after `since`, and before the event `limit`, that clients can write on
+ * the new active node; or NULL. */
+const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
+                                             const struct ovnha_failover *failover,
+                                             int64_t since, size_t limit);
 
-/* Whether clients may have waited beyond `failover->served`. */
-bool ovnha_end_is_doubtful(const struct ovnha_events *events,
-                           const struct ovnha_failover *failover);
+/* Without such a report: whether clients may have waited beyond `failover->served`. */
+bool ovnha_clients_may_wait(const struct ovnha_events *events,
+                            const struct ovnha_failover *failover);
 
 #endif

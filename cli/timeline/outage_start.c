@@ -6,6 +6,9 @@
 
 #include "libovnha/base/text_match.h"
 
+/* A wait that began this shortly before another sign belongs to the same moment. */
+#define SAME_MOMENT_MS 500
+
 static bool ends_service_of(const struct ovnha_event *event, const char *node)
 {
     return event->ends_service && strcmp(event->host, node) == 0;
@@ -79,4 +82,22 @@ const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
 bool ovnha_is_mere_departure(const struct ovnha_event *event)
 {
     return event && event->loss == OVNHA_LOSS_LEFT;
+}
+
+bool ovnha_clients_waited_before(const struct ovnha_events *events, const char *former,
+                                 int64_t began)
+{
+    bool waited = false;
+
+    for (size_t i = 0; i < events->n; i++) {
+        const struct ovnha_event *event = &events->event[i];
+
+        if (event->from >= began - SAME_MOMENT_MS) {
+            break;
+        }
+        if (event->wait != OVNHA_WAIT_NONE && strcmp(event->host, former) == 0) {
+            waited = event->wait == OVNHA_WAIT_BEGINS;
+        }
+    }
+    return waited;
 }

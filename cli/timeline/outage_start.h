@@ -32,4 +32,8 @@ const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
  * have ended long before, or may have continued without the cluster. */
 bool ovnha_is_mere_departure(const struct ovnha_event *event);
 
+/* Whether the clients of `former` had been waiting since well before `began`. */
+bool ovnha_clients_waited_before(const struct ovnha_events *events, const char *former,
+                                 int64_t began);
+
 #endif

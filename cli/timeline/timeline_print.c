@@ -59,7 +59,7 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
         return;
     }
     fprintf(out, "outage    %s%lld ms: from %s (%s: %.70s) to %s (%s: %.70s)\n",
-            failover->coarse ? "at most " : "", (long long)failover->outage,
+            failover->coarse ? "about " : "", (long long)failover->outage,
             clock_of(failover->zero, false, from), failover->lost->host,
             ovnha_event_sentence(failover->lost).text, clock_of(failover->served->to, false, to),
             failover->served->host, ovnha_event_sentence(failover->served).text);
@@ -221,6 +221,9 @@ static void draw_scale(FILE *out, const struct scale *scale, int64_t zero, int64
         if ((to - scale->from) / steps[i] <= 8) {
             step = steps[i];
         }
+    }
+    while ((to - scale->from) / step > 8) {
+        step *= 2;
     }
     for (int64_t mark = zero - (zero - scale->from) / step * step; mark <= to;
          mark += step) {

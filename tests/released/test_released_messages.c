@@ -112,6 +112,7 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
     assert_flag(read->is_unmanaged, beat, "unmanaged");
     assert_flag(read->has_rival, beat, "rival");
     assert_number(read->waiting_gate, json_object_get(beat, "missing"), SELF);
+    assert_flag(read->clients_wait, beat, "clients-wait");
     assert_flag(read->stays_away, beat, "stays-away");
     assert_flag(read->asks_for_proofs, beat, "asks-proof");
     assert_int_equal(read->lacks_proof, json_is_false(json_object_get(beat, "proof")));

@@ -147,7 +147,7 @@ says "power-off: by the log of a node that is left" "from node2 to node1" "link:
 
 told=$(timeline --cib "$data/move-cib.xml")
 says "move: by the CIB alone" "2026-11-21 16:54:00.000  the active role moved from node1 to node2" \
-	"outage    at most 2334 ms" "demote ovndb: 49 ms" "promote ovndb: 151 ms" "missing   the log of node1" \
+	"outage    about 2334 ms" "demote ovndb: 49 ms" "promote ovndb: 151 ms" "missing   the log of node1" \
 	"missing   the log of node2"
 
 # An address of something else, up on the same node later.
@@ -155,7 +155,7 @@ sed -e 's|</resources>|<primitive id="web" class="ocf" type="IPaddr2" provider="
 	-e '0,/<lrm_resources>/s||&<lrm_resource id="web" type="IPaddr2" class="ocf" provider="heartbeat"><lrm_rsc_op id="web_last_0" operation="start" rc-code="0" last-rc-change="1795280043" exec-time="500"/></lrm_resource>|' \
 	"$data/move-cib.xml" >"$work/web.xml"
 told=$(timeline --cib "$work/web.xml")
-says "another address is not waited for" "outage    at most 2334 ms"
+says "another address is not waited for" "outage    about 2334 ms"
 says_not "another address is not told of" "start web"
 told=$(timeline --cib - <"$data/move-cib.xml")
 says "move: by a CIB on standard input" "the active role moved from node1 to node2"
@@ -331,10 +331,19 @@ told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt "$work/wait.txt")
 says "a wait without an end gives no figure" "outage    unknown: no log shows when clients were served again"
 for end in 53:56.331=3000 59:53.331=360000; do
 	is "a wait until ${end%=*} counts" \
-		"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says "${end%=*}" node1 "clients no longer wait"))" "${end#*=}"
+		"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says "${end%=*}" node1 "clients can write"))" "${end#*=}"
 done
 is "the end of another node's wait does not" \
-	"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says 53:56.331 node3 "clients no longer wait"))" unknown:
+	"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says 53:56.331 node3 "clients can write"))" unknown:
+is "nor does a later wait" "$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(
+	agent_says 53:56.331 node1 "clients can write"
+	agent_says 53:58.000 node1 "clients wait for a replica"
+	agent_says 53:59.000 node1 "clients can write"
+))" 3000
+is "clients that had been waiting before give no figure" \
+	"$(outage_of "$data"/kill-node?.txt <(agent_says 43:00.000 node2 "clients wait for a replica"))" unknown:
+is "a token's time stamp without milliseconds counts as the middle of its second" \
+	"$(outage_of "$data"/kill-node?.txt <(loss_of token 2 | sed 's/[.][0-9]00 / /'))" 5452
 sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"
 told=$(timeline --cib "$work/gated.xml")
 says "the CIB alone does not show the wait for a replica" "outage    unknown: no log shows when clients were served again"
@@ -444,7 +453,7 @@ printf '#!/bin/sh\nexit 1\n' >"$work/bin/journalctl"
 cp "$data/move-cib.xml" "$work/live.xml"
 told=$(here "$work/no.log")
 says "journal: it fails" "cannot read Pacemaker's detail log or the journal" \
-	"the active role moved from node1 to node2" "outage    at most 2334 ms"
+	"the active role moved from node1 to node2" "outage    about 2334 ms"
 printf '#!/bin/sh\nexit 1\n' >"$work/bin/cibadmin"
 told=$(here "$data/kill-node1.txt") || true
 says "no CIB" "cannot read the operation history from the CIB" "name the resource with --resource"

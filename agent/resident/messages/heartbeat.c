@@ -7,6 +7,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
+#include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
@@ -62,6 +63,8 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"flushed", json_boolean(ovnha_storage_is_flushed(r))},
         {"reach", ovnha_reachability_to_json(r)},
         {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},
+        {"clients-wait",
+         json_boolean(ovnha_clients_wait(r) != OVNHA_CLIENTS_DO_NOT_WAIT)},
         {"rival", json_boolean(ovnha_view_has_rival(r))},
         {NULL, NULL}});
 

@@ -19,16 +19,13 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
 
 #define MESSAGE_KEY "role-change"
-#define WAIT_KEY    "clients-wait"
 
 /* After a role change, the disk is left to the replication state for this long. */
 #define QUIET_MS 1000
@@ -44,8 +41,8 @@
 /* Observations are at most a second apart, unless this daemon was stalled. */
 #define STALLED_MS 3000
 
-/* While clients wait, the next observation comes after this time and this part of the
- * outage so far. */
+/* While clients wait after a promotion, the next observation comes after 50 ms plus a
+ * tenth of the outage so far. */
 #define WAIT_STEP_MS 50
 #define WAIT_STEPS   10
 
@@ -63,9 +60,9 @@ struct ovnha_role_history {
     enum ovnha_former_state state;
     bool unheard;        /* that node's daemon went away while the node was serving */
     ovnha_msec ended_at; /* when service ended, in this generation or before; or 0 */
-    bool clients_wait;   /* the outage before this generation has not ended yet */
-    const char
-        *awaited; /* what this active node has logged that they wait for; or NULL */
+    bool are_served;     /* clients could write at the last observation */
+    bool awaits_service; /* they have not been served in this generation yet */
+    enum ovnha_client_wait wait; /* as last logged by this active node */
 
     /* The last promotion attempt that was seen on top of the current generation. */
     char attempt[OVNHA_UUID_SIZE];
@@ -172,8 +169,8 @@ static void begin_generation(const struct resident *r, struct ovnha_role_history
         change.cause = OVNHA_CAUSE_ACCEPT_LOSS;
     }
     h->ended_at = saw_attempt ? find_outage(h, change.cause) : 0;
-    h->clients_wait = saw_attempt;
-    h->awaited = NULL;
+    h->are_served = false;
+    h->awaits_service = saw_attempt;
     h->is_own = saw_attempt && strcmp(change.to, ovnha_instance_node(r)) == 0;
     h->restore_began_at = h->timed_from = 0;
     stop_timing_northd(h);
@@ -190,45 +187,59 @@ static void set_time(struct ovnha_role_history *h, enum ovnha_role_time which, i
     }
 }
 
+/* For `ovnha timeline`: each promotion ends with one of these lines. */
+static void log_wait(struct ovnha_role_history *h, enum ovnha_client_wait wait)
+{
+    const bool is_promotion = h->state == OVNHA_FORMER_NOT_SERVING;
+
+    if (wait == h->wait && !is_promotion) {
+        return;
+    }
+    h->wait = wait;
+    if (wait == OVNHA_CLIENTS_DO_NOT_WAIT) {
+        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_SERVED);
+    } else {
+        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT,
+               wait == OVNHA_CLIENTS_LACK_ADDRESS ? "the virtual IP" : "a replica");
+    }
+}
+
+static void begin_outage(struct ovnha_role_history *h, ovnha_msec at)
+{
+    if (h->are_served) {
+        h->ended_at = at;
+    }
+    h->are_served = false;
+}
+
 static void end_outage(struct ovnha_role_history *h)
 {
-    if (h->ended_at) {
+    if (h->awaits_service && h->ended_at) {
         set_time(h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
     }
-    h->clients_wait = false;
-    h->is_untold = h->is_own;
+    h->is_untold |= h->awaits_service && h->is_own;
+    h->awaits_service = false;
+    h->are_served = true;
+    h->ended_at = 0;
 }
 
-/* What keeps the clients of this active node from writing, or NULL. */
-static const char *find_awaited(const struct resident *r)
+/* `peer` is the active node, which serves; NULL if that is this node. */
+static void watch_clients(const struct resident *r, struct ovnha_role_history *h,
+                          const struct resident_peer *peer)
 {
-    if (ovnha_reachability_lacks_address(r)) {
-        return "the virtual IP";
+    if (!peer) {
+        log_wait(h, ovnha_clients_wait(r));
     }
-    return ovnha_synchronous_lacks_replica(r) ? "a replica" : NULL;
-}
-
-static void watch_clients(const struct resident *r, struct ovnha_role_history *h)
-{
-    const char *awaited = find_awaited(r);
-
-    if (!awaited) {
-        if (h->awaited) {
-            qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_SERVED);
-        }
+    if (peer ? peer->beat.clients_wait : h->wait != OVNHA_CLIENTS_DO_NOT_WAIT) {
+        begin_outage(h, h->observed_at);
+    } else {
         end_outage(h);
-    } else if (awaited != h->awaited) {
-        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT, awaited);
     }
-    h->awaited = awaited;
 }
 
-/* Only the active node sees the end of the outage, and it tells the others. */
-static void see_service(const struct resident *r, struct ovnha_role_history *h)
+static void see_service(const struct resident *r, struct ovnha_role_history *h,
+                        const struct resident_peer *peer)
 {
-    if (h->clients_wait && h->is_own) {
-        watch_clients(r, h);
-    }
     if (h->state == OVNHA_FORMER_NOT_SERVING && h->is_own) {
         h->timed_from = h->ended_at ? h->ended_at : h->observed_at;
         if (ovnha_instance_settings(r)->manage_northd) {
@@ -239,8 +250,8 @@ static void see_service(const struct resident *r, struct ovnha_role_history *h)
         ovnha_repl_has_current_replica(ovnha_sync_record(r), h->current.to)) {
         set_time(h, OVNHA_TIME_IN_SYNC, h->observed_at - h->timed_from);
     }
+    watch_clients(r, h, peer);
     h->state = OVNHA_FORMER_SERVING;
-    h->ended_at = h->clients_wait ? h->ended_at : 0;
 }
 
 static void lose_sight(struct ovnha_role_history *h)
@@ -249,22 +260,16 @@ static void lose_sight(struct ovnha_role_history *h)
     h->ended_at = 0;
 }
 
-/* When the service ended, or 0.  Corosync reports the loss of `lost` only seconds later,
- * and unmanaged servers may continue without the cluster. */
-static ovnha_msec find_end_of_service(const struct ovnha_role_history *h,
-                                      const struct resident_peer *lost)
+/* When a lost node stopped serving, or 0.  Corosync reports the loss only seconds later.
+ * Servers also continue without their daemon and, if unmanaged, without the cluster. */
+static ovnha_msec date_loss(const struct ovnha_role_history *h,
+                            const struct resident_peer *lost)
 {
-    if (h->clients_wait) {
-        return 0;
-    }
-    if (!lost) {
-        return h->observed_at;
-    }
-    if (lost->beat.is_unmanaged) {
-        return 0;
-    }
     const ovnha_msec between_beats = lost->beat.at + BEAT_MS / 2;
 
+    if (h->unheard || lost->beat.is_unmanaged) {
+        return 0;
+    }
     return between_beats < h->observed_at ? between_beats : h->observed_at;
 }
 
@@ -277,8 +282,7 @@ static void see_outage(const struct resident *r, struct ovnha_role_history *h,
     const bool has_barrier = peer ? peer->barrier[0] : ovnha_roles_barrier(r)[0];
 
     if (h->state == OVNHA_FORMER_SERVING) {
-        h->ended_at = find_end_of_service(h, is_lost ? peer : NULL);
-        h->clients_wait = false;
+        begin_outage(h, is_lost ? date_loss(h, peer) : h->observed_at);
         h->state = is_lost ? OVNHA_FORMER_LOST : OVNHA_FORMER_RESTARTING;
         if (h->unheard && !is_lost) {
             lose_sight(h);
@@ -305,8 +309,7 @@ static void watch_active(const struct resident *r, struct ovnha_role_history *h)
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         /* Another partition may be serving; only the local outage is known. */
         if (is_self && h->state == OVNHA_FORMER_SERVING && !serves) {
-            h->ended_at = find_end_of_service(h, NULL);
-            h->clients_wait = false;
+            begin_outage(h, h->observed_at);
         }
         if (h->state != OVNHA_FORMER_NOT_SERVING && !(is_self && serves)) {
             h->state = OVNHA_FORMER_UNOBSERVED;
@@ -316,7 +319,7 @@ static void watch_active(const struct resident *r, struct ovnha_role_history *h)
         see_outage(r, h, is_self ? NULL : peer);
     } else if (!ovnha_sync_record(r)->attempt_node[0]) {
         /* Servers that are being promoted again answer before their generation opens. */
-        see_service(r, h);
+        see_service(r, h, is_self ? NULL : peer);
         h->unheard = !is_self && !peer->state.present;
     }
 }
@@ -443,27 +446,6 @@ static void count_from_outage(struct ovnha_role_change *news, int64_t own_durati
     }
 }
 
-static void take_news(struct ovnha_role_history *h, struct ovnha_role_change *news,
-                      bool clients_wait)
-{
-    if (h->clients_wait && !clients_wait) {
-        end_outage(h);
-    }
-    count_from_outage(news, h->current.ms[OVNHA_TIME_DURATION]);
-    if (ovnha_role_change_update(&h->current, news)) {
-        add_current(h);
-    }
-}
-
-static void tell_others(struct resident *r, struct ovnha_role_history *h)
-{
-    json_t *json = ovnha_role_change_to_json(&h->current);
-
-    json_object_set_new(json, WAIT_KEY, json_boolean(h->clients_wait));
-    h->is_untold = false;
-    ovnha_resident_beat_with(r, MESSAGE_KEY, json);
-}
-
 bool ovnha_role_history_hear(struct resident *r, json_t *message)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
@@ -472,8 +454,10 @@ bool ovnha_role_history_hear(struct resident *r, json_t *message)
 
     if (h && json && ovnha_role_change_parse(json, &news)) {
         ovnha_role_history_observe(r);
-        if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0) {
-            take_news(h, &news, json_is_true(json_object_get(json, WAIT_KEY)));
+        count_from_outage(&news, h->current.ms[OVNHA_TIME_DURATION]);
+        if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0 &&
+            ovnha_role_change_update(&h->current, &news)) {
+            add_current(h);
         }
     }
     return json != NULL;
@@ -567,9 +551,10 @@ void ovnha_role_history_run(struct resident *r)
         start_writing(r);
     }
     if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
-        tell_others(r, h);
+        h->is_untold = false;
+        ovnha_resident_beat_with(r, MESSAGE_KEY, ovnha_role_change_to_json(&h->current));
     }
-    if (h->clients_wait && h->awaited) {
+    if (h->awaits_service && h->timed_from) {
         ovnha_resident_turn_by(r, h->observed_at + WAIT_STEP_MS +
                                       (h->observed_at - h->timed_from) / WAIT_STEPS);
     }

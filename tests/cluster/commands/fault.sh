@@ -307,15 +307,31 @@ lost_rows_are_reported() {
 	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxF -f "$round/reported" -f "$round/discarded"
 }
 
+# The exit code is 3 if a host has nothing to report.
+save_report() { # HOST FILE ARGUMENT...
+	on "$1" "$PREFIX/sbin/ovnha" "${@:3}" >"$round/$2" && return
+	(($? == 3)) && echo '{}' >"$round/$2"
+}
+
 # Each host reports from its own logs.  The text is for the reader of a failed round.
 reports_of_outages_are_true() {
-	local host
+	local host code=0
 	for host in $(hosts); do
-		on "$host" "$PREFIX/sbin/ovnha" timeline --since 1h --all >"$round/timeline-$host.txt" || continue
-		on "$host" "$PREFIX/sbin/ovnha" timeline --since 1h --json >"$round/timeline-$host.json" &&
-			on "$host" "$PREFIX/sbin/ovnha" history --json >"$round/history-$host.json" || return
+		save_report "$host" "timeline-$host.txt" timeline --since 1h --all &&
+			save_report "$host" "timeline-$host.json" timeline --since 1h --json &&
+			save_report "$host" "history-$host.json" history --json || return
 	done
-	"$OUTAGES" compare "$round/probes" "$round"/{timeline,history}-*.json
+	"$OUTAGES" compare "$round/probes" "$round"/{timeline,history}-*.json >"$round/comparison" || code=$?
+	cat "$round/comparison"
+	((code == 0)) && has_known_outages
+}
+
+# In a round whose outages are known in advance, "unknown" is not enough.
+has_known_outages() {
+	local report
+	for report in ${known_outages-}; do
+		grep -qE "$report.*: [0-9]+ ms for [0-9]{5} ms" "$round/comparison" || { echo "no figure for $report"; return 1; }
+	done
 }
 
 check_history_with_fault() {

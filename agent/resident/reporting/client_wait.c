@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tells why clients cannot write on an active node that has opened its databases. */
+#include "agent/resident/reporting.h"
+
+#include "agent/resident/reachability.h"
+#include "agent/resident/synchronous.h"
+
+enum ovnha_client_wait ovnha_clients_wait(const struct resident *r)
+{
+    if (!ovnha_resident_may_acknowledge(r)) {
+        return OVNHA_CLIENTS_DO_NOT_WAIT;
+    }
+    if (ovnha_reachability_lacks_address(r)) {
+        return OVNHA_CLIENTS_LACK_ADDRESS;
+    }
+    if (ovnha_synchronous_lacks_replica(r)) {
+        return OVNHA_CLIENTS_LACK_REPLICA;
+    }
+    return OVNHA_CLIENTS_DO_NOT_WAIT;
+}

@@ -338,6 +338,7 @@ check_history_with_fault() {
 	kill_writers
 	check "timeline and history agree with the client's outages, or say that they do not know" \
 		reports_of_outages_are_true || true
+	diag "$title: outages in ms, reported/measured:$(awk '$(NF - 3) == "ms" { printf " %s/%s", $(NF - 4), $(NF - 1) }' "$round/comparison")"
 	check_one_writer || true
 	check '[data-loss]' "no more is lost than the fault allows" only_allowed_rows_are_lost || true
 	check '[data-loss]' "every lost row is reported" lost_rows_are_reported || true

@@ -234,8 +234,7 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
         failover->first = find_first(events, from, loss, former);
     }
     measure(events, end, service, failover);
-    if (is_doubtful || ovnha_is_mere_departure(failover->lost) ||
-        ovnha_clients_waited_before(events, former, failover->zero)) {
+    if (is_doubtful || ovnha_start_is_doubtful(events, failover, end)) {
         failover->lost = NULL;
     }
     if (!failover->lost || (!service && ovnha_clients_may_wait(events, failover))) {

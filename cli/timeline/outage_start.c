@@ -68,6 +68,19 @@ bool ovnha_reports_own_end(const struct ovnha_events *events, size_t begin, size
     return false;
 }
 
+static bool reports_isolation(const struct ovnha_events *events, size_t begin, size_t end,
+                              const char *former)
+{
+    for (size_t i = begin; i < end; i++) {
+        const struct ovnha_event *event = &events->event[i];
+
+        if (event->loss == OVNHA_LOSS_QUORUM && strcmp(event->host, former) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int64_t ovnha_loss_began(const struct ovnha_event *event)
 {
     return event->loss == OVNHA_LOSS_TOKEN ? event->earliest : event->from;
@@ -79,13 +92,8 @@ const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
     return known && ovnha_loss_began(known) <= ovnha_loss_began(event) ? known : event;
 }
 
-bool ovnha_is_mere_departure(const struct ovnha_event *event)
-{
-    return event && event->loss == OVNHA_LOSS_LEFT;
-}
-
-bool ovnha_clients_waited_before(const struct ovnha_events *events, const char *former,
-                                 int64_t began)
+static bool clients_waited_before(const struct ovnha_events *events, const char *former,
+                                  int64_t began)
 {
     bool waited = false;
 
@@ -100,4 +108,22 @@ bool ovnha_clients_waited_before(const struct ovnha_events *events, const char *
         }
     }
     return waited;
+}
+
+bool ovnha_start_is_doubtful(const struct ovnha_events *events,
+                             const struct ovnha_failover *failover, size_t end)
+{
+    const struct ovnha_event *lost = failover->lost;
+    const char *former = failover->former;
+
+    /* The service may have ended long before, or continued without the cluster. */
+    if (!lost || lost->loss == OVNHA_LOSS_LEFT) {
+        return true;
+    }
+    if (clients_waited_before(events, former, failover->zero)) {
+        return true;
+    }
+    /* An isolated node cannot tell when the clients of its successor lost it. */
+    return strcmp(lost->host, former) == 0 && strcmp(failover->now, former) != 0 &&
+           reports_isolation(events, failover->first, end, former);
 }

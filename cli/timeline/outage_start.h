@@ -2,7 +2,7 @@
 #ifndef OVNHA_CLI_TIMELINE_OUTAGE_START_H
 #define OVNHA_CLI_TIMELINE_OUTAGE_START_H
 
-#include "events.h"
+#include "failover.h"
 
 /* The start of an outage, also if the logs fall silent, as they do while fencing waits.
  * Pure.  The events are those from `begin` up to, but without, `end`. */
@@ -28,12 +28,9 @@ int64_t ovnha_loss_began(const struct ovnha_event *event);
 const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
                                              const struct ovnha_event *event);
 
-/* Whether `event`, which may be NULL, says only that a node has left.  Its service may
- * have ended long before, or may have continued without the cluster. */
-bool ovnha_is_mere_departure(const struct ovnha_event *event);
-
-/* Whether the clients of `former` had been waiting since well before `began`. */
-bool ovnha_clients_waited_before(const struct ovnha_events *events, const char *former,
-                                 int64_t began);
+/* Whether the service may have ended at another time than `failover->lost` says.  `end`
+ * is the index of the promotion. */
+bool ovnha_start_is_doubtful(const struct ovnha_events *events,
+                             const struct ovnha_failover *failover, size_t end);
 
 #endif

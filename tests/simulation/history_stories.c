@@ -99,6 +99,44 @@ static void history_measures_the_time_without_service(void **state)
     assert_all_recorded(2, OVNHA_CAUSE_REPROMOTION, active, 29000, 31000);
 }
 
+/* Clients lack the address for 4 s before the switchover, and for 6 s from then on. */
+static void history_counts_the_wait_for_the_address(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    for (size_t i = 0; i < n_hosts; i++) {
+        struct ovnha_settings *settings = &hosts[i].helper->core->context.params.settings;
+
+        ovnha_text_copy(settings->master_ip, OVNHA_ADDR_SIZE, "192.0.2.10");
+        settings->listen_on_master_ip_only = true;
+    }
+    is_address_here = false;
+    pass(4000);
+    active->managed.is_banned = true;
+    pass(6000);
+    assert_int_equal(
+        assert_last_change(the_active(), OVNHA_CAUSE_SWITCHOVER, active, the_active()),
+        -1);
+    is_address_here = true;
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_SWITCHOVER, active, 9000, 11000);
+}
+
+static void history_measures_after_the_daemons_have_restarted(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    for (size_t i = 0; i < n_hosts; i++) {
+        kill_helper(&hosts[i]);
+        assert_all_is_well();
+    }
+    power_off(active);
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_HOST_LOSS, active, 1, 2000);
+}
+
 static void history_has_the_time_until_a_replica_is_in_sync(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -265,6 +303,8 @@ static const struct CMUnitTest stories[] = {
     STORY(history_has_the_first_start_once),
     STORY(history_has_a_switchover),
     STORY(history_measures_the_time_without_service),
+    STORY(history_counts_the_wait_for_the_address),
+    STORY(history_measures_after_the_daemons_have_restarted),
     STORY(history_has_the_time_until_a_replica_is_in_sync),
     STORY(history_has_the_duration_of_a_restore),
     STORY(history_has_a_restart_in_place),

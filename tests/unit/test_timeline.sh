@@ -262,8 +262,8 @@ loss_of() { # KIND N: how node1 tells that the host nodeN is lost
 	esac
 }
 
-# A link alone takes no node away.  A missing token dates the loss, but a departure does not.
-declare -A outage_after=([link]='1384 ms' [processor]='6365 ms' [token]='5952 ms' [quorum]='4715 ms')
+# A link alone takes no node away.  A missing token dates the loss, but a departure or a lost quorum does not.
+declare -A outage_after=([link]='1384 ms' [processor]='6365 ms' [token]='5952 ms')
 for kind in link sync members processor token state dc fenced terminated quorum; do
 	loss_of "$kind" 3 >"$work/loss.txt"
 	told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt "$work/loss.txt")

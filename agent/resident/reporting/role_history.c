@@ -57,12 +57,12 @@ struct ovnha_role_history {
 
     /* The current generation, and what was observed of its active node. */
     struct ovnha_role_change current;
+    ovnha_msec ended_at;   /* when service ended, in this generation or before; or 0 */
+    ovnha_msec unheard_at; /* when that node's daemon went away while it served; or 0 */
     enum ovnha_former_state state;
-    bool unheard;        /* that node's daemon went away while the node was serving */
-    ovnha_msec ended_at; /* when service ended, in this generation or before; or 0 */
-    bool are_served;     /* clients could write at the last observation */
-    bool awaits_service; /* they have not been served in this generation yet */
     enum ovnha_client_wait wait; /* as last logged by this active node */
+    bool are_served;             /* clients could write at the last observation */
+    bool awaits_service;         /* they have not been served in this generation yet */
 
     /* The last promotion attempt that was seen on top of the current generation. */
     char attempt[OVNHA_UUID_SIZE];
@@ -267,7 +267,11 @@ static ovnha_msec date_loss(const struct ovnha_role_history *h,
 {
     const ovnha_msec between_beats = lost->beat.at + BEAT_MS / 2;
 
-    if (h->unheard || lost->beat.is_unmanaged) {
+    if (lost->beat.is_unmanaged) {
+        return 0;
+    }
+    /* A lost node's daemon leaves its group just before the node leaves the cluster. */
+    if (h->unheard_at && h->observed_at - h->unheard_at > BEAT_MS) {
         return 0;
     }
     return between_beats < h->observed_at ? between_beats : h->observed_at;
@@ -284,7 +288,7 @@ static void see_outage(const struct resident *r, struct ovnha_role_history *h,
     if (h->state == OVNHA_FORMER_SERVING) {
         begin_outage(h, is_lost ? date_loss(h, peer) : h->observed_at);
         h->state = is_lost ? OVNHA_FORMER_LOST : OVNHA_FORMER_RESTARTING;
-        if (h->unheard && !is_lost) {
+        if (h->unheard_at && !is_lost) {
             lose_sight(h);
         }
     }
@@ -320,7 +324,7 @@ static void watch_active(const struct resident *r, struct ovnha_role_history *h)
     } else if (!ovnha_sync_record(r)->attempt_node[0]) {
         /* Servers that are being promoted again answer before their generation opens. */
         see_service(r, h, is_self ? NULL : peer);
-        h->unheard = !is_self && !peer->state.present;
+        (void)ovnha_resident_lasts(&h->unheard_at, !is_self && !peer->state.present, 0);
     }
 }
 

@@ -122,9 +122,9 @@ static void local_ring_untrack(const struct ovnha_provider *p)
     local_of(p)->ring = NULL;
 }
 
-static bool local_ring_dispatch(const struct ovnha_provider *p)
+static bool local_ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
 {
-    return ovnha_ring_dispatch(local_of(p)->ring);
+    return ovnha_ring_dispatch(local_of(p)->ring, reloaded);
 }
 
 static bool local_ring_lacks_quorum(const struct ovnha_provider *p)

@@ -129,8 +129,9 @@ struct ovnha_provider_class {
     enum ovnha_result (*ring_track)(const struct ovnha_provider *p, int *fd,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
     void (*ring_untrack)(const struct ovnha_provider *p);
-    /* Returns false if the connection is lost. */
-    bool (*ring_dispatch)(const struct ovnha_provider *p);
+    /* Stores whether Corosync has reloaded its configuration since the last call. Returns
+     * false if the connection is lost. */
+    bool (*ring_dispatch)(const struct ovnha_provider *p, bool *reloaded);
     /* True only if that is certain, so false while the ring is not tracked.  Does not
      * block: a later call may know more. */
     bool (*ring_lacks_quorum)(const struct ovnha_provider *p);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tracks the members of Corosync's ring, and counts their votes. */
+/* Tracks the members of Corosync's ring and its reloads, and counts the members' votes.
+ */
 #include "ring.h"
 
 #include <stdlib.h>
@@ -14,6 +15,9 @@
 /* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */
 #define MEMBERS "runtime.members."
 
+/* Changes when Corosync begins to reload its configuration, and when it has finished. */
+#define RELOAD "config.reload_in_progress"
+
 /* Ends the child if Corosync does not answer. */
 #define COUNT_LIMIT_S 5
 #define BLOCKING_MS   1000
@@ -27,6 +31,7 @@ struct ovnha_ring {
     size_t n_reported;
     struct ovnha_task counter; /* counts the votes of `members` */
     bool counted;              /* `members` may have quorum: no need to ask again */
+    bool reloaded;             /* during this dispatch */
 };
 
 static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
@@ -60,18 +65,21 @@ static bool parse_status_key(const char *key, uint32_t *nodeid)
     return strcmp(end, ".status") == 0;
 }
 
-static void member_changed(cmap_handle_t cmap, cmap_track_handle_t track, int32_t event,
-                           const char *key, struct cmap_notify_value value,
-                           struct cmap_notify_value old_value, void *ring)
+static void key_changed(cmap_handle_t cmap, cmap_track_handle_t track, int32_t event,
+                        const char *key, struct cmap_notify_value value,
+                        struct cmap_notify_value old_value, void *aux)
 {
     static const char left[] = "left";
+    struct ovnha_ring *ring = aux;
     uint32_t nodeid;
 
     (void)cmap;
     (void)track;
     (void)event;
     (void)old_value;
-    if (parse_status_key(key, &nodeid)) {
+    if (strcmp(key, RELOAD) == 0) {
+        ring->reloaded = true;
+    } else if (parse_status_key(key, &nodeid)) {
         discard_count(ring);
         set_member(ring, nodeid,
                    value.len != sizeof left ||
@@ -106,10 +114,23 @@ static cs_error_t read_members(struct ovnha_ring *ring)
     return error == CS_ERR_NO_SECTIONS ? CS_OK : error;
 }
 
+static cs_error_t track_keys(struct ovnha_ring *ring, const char *prefix)
+{
+    cmap_track_handle_t track;
+    cs_error_t error;
+    int tries = 0;
+
+    do {
+        error = cmap_track_add(ring->cmap, prefix,
+                               CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX,
+                               key_changed, ring, &track);
+    } while (ovnha_corosync_again(error, &tries));
+    return error;
+}
+
 /* Tracking starts before the members are read, so that no change is missed. */
 static cs_error_t connect_ring(struct ovnha_ring *ring)
 {
-    cmap_track_handle_t track;
     cs_error_t error;
     int tries = 0;
 
@@ -120,11 +141,10 @@ static cs_error_t connect_ring(struct ovnha_ring *ring)
         ring->cmap = 0;
         return error;
     }
-    do {
-        error = cmap_track_add(ring->cmap, MEMBERS,
-                               CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX,
-                               member_changed, ring, &track);
-    } while (ovnha_corosync_again(error, &tries));
+    error = track_keys(ring, MEMBERS);
+    if (error == CS_OK) {
+        error = track_keys(ring, RELOAD);
+    }
     if (error != CS_OK) {
         return error;
     }
@@ -167,10 +187,12 @@ void ovnha_ring_close(struct ovnha_ring *ring)
     free(ring);
 }
 
-bool ovnha_ring_dispatch(struct ovnha_ring *ring)
+bool ovnha_ring_dispatch(struct ovnha_ring *ring, bool *reloaded)
 {
     const cs_error_t error = cmap_dispatch(ring->cmap, CS_DISPATCH_ALL);
 
+    *reloaded = ring->reloaded;
+    ring->reloaded = false;
     return error == CS_OK || error == CS_ERR_TRY_AGAIN;
 }
 

@@ -17,13 +17,14 @@
 
 struct ovnha_ring;
 
-/* *fd becomes readable when the members change. */
+/* *fd becomes readable when the members change, or Corosync reloads its configuration. */
 enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, int *fd,
                                   struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_ring_close(struct ovnha_ring *ring);
 
-/* Reads the changes.  Returns false if the connection to Corosync is lost. */
-bool ovnha_ring_dispatch(struct ovnha_ring *ring);
+/* Reads the changes, and stores whether a reload was among them.  Returns false if the
+ * connection to Corosync is lost. */
+bool ovnha_ring_dispatch(struct ovnha_ring *ring, bool *reloaded);
 
 /* Notes the members for which Corosync has reported quorum or its loss. */
 void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n);

@@ -86,11 +86,14 @@ static void remote_ring_untrack(const struct ovnha_provider *p)
     (void)p;
 }
 
-static bool remote_ring_dispatch(const struct ovnha_provider *p)
+static bool remote_ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
 {
+    struct ovnha_remote_events *events = &remote_of(p)->events;
     eventfd_t count;
 
-    (void)eventfd_read(remote_of(p)->events.ring_fd, &count);
+    (void)eventfd_read(events->ring_fd, &count);
+    *reloaded = events->reloaded;
+    events->reloaded = false;
     return true;
 }
 

@@ -309,6 +309,9 @@ static bool handle_quorum_event(const char *name, json_t *event, void *aux)
     if (strcmp(name, "ring") == 0) {
         events->ring_lacks_quorum = json_is_true(json_object_get(event, "lacks-quorum"));
         (void)eventfd_write(events->ring_fd, 1);
+    } else if (strcmp(name, "reloaded") == 0) {
+        events->reloaded = true;
+        (void)eventfd_write(events->ring_fd, 1);
     }
     return strcmp(name, "quorum") != 0 || report_quorum(events, event);
 }

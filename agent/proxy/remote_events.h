@@ -25,6 +25,7 @@ struct ovnha_remote_events {
 
     int ring_fd; /* an eventfd, or -1 */
     bool ring_lacks_quorum;
+    bool reloaded; /* since the last dispatch of the ring */
 
     bool is_broken;
     ovnha_msec grace_ends; /* see outage.h */

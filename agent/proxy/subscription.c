@@ -141,13 +141,17 @@ static void untrack_ring(struct stream *stream, const char *why)
 static void run_ring(struct stream *stream)
 {
     const struct ovnha_provider *cluster = stream->cluster;
+    bool reloaded = false;
 
     if (stream->fds[RING].revents) {
         stream->ring_busy_until = ovnha_deadline_after(ovnha_now(), RING_BUSY_MS);
         report_ring(stream, false);
-        if (!cluster->ops->ring_dispatch(cluster)) {
+        if (!cluster->ops->ring_dispatch(cluster, &reloaded)) {
             untrack_ring(stream, "the connection to Corosync's cmap was lost");
         }
+    }
+    if (reloaded) {
+        emit(stream, json_pack("{s:s}", "event", "reloaded"));
     }
     if (!stream->ring_lacks_quorum) {
         report_ring(stream, cluster->ops->ring_lacks_quorum(cluster));

@@ -8,8 +8,8 @@
 /* Two methods turn a connection into a stream of events.  Either stream ends with the
  * event "lost" {error} if Corosync is gone.
  *
- * "track-quorum" replies {quorate}.  Its events are "quorum" {quorate, members} and
- * "ring" {lacks-quorum}.
+ * "track-quorum" replies {quorate}.  Its events are "quorum" {quorate, members}, "ring"
+ * {lacks-quorum} and "reloaded", which follows a reload of Corosync's configuration.
  *
  * "join-group" {name} replies {self}.  Its events are "message" {node, message}, "left"
  * {node} and "joined".  The client sends {"send": MESSAGE}, {"try-send": MESSAGE}

@@ -314,9 +314,10 @@ static void ring_untrack(const struct ovnha_provider *p)
     (void)p;
 }
 
-static bool ring_dispatch(const struct ovnha_provider *p)
+static bool ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
 {
     (void)p;
+    *reloaded = false;
     return true;
 }
 

@@ -132,13 +132,15 @@ static enum ovnha_result fake_ring_track(const struct ovnha_provider *p, int *fd
     return OVNHA_OK;
 }
 
-static bool fake_ring_dispatch(const struct ovnha_provider *p)
+static bool fake_ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
 {
-    char what;
+    char what = 0;
+    const bool is_connected = read(ring_pipe[0], &what, 1) == 1;
 
     (void)p;
-    ring_changed = true;
-    return read(ring_pipe[0], &what, 1) == 1;
+    *reloaded = what == 'c';
+    ring_changed = !*reloaded;
+    return is_connected;
 }
 
 static bool fake_ring_lacks_quorum(const struct ovnha_provider *p)
@@ -535,6 +537,24 @@ static void test_ring_and_quorum(void **state)
     assert_int_equal(ops->check_outage(&client), OVNHA_OUTAGE_FINAL);
 }
 
+static void test_reload_is_reported_once(void **state)
+{
+    const int fd = track_quorum();
+    bool reloaded = false;
+    int ring_fd;
+
+    (void)state;
+    assert_int_equal(ops->ring_track(&client, &ring_fd, &err), OVNHA_OK);
+    assert_int_equal(write(ring_pipe[1], "c", 1), 1);
+    assert_int_equal(dispatch_quorum(fd), OVNHA_OK);
+    await_input(ring_fd);
+    assert_true(ops->ring_dispatch(&client, &reloaded));
+    assert_true(reloaded);
+    assert_false(ops->ring_lacks_quorum(&client));
+    assert_true(ops->ring_dispatch(&client, &reloaded));
+    assert_false(reloaded);
+}
+
 static void test_loss_of_corosync_is_final(void **state)
 {
     const int fd = track_quorum();
@@ -851,6 +871,7 @@ int main(void)
         TEST(test_only_own_groups),
         TEST(test_group_outlives_the_listener),
         TEST(test_ring_and_quorum),
+        TEST(test_reload_is_reported_once),
         TEST(test_loss_of_corosync_is_final),
         TEST(test_grace_is_shared_and_ends),
         TEST(test_hung_proxy_is_noticed_and_recovers),

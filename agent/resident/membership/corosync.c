@@ -94,11 +94,15 @@ static void close_ring(struct resident *r, const char *why)
 static int32_t ring_readable(int32_t fd, int32_t events, void *aux)
 {
     struct resident *r = aux;
+    bool reloaded = false;
 
     (void)events;
-    if (!r->cluster->ops->ring_dispatch(r->cluster)) {
+    if (!r->cluster->ops->ring_dispatch(r->cluster, &reloaded)) {
         qb_loop_poll_del(r->loop, fd);
         close_ring(r, "the connection to Corosync's cmap was lost");
+    }
+    if (reloaded) {
+        ovnha_resident_look_up_nodes(r);
     }
     ovnha_resident_wake(r);
     return 0;

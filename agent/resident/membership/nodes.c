@@ -13,8 +13,7 @@
  * take to vote. */
 #define FIRST_LOOK_UP_MS 60000
 
-/* Lists and addresses of hosts hardly ever change; what is missing comes soon or never.
- */
+/* Changes are normally reported by Corosync; what is missing comes soon or never. */
 #define LOOK_UP_EVERY_MS  300000
 #define LOOK_UP_AGAIN_MS  30000
 #define LOOK_UP_MOMENT_MS 100
@@ -86,6 +85,9 @@ static void looked_up(void *aux)
 
     ovnha_task_abandon(&r->membership->nodes.lookup); /* the result is in a file */
     read_again(r);
+    if (r->membership->nodes.is_outdated) {
+        ovnha_resident_look_up_nodes(r);
+    }
     ovnha_resident_wake(r);
 }
 
@@ -108,8 +110,11 @@ static void look_up(void *aux)
     struct ovnha_task *task = &r->membership->nodes.lookup;
     struct ovnha_err err;
 
-    if (!ovnha_task_is_pending(task) &&
-        ovnha_task_start_watched(task, &lookup_task, r, r->loop, QB_LOOP_LOW, looked_up,
+    if (ovnha_task_is_pending(task)) {
+        return;
+    }
+    r->membership->nodes.is_outdated = false;
+    if (ovnha_task_start_watched(task, &lookup_task, r, r->loop, QB_LOOP_LOW, looked_up,
                                  &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
                LOOK_UP_AGAIN_MS / 1000, err.text);
@@ -154,6 +159,7 @@ void ovnha_resident_learn_name(struct resident *r, uint32_t nodeid, const char *
 
 void ovnha_resident_look_up_nodes(struct resident *r)
 {
+    r->membership->nodes.is_outdated = true;
     ovnha_loop_timer_set(r->membership->nodes.timer, LOOK_UP_MOMENT_MS);
 }
 

@@ -12,6 +12,7 @@
 struct resident_nodes {
     struct ovnha_loop_timer *timer;
     struct ovnha_task lookup;
+    bool is_outdated; /* the list may have changed since the last lookup began */
 };
 
 struct resident_witness {

@@ -73,7 +73,7 @@ static uint64_t find_session(const struct resident *r)
  * Events.
  */
 
-/* Corosync does not report that a quorum device has been added. */
+/* The decision must not rest on old settings: a quorum device may have been added. */
 void ovnha_membership_take_settings(struct resident *r, bool requires_quorum,
                                     const char *no_quorum_policy)
 {

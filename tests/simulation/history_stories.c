@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <ovnha/text.h>
+
 static struct ovnha_role_changes list;
 
 static const char *file_of(const struct host *host)

@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tls.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <openssl/err.h>
@@ -13,9 +9,8 @@
 #include <openssl/x509v3.h>
 
 #include "address.h"
+#include "libovnha/base/pem_file.h"
 #include "log.h"
-
-#define MAX_FILE_SIZE (4L * 1024 * 1024)
 
 struct fingerprint {
     unsigned char key[SHA256_DIGEST_LENGTH];
@@ -71,43 +66,11 @@ enum ovnha_result gate_tls_load(const struct gate_credentials *pem, struct ovnha
     return OVNHA_OK;
 }
 
-static char *read_text(int fd, const char *path, struct ovnha_err *err)
-{
-    struct stat st;
-
-    if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size > MAX_FILE_SIZE) {
-        ovnha_fail(err, OVNHA_ERR_INVALID, "%s must be a PEM file of at most 4 MB", path);
-        return NULL;
-    }
-    char *text = gate_alloc((size_t)st.st_size + 1);
-
-    if (read(fd, text, (size_t)st.st_size) < 0) {
-        ovnha_fail_errno(err, errno, "cannot read %s", path);
-        free(text);
-        return NULL;
-    }
-    return text;
-}
-
-static char *read_file(const char *path, struct ovnha_err *err)
-{
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-
-    if (fd < 0) {
-        ovnha_fail_errno(err, errno, "cannot read %s", path);
-        return NULL;
-    }
-    char *text = read_text(fd, path, err);
-
-    close(fd);
-    return text;
-}
-
 static bool load_files(struct ovnha_err *err)
 {
-    char *key = read_file(paths->key, err);
-    char *certificate = key ? read_file(paths->certificate, err) : NULL;
-    char *ca = certificate ? read_file(paths->ca, err) : NULL;
+    char *key = ovnha_pem_file_read(paths->key, err);
+    char *certificate = key ? ovnha_pem_file_read(paths->certificate, err) : NULL;
+    char *ca = certificate ? ovnha_pem_file_read(paths->ca, err) : NULL;
     const struct gate_credentials pem = {key, certificate, ca};
     const bool ok = ca && gate_tls_load(&pem, err) == OVNHA_OK;
 
@@ -117,9 +80,9 @@ static bool load_files(struct ovnha_err *err)
         ovnha_fail(err, OVNHA_ERR_INVALID, "%s; check %s, %s and %s", cause.text,
                    paths->key, paths->certificate, paths->ca);
     }
-    free(key);
-    free(certificate);
-    free(ca);
+    ovnha_pem_file_free(key);
+    ovnha_pem_file_free(certificate);
+    ovnha_pem_file_free(ca);
     return ok;
 }
 

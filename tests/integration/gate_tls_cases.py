@@ -139,6 +139,32 @@ def readable_files_are_renewed_by_the_gate(lab):
 
 
 @case
+def files_are_read_as_openssl_reads_them(lab):
+    def write(name, *texts):
+        with open(lab.path(name), "wb") as file:
+            file.write(b"".join(texts))
+    start(lab)
+    lab.certificates("next", "newcomer")
+    key, certificate, ca, next_ca = (
+        text.encode() for text in read(lab, "active.key", "active.pem", "ca.pem", "next.pem"))
+    own, newcomer = lab.tls("replica"), lab.tls("newcomer")
+    for before, line_end in [(b"a\0b\n", b"\n"), (b"Z\xfcrich\0\0\r\n", b"\r\n"),
+                             (b"name: " + "ca".encode("utf-16-be") + b"\n", b"\xc2\xa0\n"),
+                             (b"", b"\0\n"), (b"", b" \0text\n"), (b"\xef\xbb\xbf", b"\xa0\n")]:
+        for name, blocks in ("active.key", [key]), ("active.pem", [certificate]), ("ca.pem", [ca, next_ca]):
+            write(name, *(before + block.replace(b"\n", line_end) for block in blocks))
+        lab.gate.kill()
+        lab.start_gate(*lab.tls_options("active"))
+        assert is_served(own) and is_served(newcomer), (before, line_end)
+    # OpenSSL skips a block whose first line has a prefix, so the gate must not trust it.
+    for prefix in b"\xc2\xa0", b"a\0", b"\n\xef\xbb\xbf":
+        write("ca.pem", ca, prefix, next_ca)
+        lab.gate.kill()
+        lab.start_gate(*lab.tls_options("active"))
+        assert not is_served(newcomer), prefix
+
+
+@case
 def a_worse_certificate_is_not_loaded(lab):
     start(lab)
     lab.certificates("next", "stranger")

@@ -105,6 +105,21 @@ replace marked.pem ovn.pem
 is_renewed "a byte order mark" second.pem
 ok "[outage] it reaches the gate" serves second.pem 6643 127.0.0.1
 
+reaches_gate() { # DESCRIPTION FILE SED-SCRIPT
+	LC_ALL=C sed "$3" "$2" >edited.pem
+	replace edited.pem ovn.pem
+	ok "$1: a monitor finds no trouble" monitor_says
+	ok "[outage] $1: it reaches the gate" serves "$2" 6643 127.0.0.1
+}
+
+reaches_gate "no-break spaces" renewed.pem 's/$/\xc2\xa0/'
+reaches_gate "a NUL above the block" second.pem '1i a\x00b'
+reaches_gate "no-break spaces in Latin-1, and CR" renewed.pem 's/$/\xa0\r/'
+reaches_gate "a NUL in the last line" second.pem '/END/s/$/\x00b/'
+reaches_gate "an ideographic space in one line" renewed.pem '3s/$/\xe3\x80\x80/'
+replace second.pem ovn.pem
+is_renewed "a plain file" second.pem
+
 replace first.key ovn.key
 ok "a key without its certificate is reported" monitor_says "no matching set"
 ok "[outage] the server keeps its pair" serves second.pem
@@ -188,7 +203,22 @@ ok_within 30 "the established session continues" session_sees after
 is "the server was not restarted" "$(pid_of 1 nb)" "$pid"
 expect 1 monitor 8 "${as_promoted[@]}"
 
+monitor_logs() { # TEXT
+	: >monitor.log
+	run 1 monitor "${as_promoted[@]}" PCMK_logfile="$PWD/monitor.log"
+	cat monitor.log
+	grep -qF "the gate of nb keeps its previous TLS credentials: $1" monitor.log
+}
+
+{ cat old-ca.pem && head -c 5000000 /dev/zero | tr '\0' '\n'; } >large.pem
+{ cat old-ca.pem && head -n 3 new-ca.pem; } >cut.pem
+replace large.pem ca.pem
+ok "a file that is too large for the gate is reported" monitor_logs "/etc/ovn/ca.pem must be a PEM file of at most 4 MB"
+replace cut.pem ca.pem
+ok "a file that the gate rejects is reported" monitor_logs "gate/load-tls was refused: cannot use the CA certificate"
 replace both.pem ca.pem
+is_renewed "the CA file is restored" renewed.pem
+
 openssl req -newkey rsa:2048 -nodes -subj /CN=rsa -keyout rsa.key -out rsa.csr 2>/dev/null
 sign_request rsa old-ca rsa.pem
 replace rsa.pem ovn.pem

@@ -356,6 +356,16 @@ static void recheck_at(struct ovnha_tls_note *note, int64_t time)
     }
 }
 
+/* The text may have been cut within a character, which JSON and XML do not allow. */
+static void make_ascii(struct ovnha_err *trouble)
+{
+    for (char *c = trouble->text; *c; c++) {
+        if (*c < ' ' || *c > '~') {
+            *c = '?';
+        }
+    }
+}
+
 static void report(struct renewal *self, int errnum)
 {
     const struct ovnha_tls_process *process = self->process;
@@ -382,12 +392,7 @@ static void report(struct renewal *self, int errnum)
                    format_time(end.until, time), rest.text[0] ? "; " : ": renew it",
                    rest.text);
     }
-    /* The text may have been cut within a character, which JSON and XML do not allow. */
-    for (char *c = trouble->text; *c; c++) {
-        if (*c < ' ' || *c > '~') {
-            *c = '?';
-        }
-    }
+    make_ascii(trouble);
     note->report.due =
         note->checked_at +
         (is_outdated(self) || self->verdict.defects & OVNHA_TLS_UNLOADABLE ? TROUBLE_S
@@ -436,6 +441,27 @@ static int64_t rank(const struct ovnha_tls_report *report)
                                      : INT64_MAX;
 }
 
+/* Adds a failure to the server's report, and makes that due for another attempt. */
+static void renew_gate(const struct ovnha_context *context, size_t i,
+                       struct ovnha_tls_report *report)
+{
+    const struct ovnha_err before = report->trouble;
+    struct ovnha_err cause;
+    const enum ovnha_result result = ovnha_gate_offer_credentials(context, i, &cause);
+
+    if (result == OVNHA_OK) {
+        return;
+    }
+    const int64_t due = time(NULL) + (result == OVNHA_ERR_REFUSED ? TROUBLE_S : RETRY_S);
+
+    ovnha_fail(&report->trouble, result,
+               "%s%sthe gate of %s keeps its previous TLS credentials: %s", before.text,
+               before.text[0] ? "; " : "", context->params.settings.db[i].database->name,
+               cause.text);
+    make_ascii(&report->trouble);
+    report->due = report->due && report->due < due ? report->due : due;
+}
+
 struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context)
 {
     const struct ovnha_params *params = &context->params;
@@ -448,13 +474,13 @@ struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *co
                                                  .concerns = OVNHA_TLS_ANY_DEFECT};
 
         if (params->settings.db[i].protocol == OVNHA_SSL) {
-            const struct ovnha_tls_report one = ovnha_tls_renew(&server);
+            struct ovnha_tls_report one = ovnha_tls_renew(&server);
 
+            if (ovnha_replica_gate_is_wanted(context, i)) {
+                renew_gate(context, i, &one);
+            }
             due = one.due && (!due || one.due < due) ? one.due : due;
             worst = rank(&one) < rank(&worst) ? one : worst;
-            if (ovnha_replica_gate_is_wanted(context, i)) {
-                ovnha_gate_offer_credentials(context, i);
-            }
         }
     }
     worst.due = due;

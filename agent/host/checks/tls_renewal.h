@@ -18,7 +18,8 @@ struct ovnha_tls_process {
  * This loads no library while the files are unchanged and the report is not due. */
 struct ovnha_tls_report ovnha_tls_renew(const struct ovnha_tls_process *process);
 
-/* The same for each database server.  The report is that of the worst defect. */
+/* The same for each database server and its gate.  The report is that of the worst
+ * defect. */
 struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *context);
 
 #endif

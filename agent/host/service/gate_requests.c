@@ -4,23 +4,15 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "agent/state/record_file.h"
 #include "libovnha/base/earlier.h"
+#include "libovnha/base/pem_file.h"
 
 /* Replicas that respond confirm within milliseconds; others are not worth an outage. */
 #define DRAIN_MS      "1000"
 #define DRAIN_WAIT_MS 1500
-
-#define PEM_SIZE (4 * 1024 * 1024 + 1) /* the gate's limit for a file */
-
-struct credentials {
-    struct ovnha_unixctl_command command; /* must be the first member */
-    char key[PEM_SIZE], certificate[PEM_SIZE], ca[PEM_SIZE];
-};
 
 static ovnha_msec within(ovnha_msec ms, ovnha_msec deadline)
 {
@@ -73,60 +65,45 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
     }
 }
 
-/* The gate rejects the empty text of an unreadable file.  A request must be UTF-8, but
- * the text around a PEM block can have any encoding, or begin with a byte order mark. */
-static const char *read_pem(const char *path, char text[PEM_SIZE])
+enum ovnha_result ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
+                                              struct ovnha_gate_credentials *pem,
+                                              struct ovnha_err *err)
 {
-    text[0] = '\0';
-    (void)!ovnha_text_file_read(path, text, PEM_SIZE, NULL);
-    for (char *at = text; *at; at++) {
-        if ((unsigned char)*at > 127) {
-            *at = '\n';
+    const char *const paths[OVNHA_GATE_PEM_FILES] = {tls->privkey, tls->cert,
+                                                     tls->cacert};
+
+    *pem = (struct ovnha_gate_credentials){.command.method = "gate/load-tls"};
+    for (size_t k = 0; k < OVNHA_GATE_PEM_FILES; k++) {
+        pem->text[k] = ovnha_pem_file_read(paths[k], err);
+        if (!pem->text[k]) {
+            ovnha_gate_credentials_free(pem);
+            return OVNHA_ERR_INVALID;
         }
+        pem->command.args[k] = pem->text[k];
     }
-    return text;
+    return OVNHA_OK;
 }
 
-struct ovnha_unixctl_command *
-ovnha_gate_credentials_read(const struct ovnha_tls_files *tls)
+void ovnha_gate_credentials_free(struct ovnha_gate_credentials *pem)
 {
-    struct credentials *pem = malloc(sizeof *pem);
-
-    if (!pem) {
-        return NULL;
+    for (size_t k = 0; k < OVNHA_GATE_PEM_FILES; k++) {
+        ovnha_pem_file_free(pem->text[k]);
     }
-    pem->command = (struct ovnha_unixctl_command){"gate/load-tls",
-                                                  {read_pem(tls->privkey, pem->key),
-                                                   read_pem(tls->cert, pem->certificate),
-                                                   read_pem(tls->cacert, pem->ca)}};
-    return &pem->command;
 }
 
-void ovnha_gate_credentials_free(struct ovnha_unixctl_command *command)
+enum ovnha_result ovnha_gate_offer_credentials(const struct ovnha_context *context,
+                                               size_t i, struct ovnha_err *err)
 {
-    struct credentials *pem = (struct credentials *)command;
+    struct ovnha_gate_credentials pem;
+    enum ovnha_result result =
+        ovnha_gate_credentials_read(&context->params.tls[i], &pem, err);
 
-    explicit_bzero(pem->key, strlen(pem->key));
-    free(pem);
-}
-
-/* A gate that does not run reads the files at its start. */
-void ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i)
-{
-    struct ovnha_unixctl_command *command =
-        ovnha_gate_credentials_read(&context->params.tls[i]);
-    struct ovnha_err err;
-
-    if (!command) {
-        return;
+    if (result != OVNHA_OK) {
+        return result;
     }
-    const enum ovnha_result result =
-        ask(context, i, command, NULL,
-            ovnha_deadline_after(ovnha_now(), OVNHA_GATE_HUNG_MS), &err);
-
-    if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
-        ovnha_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
-                  context->params.settings.db[i].database->name, err.text);
-    }
-    ovnha_gate_credentials_free(command);
+    result = ask(context, i, &pem.command, NULL,
+                 ovnha_deadline_after(ovnha_now(), OVNHA_GATE_HUNG_MS), err);
+    ovnha_gate_credentials_free(&pem);
+    /* A gate that does not run reads the files at its start. */
+    return result == OVNHA_ERR_UNAVAILABLE ? OVNHA_OK : result;
 }

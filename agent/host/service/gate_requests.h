@@ -30,11 +30,22 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
 
 /* Passes the TLS files to the gate, which may lack the permission to read them.  It
  * ignores a set that it has already, or that is worse than that one. */
-void ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i);
+enum ovnha_result ovnha_gate_offer_credentials(const struct ovnha_context *context,
+                                               size_t i,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The command for that, or NULL without memory. */
-struct ovnha_unixctl_command *
-ovnha_gate_credentials_read(const struct ovnha_tls_files *tls);
-void ovnha_gate_credentials_free(struct ovnha_unixctl_command *command);
+#define OVNHA_GATE_PEM_FILES 3
+
+/* The command for that, and the texts that it refers to. */
+struct ovnha_gate_credentials {
+    struct ovnha_unixctl_command command;
+    char *text[OVNHA_GATE_PEM_FILES];
+};
+
+/* After a failure, there is nothing to free. */
+enum ovnha_result ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
+                                              struct ovnha_gate_credentials *pem,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_gate_credentials_free(struct ovnha_gate_credentials *pem);
 
 #endif

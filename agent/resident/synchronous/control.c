@@ -47,6 +47,13 @@ static void send_command(struct resident_gate *gate,
     }
 }
 
+static void note_rejection(struct resident_gate *gate, const char *cause)
+{
+    gate->connection.tls_rejected = true;
+    qb_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
+           ovnha_gate_name(gate), cause);
+}
+
 /* Sends renewed TLS files to a gate that has no permission to read them itself. */
 static void send_credentials(struct resident_gate *gate)
 {
@@ -60,14 +67,19 @@ static void send_credentials(struct resident_gate *gate)
     const uint64_t stamp = ovnha_file_stamp(tls->privkey) +
                            3 * ovnha_file_stamp(tls->cert) +
                            5 * ovnha_file_stamp(tls->cacert);
-    struct ovnha_unixctl_command *command =
-        stamp == gate->connection.tls_stamp ? NULL : ovnha_gate_credentials_read(tls);
+    struct ovnha_gate_credentials pem;
+    struct ovnha_err err;
 
-    if (command) {
-        gate->connection.tls_stamp = stamp;
-        send_command(gate, command);
-        ovnha_gate_credentials_free(command);
+    if (stamp == gate->connection.tls_stamp) {
+        return;
     }
+    gate->connection.tls_stamp = stamp;
+    if (ovnha_gate_credentials_read(tls, &pem, &err) != OVNHA_OK) {
+        note_rejection(gate, err.text);
+        return;
+    }
+    send_command(gate, &pem.command);
+    ovnha_gate_credentials_free(&pem);
 }
 
 static void send_sessions(struct resident_gate *gate, const char *method, bool hold,
@@ -165,12 +177,10 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
                ovnha_gate_name(gate), connection->pending, text);
         json_decref(status);
         return;
+    } else if (result == OVNHA_OK) {
+        connection->tls_rejected = false;
     } else {
-        connection->tls_rejected = result != OVNHA_OK;
-        if (connection->tls_rejected) {
-            qb_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
-                   ovnha_gate_name(gate), text);
-        }
+        note_rejection(gate, text);
     }
     json_decref(status);
     connection->pending = NULL;

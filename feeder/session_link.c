@@ -286,7 +286,7 @@ static bool finish_connecting(struct link *link)
     if (!options->active_path) {
         name_stream(link);
     }
-    link->active.tls = gate_tls_connect(fd);
+    link->active.tls = gate_tls_connect(fd, options->active);
     link->is_connected = true;
     connect_error = 0;
     return true;

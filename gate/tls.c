@@ -23,6 +23,7 @@ static const struct gate_tls_policy *tls_policy;
 static SSL_CTX *context;
 static struct fingerprint loaded;
 static int purpose = X509_PURPOSE_SSL_SERVER; /* a feeder is a client */
+static const char *server_name; /* of a feeder; a reset socket no longer has a peer */
 
 static struct fingerprint fingerprint_of(const struct gate_credentials *pem)
 {
@@ -128,8 +129,9 @@ SSL *gate_tls_accept(int fd)
     return new_session(fd, SSL_set_accept_state);
 }
 
-SSL *gate_tls_connect(int fd)
+SSL *gate_tls_connect(int fd, const char *target)
 {
+    server_name = target;
     purpose = X509_PURPOSE_SSL_CLIENT;
     return new_session(fd, SSL_set_connect_state);
 }
@@ -152,7 +154,7 @@ void gate_tls_log_failure(const SSL *tls)
         gate_warn(
             "TLS with %s on the replication port failed: %s; check the certificates "
             "and TLS settings of both sides",
-            gate_address_peer(SSL_get_fd(tls)).host,
+            server_name ? server_name : gate_address_peer(SSL_get_fd(tls)).host,
             verified == X509_V_OK ? gate_tls_reason()
                                   : X509_verify_cert_error_string(verified));
     }

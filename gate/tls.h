@@ -15,9 +15,10 @@ void gate_tls_open(const struct gate_credentials *files,
 enum ovnha_result gate_tls_load(const struct gate_credentials *pem,
                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* These return the server or client side of a new TLS session, or NULL if TLS is off. */
+/* These return the server or client side of a new TLS session, or NULL if TLS is off.
+ * `target` names the server in the log, and must remain valid. */
 SSL *gate_tls_accept(int fd);
-SSL *gate_tls_connect(int fd);
+SSL *gate_tls_connect(int fd, const char *target);
 
 /* Logs why an operation on `tls` failed, unless the peer just disconnected. */
 void gate_tls_log_failure(const SSL *tls);

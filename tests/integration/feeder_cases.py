@@ -538,7 +538,7 @@ def tls_over_ipv6_checks_the_certificate(lab):
     active.write(put("large", data="x" * (1 << 20)))
     source = "ssl:[::1]:%d" % port
     feeder = replica.follow(active, *lab.tls_options("replica", "other"), source=source)
-    assert "TLS with ::1" in feeder.until(lambda s: s["last_error"] or s["question"])["last_error"]
+    assert "TLS with " + source in feeder.until(lambda s: s["last_error"] or s["question"])["last_error"]
     shutil.copy(lab.path("ca.pem"), lab.path("other.pem"))
     replica.attach()
     same(feeder.reach()["stream"].split()[2:], ["::1", str(port)])

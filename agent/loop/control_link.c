@@ -57,10 +57,11 @@ void ovnha_control_link_close(struct ovnha_control_link *link)
 }
 
 bool ovnha_control_link_send(struct ovnha_control_link *link,
-                             const struct ovnha_unixctl_command *command)
+                             const struct ovnha_unixctl_command *command,
+                             struct ovnha_err *err)
 {
     link->sent.method = command->method;
     return ovnha_unixctl_send(link->ctl, command, 1,
                               ovnha_deadline_after(ovnha_now(), link->wait_ms),
-                              NULL) == OVNHA_OK;
+                              err) == OVNHA_OK;
 }

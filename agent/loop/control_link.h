@@ -39,6 +39,7 @@ void ovnha_control_link_close(struct ovnha_control_link *link);
 
 /* Only one command may be outstanding.  After a failure, the link must be closed. */
 bool ovnha_control_link_send(struct ovnha_control_link *link,
-                             const struct ovnha_unixctl_command *command);
+                             const struct ovnha_unixctl_command *command,
+                             struct ovnha_err *err);
 
 #endif

@@ -306,13 +306,18 @@ void ovnha_gate_link_close(struct gate_link *link)
 }
 
 bool ovnha_gate_link_send(struct gate_link *link,
-                          const struct ovnha_unixctl_command *command)
+                          const struct ovnha_unixctl_command *command,
+                          struct ovnha_err *err)
 {
     struct modelled_gate *gate = &link->host->gate;
     const bool hold = command->args[0] && strcmp(command->args[0], "--hold") == 0;
 
-    if (link->is_lost || gate->is_hung) {
-        return !link->is_lost;
+    if (link->is_lost) {
+        ovnha_fail(err, OVNHA_ERR_LOST, "the connection is closed");
+        return false;
+    }
+    if (gate->is_hung) {
+        return true;
     }
     if (strcmp(command->method, "gate/await") == 0) {
         gate->is_open = !hold;

@@ -189,8 +189,10 @@ void ovnha_control_link_close(struct ovnha_control_link *link)
 }
 
 bool ovnha_control_link_send(struct ovnha_control_link *link,
-                             const struct ovnha_unixctl_command *command)
+                             const struct ovnha_unixctl_command *command,
+                             struct ovnha_err *err)
 {
+    (void)err;
     if (is_feeder_link(link)) {
         send_to_feeder(command);
         return true;

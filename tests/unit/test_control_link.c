@@ -56,7 +56,7 @@ static void request_status(struct peer *peer)
     static const struct ovnha_unixctl_command status = {.method = "status"};
 
     assert_int_equal(ovnha_control_link_open(&control, peer->path), OVNHA_OK);
-    assert_true(ovnha_control_link_send(&control, &status));
+    assert_true(ovnha_control_link_send(&control, &status, NULL));
     peer_accept(peer);
     assert_non_null(strstr(peer_heard(peer), "\"status\""));
 }

@@ -29,6 +29,7 @@ static struct gate_link {
     gate_link_callback *callback;
     void *aux;
     bool is_asked;
+    const char *send_error;
     char await[64], release[24]; /* the arguments of the last such command, or "none" */
 
     /* Its status. */
@@ -53,10 +54,15 @@ void ovnha_gate_link_close(struct gate_link *link)
 }
 
 bool ovnha_gate_link_send(struct gate_link *link,
-                          const struct ovnha_unixctl_command *command)
+                          const struct ovnha_unixctl_command *command,
+                          struct ovnha_err *err)
 {
     const char *argument = command->args[0] ? command->args[0] : "";
 
+    if (link->send_error) {
+        ovnha_fail(err, OVNHA_ERR_LOST, "%s", link->send_error);
+        return false;
+    }
     assert_false(link->is_asked);
     link->is_asked = true;
     if (strcmp(command->method, "gate/await") == 0) {

@@ -127,6 +127,7 @@ enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha
     const struct execution *x = s->x;
     const ovnha_msec deadline = s->context->deadline;
     enum ovnha_replica_repair repair;
+    struct ovnha_err cause;
     const enum ovnha_result result = ovnha_replica_gate_check(
         s->context, x->facts, s->db, x->step->text, &repair, deadline, err);
 
@@ -134,9 +135,11 @@ enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha
     case OVNHA_REPLICAS_INTACT:
         break;
     case OVNHA_REPLICAS_NEED_PROBE:
-        if (ovnha_gate_set_probe(s->context, s->db, deadline, NULL) == OVNHA_OK) {
+        if (ovnha_gate_set_probe(s->context, s->db, deadline, &cause) == OVNHA_OK) {
             break;
         }
+        ovnha_log(LOG_NOTICE, "%s: cannot set the probe interval of the gate: %s",
+                  ovnha_execute_database(x)->name, cause.text);
         __attribute__((fallthrough));
     case OVNHA_REPLICAS_NEED_GATE:
         ovnha_replica_gate_open(s->context, x->facts, s->db, x->step->text, deadline);

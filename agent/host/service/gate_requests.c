@@ -30,15 +30,37 @@ static enum ovnha_result ask(const struct ovnha_context *context, size_t i,
                             within(OVNHA_GATE_HUNG_MS, deadline), err);
 }
 
+/* The status is polled, so only a change is logged.  A gate may be stopped on purpose. */
+static void log_status_failure(const struct ovnha_context *context, size_t i,
+                               enum ovnha_result result, const struct ovnha_err *err)
+{
+    static enum ovnha_result last[OVNHA_DB_MAX];
+    const bool is_news =
+        result != last[i] && result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE;
+
+    if (is_news) {
+        ovnha_log(LOG_NOTICE, "the gate of %s has sent no status: %s",
+                  context->params.settings.db[i].database->name, err->text);
+    }
+    last[i] = result;
+}
+
 enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context, size_t i,
                                         json_t **status, ovnha_msec deadline)
 {
     static const struct ovnha_unixctl_command command = {.method = "gate/status"};
     char *reply = NULL;
-    const enum ovnha_result result = ask(context, i, &command, &reply, deadline, NULL);
+    struct ovnha_err err;
+    enum ovnha_result result = ask(context, i, &command, &reply, deadline, &err);
 
-    *status = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
+    *status = NULL;
+    if (result == OVNHA_OK) {
+        *status = json_loads(reply, 0, NULL);
+        result = *status ? OVNHA_OK
+                         : ovnha_fail(&err, OVNHA_ERR_INVALID, "its reply is not JSON");
+    }
     free(reply);
+    log_status_failure(context, i, result, &err);
     return result;
 }
 

@@ -15,7 +15,7 @@
 #define OVNHA_GATE_ANSWER_MS 250
 #define OVNHA_GATE_HUNG_MS   3000
 
-/* *status is a new reference, or NULL after a failure. */
+/* *status is a new reference, or NULL after a failure, which is logged once. */
 enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context, size_t i,
                                         json_t **status,
                                         ovnha_msec deadline) OVNHA_MUST_USE;

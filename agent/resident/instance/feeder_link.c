@@ -166,11 +166,23 @@ static void take_change(struct resident_feeder *feeder)
     ovnha_resident_wake(feeder->r);
 }
 
+static void lose_link(struct resident_feeder *feeder, const char *cause)
+{
+    if (!feeder->is_loss_logged) {
+        qb_log(LOG_INFO, "%s: lost the connection to %s feeder: %.200s",
+               db_name(feeder->r, feeder->i), is_for_relay(feeder) ? "a relay's" : "the",
+               cause);
+    }
+    feeder->is_loss_logged = true;
+    ovnha_feeder_link_close(feeder);
+}
+
 static void replied(enum ovnha_result result, const char *text, void *aux)
 {
     struct resident_feeder *feeder = aux;
     const json_int_t before = ovnha_feeder_number(feeder, "serial");
     char serial[24];
+    struct ovnha_err err;
     const struct ovnha_unixctl_command wait = {
         "feeder/wait", {serial, is_for_relay(feeder) ? RELAY_WAIT_MS : WAIT_MS}};
 
@@ -179,8 +191,14 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     feeder->heard_at = ovnha_now();
     snprintf(serial, sizeof serial, "%lld",
              (long long)ovnha_feeder_number(feeder, "serial"));
-    if (!feeder->status || !ovnha_control_link_send(&feeder->link, &wait)) {
-        ovnha_feeder_link_close(feeder);
+    if (!feeder->status) {
+        lose_link(feeder, result == OVNHA_OK ? "its status is not JSON" : text);
+        ovnha_resident_wake(feeder->r);
+        return;
+    }
+    feeder->is_loss_logged = false;
+    if (!ovnha_control_link_send(&feeder->link, &wait, &err)) {
+        lose_link(feeder, err.text);
         ovnha_resident_wake(feeder->r);
     } else if (feeder->state == OVNHA_FEEDER_NONE ||
                before != ovnha_feeder_number(feeder, "serial")) {
@@ -193,6 +211,7 @@ static void run_link(struct resident *r, size_t i, struct resident_feeder *feede
                      const char *control)
 {
     static const struct ovnha_unixctl_command status = {.method = "feeder/status"};
+    struct ovnha_err err;
 
     feeder->r = r;
     feeder->i = i;
@@ -208,9 +227,10 @@ static void run_link(struct resident *r, size_t i, struct resident_feeder *feede
                                                    .callback = replied,
                                                    .aux = feeder};
         feeder->heard_at = ovnha_now();
-        if (ovnha_control_link_open(&feeder->link, control) != OVNHA_OK ||
-            !ovnha_control_link_send(&feeder->link, &status)) {
+        if (ovnha_control_link_open(&feeder->link, control) != OVNHA_OK) {
             ovnha_feeder_link_close(feeder);
+        } else if (!ovnha_control_link_send(&feeder->link, &status, &err)) {
+            lose_link(feeder, err.text);
         }
     }
 }

@@ -93,7 +93,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     }
     link->callback = reported_memory;
     if (result != OVNHA_OK || r->instance->northd.status != OVNHA_NORTHD_PAUSED ||
-        r->instance->northd.has_loaded || !ovnha_control_link_send(link, &memory)) {
+        r->instance->northd.has_loaded || !ovnha_control_link_send(link, &memory, NULL)) {
         hang_up(r);
     }
 }
@@ -111,7 +111,7 @@ static bool request_status(struct resident *r)
     ovnha_run_northd_control(r->context, r->instance->northd.pid, path);
     const enum ovnha_result result = ovnha_control_link_open(link, path);
 
-    if (result == OVNHA_OK && ovnha_control_link_send(link, &status)) {
+    if (result == OVNHA_OK && ovnha_control_link_send(link, &status, NULL)) {
         return true;
     }
     hang_up(r);

@@ -85,6 +85,7 @@ struct resident_feeder {
     json_t *status; /* the feeder's last one; NULL while the link is closed */
     enum ovnha_feeder_state state;
     ovnha_msec heard_at;
+    bool is_loss_logged;       /* since the feeder last sent a status */
     ovnha_msec repeat_at;      /* when the open question is sent next */
     unsigned retries;          /* since the feeder started or last replicated */
     json_int_t replicating;    /* the last session that has replicated */

@@ -26,8 +26,13 @@ static void be_eager(struct resident *r)
     ovnha_loop_timer_set(r->synchronous->timer, EAGER_MS);
 }
 
-static void lose_link(struct resident_gate *gate)
+static void lose_link(struct resident_gate *gate, const char *cause)
 {
+    if (!gate->is_loss_logged) {
+        qb_log(LOG_NOTICE, "lost the connection to the gate of %s: %.200s",
+               ovnha_gate_name(gate), cause);
+    }
+    gate->is_loss_logged = true;
     ovnha_gate_disconnect(gate);
     (void)ovnha_synchronous_assess(gate->r);
     ovnha_resident_wake(gate->r);
@@ -37,13 +42,15 @@ static void lose_link(struct resident_gate *gate)
 static void send_command(struct resident_gate *gate,
                          const struct ovnha_unixctl_command *command)
 {
+    struct ovnha_err err;
+
     if (!gate->connection.link || gate->connection.pending) {
         return;
     }
     gate->connection.pending = command->method;
     gate->connection.asked_at_stamp = gate->settled_stamp;
-    if (!ovnha_gate_link_send(gate->connection.link, command)) {
-        lose_link(gate);
+    if (!ovnha_gate_link_send(gate->connection.link, command, &err)) {
+        lose_link(gate, err.text);
     }
 }
 
@@ -163,7 +170,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     struct gate_connection *connection = &gate->connection;
 
     if ((result != OVNHA_OK && result != OVNHA_ERR_REFUSED) || !connection->pending) {
-        lose_link(gate);
+        lose_link(gate, text);
         return;
     }
     json_t *status = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
@@ -186,6 +193,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     connection->pending = NULL;
     connection->silent_ms = 0;
     gate->failed_at = 0;
+    gate->is_loss_logged = false;
     update(gate->r);
     send_credentials(gate);
 }

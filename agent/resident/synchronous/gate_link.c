@@ -43,7 +43,8 @@ void ovnha_gate_link_close(struct gate_link *link)
 }
 
 bool ovnha_gate_link_send(struct gate_link *link,
-                          const struct ovnha_unixctl_command *command)
+                          const struct ovnha_unixctl_command *command,
+                          struct ovnha_err *err)
 {
-    return ovnha_control_link_send(&link->control, command);
+    return ovnha_control_link_send(&link->control, command, err);
 }

@@ -17,6 +17,7 @@ void ovnha_gate_link_close(struct gate_link *link);
 
 /* Only one command may be outstanding.  After a failure, the link must be closed. */
 bool ovnha_gate_link_send(struct gate_link *link,
-                          const struct ovnha_unixctl_command *command);
+                          const struct ovnha_unixctl_command *command,
+                          struct ovnha_err *err);
 
 #endif

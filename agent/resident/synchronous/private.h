@@ -45,6 +45,7 @@ struct resident_gate {
     struct resident *r;
     size_t i; /* the index of the database */
     struct gate_connection connection;
+    bool is_loss_logged; /* since the gate last replied */
 
     /* replicas.c */
     struct ovnha_slow_replicas slow;

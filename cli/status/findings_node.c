@@ -427,7 +427,9 @@ static void judge_resume(const char *node, const struct ovnha_overview_db *db,
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CANNOT_RESUME, node,
                            "%s on %s reloads instead of resuming replication: %s",
                            db->name, node, db->resume_problem);
-        ovnha_advise(f, "fix the cause, or set resync=full");
+        ovnha_advise(
+            f,
+            "fix the cause if it remains, or set resync=full; after a feeder's failure, this ends by itself within ten minutes");
     }
     if (db->lacks_log) {
         ovnha_findings_add(

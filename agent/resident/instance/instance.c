@@ -183,9 +183,15 @@ json_t *ovnha_feeders_to_json(const struct resident *r, size_t i)
     const pid_t server = r->instance->facts.server[i].pid;
     char problem[OVNHA_ERR_SIZE] = "";
 
-    if (r->context->params.resync != OVNHA_RESYNC_FULL &&
-        !(ovnha_feeder_read_probe(r->context, i, server, problem) && problem[0])) {
-        (void)ovnha_feeder_read_failure(r->context, i, problem);
+    if (r->context->params.resync != OVNHA_RESYNC_FULL) {
+        (void)ovnha_feeder_read_probe(r->context, i, server, problem);
+        /* A feeder that replicates again leaves nothing to correct. */
+        const bool reports_failure =
+            !problem[0] && feeder->state != OVNHA_FEEDER_REPLICATING;
+
+        if (reports_failure) {
+            (void)ovnha_feeder_read_failure(r->context, i, problem);
+        }
     }
     return json_pack("{s:s,s:s,s:b}", "feeder", ovnha_feeder_text(feeder, "state"),
                      "problem", problem, "no-log",

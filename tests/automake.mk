@@ -118,6 +118,7 @@ unit_tests = \
 	tests/unit/test_resident_evidence \
 	tests/unit/test_resident_final_state \
 	tests/unit/test_resident_flush \
+	tests/unit/test_resident_feeder_link \
 	tests/unit/test_resident_gate_orders \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
@@ -131,6 +132,7 @@ unit_tests = \
 	tests/unit/test_flush_file \
 	tests/unit/test_gate \
 	tests/unit/test_gate_barrier \
+	tests/unit/test_gate_requests \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
 	tests/unit/test_resident_histories \
@@ -290,7 +292,8 @@ tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.
 tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(neighbours)
 tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neighbours)
 tests_unit_test_resident_flush_SOURCES = tests/unit/test_resident_flush.c $(fake_disk) $(neighbours)
-tests_unit_test_resident_gate_orders_SOURCES = tests/unit/test_resident_gate_orders.c $(neighbours)
+tests_unit_test_resident_feeder_link_SOURCES = tests/unit/test_resident_feeder_link.c $(neighbours) tests/lib/captured_log.h
+tests_unit_test_resident_gate_orders_SOURCES = tests/unit/test_resident_gate_orders.c $(neighbours) tests/lib/captured_log.h
 tests_unit_test_durable_options_SOURCES = tests/unit/test_durable_options.c $(fake_disk)
 tests_unit_test_state_durability_SOURCES = tests/unit/test_state_durability.c $(fake_disk)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)

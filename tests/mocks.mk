@@ -140,6 +140,13 @@ tests_unit_test_resident_disks_LDFLAGS = $(wrap_neighbours) \
 tests_unit_test_resident_flush_LDADD = $(wrap_ldadd)
 tests_unit_test_resident_flush_LDFLAGS = $(wrap_neighbours) \
 	-Wl,--wrap=poll
+tests_unit_test_resident_feeder_link_LDADD = $(wrap_ldadd)
+tests_unit_test_resident_feeder_link_LDFLAGS = $(wrap_neighbours) \
+	-Wl,--wrap=ovnha_feeder_find_relays \
+	-Wl,--wrap=ovnha_feeder_is_wanted \
+	-Wl,--wrap=ovnha_feeder_read_failure
+tests_unit_test_gate_requests_LDADD = $(wrap_ldadd)
+tests_unit_test_gate_requests_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=ovnha_ask_daemon
 tests_unit_test_resident_gate_orders_LDADD = $(wrap_ldadd)
 tests_unit_test_resident_gate_orders_LDFLAGS = $(wrap_neighbours) \
 	-Wl,--wrap=ovnha_client_gate_is_wanted \

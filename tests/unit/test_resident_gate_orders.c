@@ -14,6 +14,7 @@
 
 #include "agent/host/service/gate_process.h"
 #include "libovnha/copies/inheritance.h"
+#include "tests/lib/captured_log.h"
 #include "tests/lib/neighbours.h"
 
 #define SESSION 7
@@ -513,6 +514,23 @@ static void a_new_daemon_cannot_rule_out_an_earlier_leak(void **state)
     assert_false(publishes_confirmed());
 }
 
+static void the_cause_of_a_lost_connection_is_logged_once(void **state)
+{
+    (void)state;
+    capture_log("end of file");
+    for (int i = 0; i < 3; i++) {
+        ovnha_synchronous_poll(r);
+        gate.callback(OVNHA_ERR_LOST, "end of file", gate.aux);
+    }
+    assert_int_equal(end_capture(), 1);
+    poll_gate();
+    gate.send_error = "broken pipe";
+    capture_log(gate.send_error);
+    poll_gate();
+    poll_gate();
+    assert_int_equal(end_capture(), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -535,6 +553,7 @@ int main(void)
         TEST(a_gate_that_does_not_flush_is_replaced),
         TEST(a_leak_ends_the_confirmation_for_the_generation),
         TEST(a_new_daemon_cannot_rule_out_an_earlier_leak),
+        TEST(the_cause_of_a_lost_connection_is_logged_once),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

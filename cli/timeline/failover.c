@@ -184,6 +184,7 @@ static void measure(const struct ovnha_events *events, size_t end,
             failover->lost = ovnha_earlier_loss(failover->lost, event);
         }
         if (i != end && is_served(events, event, failover) &&
+            !ovnha_is_restart_of_address(events, failover, i) &&
             (!served || event->to >= served->to)) {
             served = event;
             lets_in = lets_in || event->serves;

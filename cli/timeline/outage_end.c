@@ -25,6 +25,23 @@ const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
     return NULL;
 }
 
+bool ovnha_is_restart_of_address(const struct ovnha_events *events,
+                                 const struct ovnha_failover *failover, size_t i)
+{
+    for (size_t k = failover->first; k < i; k++) {
+        const struct ovnha_event *earlier = &events->event[k];
+
+        if (!is_on_new_active(earlier, failover) || earlier->failed) {
+            continue;
+        }
+        if (ovnha_event_starts_address(events, earlier) &&
+            strcmp(earlier->resource, events->event[i].resource) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The new active node's log may be missing, or from a version that reports no wait. */
 bool ovnha_clients_may_wait(const struct ovnha_events *events,
                             const struct ovnha_failover *failover)

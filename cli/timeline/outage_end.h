@@ -13,7 +13,13 @@ const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
                                              const struct ovnha_failover *failover,
                                              int64_t since, size_t limit);
 
-/* Without such a report: whether clients may have waited beyond `failover->served`. */
+/* Whether event `i` starts a virtual IP that the new active node has started before, so
+ * that it ends another outage. */
+bool ovnha_is_restart_of_address(const struct ovnha_events *events,
+                                 const struct ovnha_failover *failover, size_t i);
+
+/* Without a report that clients can write: whether clients may have waited beyond
+ * `failover->served`. */
 bool ovnha_clients_may_wait(const struct ovnha_events *events,
                             const struct ovnha_failover *failover);
 

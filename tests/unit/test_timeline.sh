@@ -340,6 +340,10 @@ is "nor does a later wait" "$(outage_of "$data"/kill-node?.txt "$work/wait.txt" 
 	agent_says 53:58.000 node1 "clients wait for a replica"
 	agent_says 53:59.000 node1 "clients can write"
 ))" 3000
+is "nor a restart of the virtual IP" "$(outage_of "$data"/kill-node?.txt <(
+	at 57.000 node1 pacemaker-controld "Requesting local execution of start operation for vip on node1"
+	at 57.200 node1 pacemaker-controld "Result of start operation for vip on node1: ok"
+))" 1384
 is "clients that had been waiting before give no figure" \
 	"$(outage_of "$data"/kill-node?.txt <(agent_says 43:00.000 node2 "clients wait for a replica"))" unknown:
 is "a token's time stamp without milliseconds counts as the middle of its second" \

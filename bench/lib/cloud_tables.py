@@ -67,7 +67,7 @@ def stream_table(samples: Samples) -> str:
 
 
 def sync_table(samples: Samples) -> str:
-    """The README's configuration at the largest size."""
+    """Three asynchronous nodes at the largest size."""
     ports = largest_size(samples)
     rows = [("One change", "start", "change_ms"), ("One new network", "start", "network_ms"),
             *((f"{name}: {METRICS[metric]}", f"{event}_stream", metric) for event, name in EVENTS.items()

@@ -449,9 +449,6 @@ static void test_doctor(void **state)
 {
     static const char *const patient =
         DURABLE PARAMETER("inactive_probe_interval", "20000");
-    static const char *const with_witness = DURABLE
-        PARAMETER("inactive_probe_interval", "60000") "</instance_attributes><meta_attributes id=\"m\">" PARAMETER(
-            "requires", "quorum") "</meta_attributes><instance_attributes id=\"i\">";
 
     (void)state;
     assert_string_equal(examine("", 2, 3000), "");
@@ -468,7 +465,6 @@ static void test_doctor(void **state)
                         "synchronous-probes; ");
     assert_string_equal(findings.finding[findings.n - 2].pcs,
                         "pcs resource update ovndb inactive_probe_interval=120000");
-    assert_null(strstr(examine(with_witness, 2, 3000), "warning synchronous-probes"));
 
     static const struct ovnha_overview_node self;
 

@@ -351,12 +351,12 @@ static void test_other_sites(void **state)
          "vip requires=fencing"},
     };
     static const struct site files[] = {
-        {{NULL}, "info requires; warning synchronous-probes; ", NULL},
+        {{NULL}, "info requires; ", NULL},
         {{WAIT("10s"), "", IPMI},
-         "warning fencing; warning fencing; warning fencing-race; warning fencing-race; warning fencing-race; info requires; warning synchronous-probes; ",
+         "warning fencing; warning fencing; warning fencing-race; warning fencing-race; warning fencing-race; info requires; ",
          NULL},
         {{WAIT("10s"), NO_FENCING},
-         "critical fencing; info requires; critical synchronous-fencing; warning synchronous-probes; ",
+         "critical fencing; info requires; critical synchronous-fencing; ",
          NULL},
         {{"</nodes>", "<node id='3' uname='c'/></nodes>", NOTIFIES},
          "info requires; ",

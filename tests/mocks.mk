@@ -227,6 +227,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_ovsdb_open \
 	-Wl,--wrap=ovnha_ovsdb_transact \
 	-Wl,--wrap=ovnha_overwrite_remove \
+	-Wl,--wrap=ovnha_instance_certificate_hindrance \
 	-Wl,--wrap=ovnha_instance_may_hold_expired \
 	-Wl,--wrap=ovnha_port_check \
 	-Wl,--wrap=ovnha_port_has_connection \

@@ -111,10 +111,17 @@ bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound
     return (path_of(here)->taken | clients.unlisted) & port_of(port);
 }
 
+/* The ports are not configured for TLS, so the daemon reads no certificate itself. */
 MOCK(bool, ovnha_instance_may_hold_expired, const struct resident *r)
 {
     (void)r;
     return path_of(here)->has_expired || path_of(here)->holds_expired;
+}
+
+/* The real one calls the function above in its own file, where no mock replaces it. */
+MOCK(const char *, ovnha_instance_certificate_hindrance, const struct resident *r)
+{
+    return ovnha_instance_may_hold_expired(r) ? "its certificate has expired" : "";
 }
 
 MOCK(uint64_t, ovnha_readiness_tls_stamp, const struct ovnha_params *params)

@@ -213,11 +213,11 @@ static void note_faults(struct moment *now)
         has_directory_fault(host) || path->lacks_carrier || path->taken & now->failing ||
         (now->failing & RELAY &&
          (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
+    const bool has_expired = path->has_expired || path->holds_expired;
 
-    now->is_diagnosed = has_other_diagnosis || path->has_expired;
-    now->has_only_expired = path->has_expired && !has_other_diagnosis;
-    now->has_hidden_fault =
-        path->blocked || path->dropped || path->holds_expired || host->failing_step;
+    now->is_diagnosed = has_other_diagnosis || has_expired;
+    now->has_only_expired = has_expired && !has_other_diagnosis;
+    now->has_hidden_fault = path->blocked || path->dropped || host->failing_step;
     now->blocks_votes = n_hosts == 2 && accepts_writes(host) && !host->has_full_disk &&
                         !path->lacks_carrier &&
                         (host->write_ms || host->state_directory.is_stalled);

@@ -967,12 +967,6 @@ MOCK(void, ovnha_readiness_check, const struct ovnha_context *context,
                     : here->state_directory.errnum ? "cannot write to /var/lib/ovnha"
                     : here->has_taken_port         ? "the port is in use"
                                                    : "");
-    /* The ports are not configured for TLS, so the daemon reads no certificate itself. */
-    if (path_of(here)->has_expired && !readiness->hindrance.text[0]) {
-        readiness->is_about_tls = true;
-        ovnha_fail(&readiness->hindrance, OVNHA_ERR_REFUSED,
-                   "its certificate has expired");
-    }
 }
 
 MOCK(enum ovnha_ocf, ovnha_units_check, const struct ovnha_settings *settings,

@@ -27,13 +27,19 @@ static bool is_loss(const struct ovnha_events *events, const struct ovnha_event 
     return ends_service_of(event, node);
 }
 
+/* A replica attaches to the node `event->active`, or ends its attachment. */
+static bool is_attachment(const struct ovnha_event *event)
+{
+    return ovnha_starts_with(event->text, "attached to ");
+}
+
 /* The replication state names a lost node as active too, but no replica attaches to one.
  */
 bool ovnha_shows_service(const struct ovnha_events *events,
                          const struct ovnha_event *event, const char *node)
 {
     if (strcmp(event->active, node) == 0) {
-        return ovnha_starts_with(event->text, "attached to ");
+        return is_attachment(event);
     }
     return strcmp(event->host, node) == 0 &&
            (event->serves || ovnha_event_starts_address(events, event));
@@ -110,6 +116,24 @@ static bool clients_waited_before(const struct ovnha_events *events, const char 
     return waited;
 }
 
+static bool had_stopped_replicating(const struct ovnha_events *events, const char *node,
+                                    int64_t began)
+{
+    bool had_stopped = false;
+
+    for (size_t i = 0; i < events->n; i++) {
+        const struct ovnha_event *event = &events->event[i];
+
+        if (event->from >= began - SAME_MOMENT_MS) {
+            break;
+        }
+        if (is_attachment(event) && strcmp(event->host, node) == 0) {
+            had_stopped = !event->active[0];
+        }
+    }
+    return had_stopped;
+}
+
 bool ovnha_start_is_doubtful(const struct ovnha_events *events,
                              const struct ovnha_failover *failover, size_t end)
 {
@@ -121,6 +145,14 @@ bool ovnha_start_is_doubtful(const struct ovnha_events *events,
         return true;
     }
     if (clients_waited_before(events, former, failover->zero)) {
+        return true;
+    }
+    /* The node may have been demoted, or lost its servers, before its host failed. */
+    const bool may_have_stopped_earlier =
+        lost->loss == OVNHA_LOSS_TOKEN &&
+        had_stopped_replicating(events, failover->now, failover->zero);
+
+    if (may_have_stopped_earlier) {
         return true;
     }
     /* An isolated node cannot tell when the clients of its successor lost it. */

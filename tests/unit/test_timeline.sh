@@ -346,6 +346,13 @@ is "nor a restart of the virtual IP" "$(outage_of "$data"/kill-node?.txt <(
 ))" 1384
 is "clients that had been waiting before give no figure" \
 	"$(outage_of "$data"/kill-node?.txt <(agent_says 43:00.000 node2 "clients wait for a replica"))" unknown:
+agent_says 54:06.000 node1 "attached to nobody as " >"$work/detached.txt"
+is "nor does a lost token, if replication had ended before" \
+	"$(outage_of "$data"/power-off-node1*.txt "$work/detached.txt")" unknown:
+is "but it does if replication had begun again" "$(outage_of "$data"/power-off-node1*.txt "$work/detached.txt" \
+	<(agent_says 54:07.000 node1 "attached to node2 as 62aa5b7d"))" "$prompt"
+is "or if only another replica had stopped" \
+	"$(outage_of "$data"/power-off-node1*.txt <(sed s/node1/node3/ "$work/detached.txt"))" "$prompt"
 is "a token's time stamp without milliseconds counts as the middle of its second" \
 	"$(outage_of "$data"/kill-node?.txt <(loss_of token 2 | sed 's/[.][0-9]00 / /'))" 5452
 sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"

@@ -81,10 +81,12 @@ void ovnha_check_token(const struct ovnha_doctor_facts *facts,
     } else {
         return;
     }
-    ovnha_by_pcs(findings, "pcs cluster config update totem token=3000");
-    ovnha_by_crm(findings,
-                 "crm corosync set totem.token 3000; crm cluster run 'corosync-cfgtool "
-                 "-R'");
+    /* A reload with another token can drop the links, and a node is then fenced. */
+    ovnha_advise(findings, "this interrupts the service");
+    ovnha_by_pcs(findings, "pcs cluster stop --all; pcs cluster config update totem "
+                           "token=3000; pcs cluster start --all");
+    ovnha_by_crm(findings, "crm corosync set totem.token 3000 && crm corosync push && "
+                           "crm cluster restart --all");
 }
 
 /* Half of 300 ms was too short, half of 1000 ms was not: doc/pacemaker.md. */

@@ -64,25 +64,26 @@ static long long vote_ms(const struct ovnha_doctor_host *host)
  */
 
 /* The device comes first, because a vote that is late for a shorter token prevents the
- * failover. */
+ * failover.  The cluster is restarted, because a reload with another token can drop the
+ * links for longer than that token. */
 static void by_faster_timers(struct ovnha_findings *f,
                              const struct ovnha_doctor_host *host)
 {
-    char by_pcs[64] = "", by_crm[256] = "";
+    char by_pcs[64] = "", by_crm[64] = "";
 
     if (host->device.timeout_ms > TIMEOUT_MS) {
         snprintf(by_pcs, sizeof by_pcs, "pcs quorum device update timeout=%lld && ",
                  TIMEOUT_MS);
-        snprintf(by_crm, sizeof by_crm,
-                 "crm corosync set quorum.device.timeout %lld && " CRM_RESTART_DEVICE
-                 " && ",
+        snprintf(by_crm, sizeof by_crm, "crm corosync set quorum.device.timeout %lld && ",
                  TIMEOUT_MS);
     }
-    ovnha_by_pcs(f, "%spcs cluster config update totem token=%lld consensus=%lld", by_pcs,
-                 TOKEN_MS, CONSENSUS_MS);
+    ovnha_by_pcs(f,
+                 "pcs cluster stop --all; %spcs cluster config update totem token=%lld "
+                 "consensus=%lld; pcs cluster start --all",
+                 by_pcs, TOKEN_MS, CONSENSUS_MS);
     ovnha_by_crm(f,
                  "%scrm corosync set totem.token %lld && crm corosync set "
-                 "totem.consensus %lld && " CRM_RELOAD,
+                 "totem.consensus %lld && crm corosync push && crm cluster restart --all",
                  by_crm, TOKEN_MS, CONSENSUS_MS);
 }
 
@@ -114,7 +115,7 @@ void ovnha_check_consensus(const struct ovnha_doctor_facts *facts,
                       "consensus %lld ms): that is sound, but slows a failover",
                       membership_ms(host), host->token_ms, host->consensus_ms);
             ovnha_advise(f, "unless the hosts can stall for a second, as virtual "
-                            "machines do when they migrate");
+                            "machines do when they migrate; this interrupts the service");
             by_faster_timers(f, host);
         }
         return;

@@ -209,6 +209,18 @@ static void examine(const struct site *sites, size_t n, int n_nodes)
 #define NOTIFIES  PAIR("notify", "false"), PAIR("notify", "true")
 #define NO_DEVICE KEY("quorum.device.model", "net"), ""
 
+static void test_token_changes_in_a_stopped_cluster(void **state)
+{
+    const struct ovnha_doctor_facts facts = {.host = {.token_ms = 20000}};
+
+    (void)state;
+    memset(&findings, 0, sizeof findings);
+    ovnha_check_token(&facts, &findings);
+    assert_string_equal(findings.finding[0].pcs,
+                        "pcs cluster stop --all; pcs cluster config update totem "
+                        "token=3000; pcs cluster start --all");
+}
+
 static void test_sound_timers(void **state)
 {
     static const struct site sites[] = {
@@ -222,7 +234,8 @@ static void test_sound_timers(void **state)
         {{TOKEN("5000", "3000"), DEVICE("6250", "10000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
          "info consensus; ",
-         "timeout=1250 && pcs cluster config update totem token=1000 consensus=250"},
+         "pcs cluster stop --all; pcs quorum device update timeout=1250 && pcs cluster "
+         "config update totem token=1000 consensus=250; pcs cluster start --all"},
         {{TIMERS("1250", "3000"), "", WATCHDOG("35"), WAITS("70s")},
          "info quorum-device; ",
          "update timeout=1250 sync_timeout=3000"},
@@ -559,6 +572,7 @@ static void test_whether_sbd_runs(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_token_changes_in_a_stopped_cluster),
         cmocka_unit_test(test_sound_timers),
         cmocka_unit_test(test_unsound_timers),
         cmocka_unit_test(test_the_heuristic),

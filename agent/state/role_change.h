@@ -59,6 +59,11 @@ enum ovnha_role_time {
 #define OVNHA_LINE_CLIENTS_WAIT   "clients wait for %s"
 #define OVNHA_LINE_CLIENTS_SERVED "clients can write"
 
+/* Such a promotion succeeds for Pacemaker, but serves no client. */
+#define OVNHA_LINE_PROMOTION_SKIPPED "skipping the promotion: %s"
+#define OVNHA_LINE_PROMOTION_ABANDONED                                                   \
+    "abandoning the promotion, which lacks votes or the CIB"
+
 struct ovnha_role_change {
     int64_t at;                 /* seconds since the epoch */
     char from[OVNHA_NODE_SIZE]; /* "": none, or unknown */

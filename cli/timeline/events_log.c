@@ -278,11 +278,18 @@ static const struct ovnha_log_line *find_line(const char *text,
 }
 
 /* These lines are not in ovnha_log_lines, whose length is part of the library's ABI. */
-static void read_wait(struct ovnha_events *events, const struct ovnha_log_entry *entry)
+static bool begins_wait(const char *text)
 {
     struct ovnha_line_values values;
 
-    if (ovnha_log_line_match(OVNHA_LINE_CLIENTS_WAIT, entry->text, &values)) {
+    return ovnha_log_line_match(OVNHA_LINE_CLIENTS_WAIT, text, &values) ||
+           ovnha_log_line_match(OVNHA_LINE_PROMOTION_SKIPPED, text, &values) ||
+           strcmp(text, OVNHA_LINE_PROMOTION_ABANDONED) == 0;
+}
+
+static void read_wait(struct ovnha_events *events, const struct ovnha_log_entry *entry)
+{
+    if (begins_wait(entry->text)) {
         ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry)->wait = OVNHA_WAIT_BEGINS;
     } else if (strcmp(entry->text, OVNHA_LINE_CLIENTS_SERVED) == 0) {
         ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry)->wait = OVNHA_WAIT_ENDS;

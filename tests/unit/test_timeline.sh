@@ -329,6 +329,9 @@ agent_says() { # MINUTE:SECOND HOST TEXT
 agent_says 53:54.600 node1 "clients wait for a replica" >"$work/wait.txt"
 told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt "$work/wait.txt")
 says "a wait without an end gives no figure" "outage    unknown: no log shows when clients were served again"
+for line in "abandoning the promotion, which lacks votes or the CIB" "skipping the promotion: this node is not in sync"; do
+	is "nor does this: $line" "$(outage_of "$data"/kill-node?.txt <(agent_says 53:54.600 node1 "$line"))" unknown:
+done
 for end in 53:56.331=3000 59:53.331=360000; do
 	is "a wait until ${end%=*} counts" \
 		"$(outage_of "$data"/kill-node?.txt "$work/wait.txt" <(agent_says "${end%=*}" node1 "clients can write"))" "${end#*=}"

@@ -82,7 +82,7 @@ void ovnha_check_token(const struct ovnha_doctor_facts *facts,
         return;
     }
     /* A reload with another token can drop the links, and a node is then fenced. */
-    ovnha_advise(findings, "this interrupts the service");
+    ovnha_advise(findings, "while all nodes are online; this interrupts the service");
     ovnha_by_pcs(findings, "pcs cluster stop --all; pcs cluster config update totem "
                            "token=3000; pcs cluster start --all");
     ovnha_by_crm(findings, "crm corosync set totem.token 3000 && crm corosync push && "

@@ -115,7 +115,8 @@ void ovnha_check_consensus(const struct ovnha_doctor_facts *facts,
                       "consensus %lld ms): that is sound, but slows a failover",
                       membership_ms(host), host->token_ms, host->consensus_ms);
             ovnha_advise(f, "unless the hosts can stall for a second, as virtual "
-                            "machines do when they migrate; this interrupts the service");
+                            "machines do when they migrate, and while all nodes are "
+                            "online; this interrupts the service");
             by_faster_timers(f, host);
         }
         return;

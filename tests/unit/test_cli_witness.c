@@ -219,6 +219,9 @@ static void test_token_changes_in_a_stopped_cluster(void **state)
     assert_string_equal(findings.finding[0].pcs,
                         "pcs cluster stop --all; pcs cluster config update totem "
                         "token=3000; pcs cluster start --all");
+    assert_string_equal(findings.finding[0].crm,
+                        "crm corosync set totem.token 3000 && crm corosync push && "
+                        "crm cluster restart --all");
 }
 
 static void test_sound_timers(void **state)

@@ -277,7 +277,6 @@ static const struct ovnha_log_line *find_line(const char *text,
     return ovnha_log_line_find(padded, values);
 }
 
-/* These lines are not in ovnha_log_lines, whose length is part of the library's ABI. */
 static bool begins_wait(const char *text)
 {
     struct ovnha_line_values values;
@@ -287,6 +286,7 @@ static bool begins_wait(const char *text)
            strcmp(text, OVNHA_LINE_PROMOTION_ABANDONED) == 0;
 }
 
+/* These lines are not in ovnha_log_lines, whose length is part of the library's ABI. */
 static void read_wait(struct ovnha_events *events, const struct ovnha_log_entry *entry)
 {
     if (begins_wait(entry->text)) {

@@ -98,10 +98,12 @@ const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
     return known && ovnha_loss_began(known) <= ovnha_loss_began(event) ? known : event;
 }
 
-static bool clients_waited_before(const struct ovnha_events *events, const char *former,
-                                  int64_t began)
+/* The last such event of `node` before the moment `began`, or NULL. */
+static const struct ovnha_event *last_before(const struct ovnha_events *events,
+                                             bool (*matches)(const struct ovnha_event *),
+                                             const char *node, int64_t began)
 {
-    bool waited = false;
+    const struct ovnha_event *last = NULL;
 
     for (size_t i = 0; i < events->n; i++) {
         const struct ovnha_event *event = &events->event[i];
@@ -109,29 +111,32 @@ static bool clients_waited_before(const struct ovnha_events *events, const char 
         if (event->from >= began - SAME_MOMENT_MS) {
             break;
         }
-        if (event->wait != OVNHA_WAIT_NONE && strcmp(event->host, former) == 0) {
-            waited = event->wait == OVNHA_WAIT_BEGINS;
+        if (matches(event) && strcmp(event->host, node) == 0) {
+            last = event;
         }
     }
-    return waited;
+    return last;
+}
+
+static bool reports_wait(const struct ovnha_event *event)
+{
+    return event->wait != OVNHA_WAIT_NONE;
+}
+
+static bool clients_waited_before(const struct ovnha_events *events, const char *former,
+                                  int64_t began)
+{
+    const struct ovnha_event *last = last_before(events, reports_wait, former, began);
+
+    return last && last->wait == OVNHA_WAIT_BEGINS;
 }
 
 static bool had_stopped_replicating(const struct ovnha_events *events, const char *node,
                                     int64_t began)
 {
-    bool had_stopped = false;
+    const struct ovnha_event *last = last_before(events, is_attachment, node, began);
 
-    for (size_t i = 0; i < events->n; i++) {
-        const struct ovnha_event *event = &events->event[i];
-
-        if (event->from >= began - SAME_MOMENT_MS) {
-            break;
-        }
-        if (is_attachment(event) && strcmp(event->host, node) == 0) {
-            had_stopped = !event->active[0];
-        }
-    }
-    return had_stopped;
+    return last && !last->active[0];
 }
 
 bool ovnha_start_is_doubtful(const struct ovnha_events *events,

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -77,6 +78,18 @@ static void peers_learn_of_a_changed_cause(void **state)
     assert_int_equal(told, 2);
 }
 
+/* The files can be valid again while the servers still present the former certificate. */
+static void an_expired_certificate_in_use_hinders(void **state)
+{
+    (void)state;
+    r->instance->certificate.until = time(NULL) + 3600;
+    ovnha_takeover_watch_readiness(r);
+    assert_false(ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY);
+    r->instance->certificate.until = time(NULL) - 1;
+    ovnha_takeover_watch_readiness(r);
+    assert_true(ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY);
+}
+
 static void a_refusal_for_tls_files_must_leave_enough_voters(void **state)
 {
     (void)state;
@@ -116,6 +129,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(peers_learn_of_a_changed_cause),
+        TEST(an_expired_certificate_in_use_hinders),
         TEST(a_refusal_for_tls_files_must_leave_enough_voters),
         TEST(a_refusal_needs_a_successor),
         TEST(an_unknown_view_disqualifies_a_successor),

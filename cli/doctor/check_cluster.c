@@ -83,7 +83,11 @@ void ovnha_check_token(const struct ovnha_doctor_facts *facts,
     }
     /* A reload with another token can drop the links, and a node is then fenced. */
     ovnha_advise(findings, "while all nodes are online; this interrupts the service");
-    ovnha_by_pcs(findings, "pcs cluster stop --all; pcs cluster config update totem "
+    if (ovnha_doctor_has_pair_with_device(facts)) {
+        ovnha_by_witness_timers(findings, &facts->host);
+        return;
+    }
+    ovnha_by_pcs(findings, "pcs cluster stop --all && pcs cluster config update totem "
                            "token=3000; pcs cluster start --all");
     ovnha_by_crm(findings, "crm corosync set totem.token 3000 && crm corosync push && "
                            "crm cluster restart --all");

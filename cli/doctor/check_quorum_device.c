@@ -66,7 +66,7 @@ static long long vote_ms(const struct ovnha_doctor_host *host)
 /* The device comes first, because a vote that is late for a shorter token prevents the
  * failover.  The cluster is restarted, because a reload with another token can drop the
  * links for longer than that token. */
-static void by_faster_timers(struct ovnha_findings *f,
+void ovnha_by_witness_timers(struct ovnha_findings *f,
                              const struct ovnha_doctor_host *host)
 {
     char by_pcs[64] = "", by_crm[64] = "";
@@ -78,7 +78,7 @@ static void by_faster_timers(struct ovnha_findings *f,
                  TIMEOUT_MS);
     }
     ovnha_by_pcs(f,
-                 "pcs cluster stop --all; %spcs cluster config update totem token=%lld "
+                 "pcs cluster stop --all && %spcs cluster config update totem token=%lld "
                  "consensus=%lld; pcs cluster start --all",
                  by_pcs, TOKEN_MS, CONSENSUS_MS);
     ovnha_by_crm(f,
@@ -117,7 +117,7 @@ void ovnha_check_consensus(const struct ovnha_doctor_facts *facts,
             ovnha_advise(f, "unless the hosts can stall for a second, as virtual "
                             "machines do when they migrate, and while all nodes are "
                             "online; this interrupts the service");
-            by_faster_timers(f, host);
+            ovnha_by_witness_timers(f, host);
         }
         return;
     }

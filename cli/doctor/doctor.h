@@ -154,6 +154,9 @@ size_t ovnha_doctor_count_nodes(const struct ovnha_doctor_facts *facts);
 
 /* Whether Corosync is known to have two nodes and a quorum device. */
 bool ovnha_doctor_has_pair_with_device(const struct ovnha_doctor_facts *facts);
+/* Advises the tutorial's timers for such a pair. */
+void ovnha_by_witness_timers(struct ovnha_findings *f,
+                             const struct ovnha_doctor_host *host);
 bool ovnha_doctor_has_watchdog_fencing(const struct ovnha_doctor_facts *facts);
 /* Both, and a synchronous Northbound: the promotion could follow the quorum. */
 bool ovnha_doctor_could_follow_quorum(const struct ovnha_doctor_facts *facts);

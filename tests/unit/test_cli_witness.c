@@ -217,11 +217,26 @@ static void test_token_changes_in_a_stopped_cluster(void **state)
     memset(&findings, 0, sizeof findings);
     ovnha_check_token(&facts, &findings);
     assert_string_equal(findings.finding[0].pcs,
-                        "pcs cluster stop --all; pcs cluster config update totem "
+                        "pcs cluster stop --all && pcs cluster config update totem "
                         "token=3000; pcs cluster start --all");
     assert_string_equal(findings.finding[0].crm,
                         "crm corosync set totem.token 3000 && crm corosync push && "
                         "crm cluster restart --all");
+}
+
+/* The vote would otherwise come too late for the shorter token. */
+static void test_a_shorter_token_shortens_the_timeout_of_the_device(void **state)
+{
+    const struct ovnha_doctor_facts facts = {.host = {.token_ms = 12000,
+                                                      .n_nodes = 2,
+                                                      .qdevice = OVNHA_YES,
+                                                      .device.timeout_ms = 10000}};
+
+    (void)state;
+    memset(&findings, 0, sizeof findings);
+    ovnha_check_token(&facts, &findings);
+    assert_non_null(strstr(findings.finding[0].pcs, "device update timeout=1250"));
+    assert_non_null(strstr(findings.finding[0].crm, "quorum.device.timeout 1250"));
 }
 
 static void test_sound_timers(void **state)
@@ -237,7 +252,7 @@ static void test_sound_timers(void **state)
         {{TOKEN("5000", "3000"), DEVICE("6250", "10000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
          "info consensus; ",
-         "pcs cluster stop --all; pcs quorum device update timeout=1250 && pcs cluster "
+         "pcs cluster stop --all && pcs quorum device update timeout=1250 && pcs cluster "
          "config update totem token=1000 consensus=250; pcs cluster start --all"},
         {{TIMERS("1250", "3000"), "", WATCHDOG("35"), WAITS("70s")},
          "info quorum-device; ",
@@ -576,6 +591,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_token_changes_in_a_stopped_cluster),
+        cmocka_unit_test(test_a_shorter_token_shortens_the_timeout_of_the_device),
         cmocka_unit_test(test_sound_timers),
         cmocka_unit_test(test_unsound_timers),
         cmocka_unit_test(test_the_heuristic),

@@ -41,7 +41,7 @@ int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* Whether the gates hold the reply to a write until a replica has confirmed it. */
 bool ovnha_synchronous_awaits_replica(const struct resident *r);
 /* Whether a write would have to wait, because a replica that must confirm it has no
- * working session. */
+ * session, or does not answer. */
 bool ovnha_synchronous_lacks_replica(const struct resident *r);
 /* Whether a reply can escape the gates: a listener bypasses a gate, or the server has
  * failed the ordering probe. */

@@ -262,6 +262,60 @@ static void history_has_regained_quorum(void **state)
                     5000, 10000);
 }
 
+/* The sessions stay open, as they do when a cable is pulled. */
+static struct host *start_with_silent_replicas(int ms)
+{
+    struct host *others[2];
+
+    set_synchronous_mode(STRICTLY_SYNCHRONOUS);
+    struct host *active = start(others);
+
+    others[0]->is_stuck = others[1]->is_stuck = true;
+    pass(ms);
+    return active;
+}
+
+static void history_counts_a_silent_replica_before_a_loss_of_quorum(void **state)
+{
+    struct host *active = start_with_silent_replicas(8000);
+
+    (void)state;
+    has_fencing = false;
+    cut_off(active);
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_left_alone = true;
+        hosts[i].is_stuck = false;
+    }
+    pass(5000);
+    heal();
+    pass(20000);
+    assert_in_range(assert_last_change(active, OVNHA_CAUSE_QUORUM, active, the_active()),
+                    12000, 14000);
+}
+
+static void history_counts_a_silent_replica_before_a_host_loss(void **state)
+{
+    const int silent_ms = 8000;
+    struct host *active = start_with_silent_replicas(silent_ms);
+    const ovnha_msec lost_at = ovnha_now();
+
+    (void)state;
+    power_off(active);
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].is_stuck = false;
+    }
+    for (const int before = count_acknowledged(); count_acknowledged() == before;) {
+        assert_in_range(ovnha_now() - lost_at, 0, SETTLE_MS);
+        pass(100);
+    }
+    const int outage_ms = silent_ms + (int)(ovnha_now() - lost_at);
+
+    pass(5000);
+    assert_in_range(
+        assert_last_change(the_active(), OVNHA_CAUSE_HOST_LOSS, active, the_active()),
+        outage_ms * 4 / 5, outage_ms * 6 / 5);
+}
+
 static void history_survives_a_power_failure(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -315,6 +369,8 @@ static const struct CMUnitTest stories[] = {
     STORY(history_has_a_host_loss_of_two_nodes),
     STORY(history_of_a_partitioned_replica_has_no_guess),
     STORY(history_has_regained_quorum),
+    STORY(history_counts_a_silent_replica_before_a_loss_of_quorum),
+    STORY(history_counts_a_silent_replica_before_a_host_loss),
     STORY(history_survives_a_power_failure),
     STORY(history_that_is_unwritable_or_damaged_does_not_affect_service),
 };

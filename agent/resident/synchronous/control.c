@@ -162,6 +162,19 @@ static void update(struct resident *r)
     }
 }
 
+/* The role history dates an outage by the turn in which it sees clients wait. */
+static void take_status(struct resident_gate *gate, json_t *status)
+{
+    const bool lacked_replica = ovnha_synchronous_lacks_replica(gate->r);
+
+    json_decref(gate->connection.status);
+    gate->connection.status = json_incref(status);
+    ovnha_gate_take_confirmations(gate);
+    if (!lacked_replica && ovnha_synchronous_lacks_replica(gate->r)) {
+        ovnha_resident_wake(gate->r);
+    }
+}
+
 /* A gate that refuses an order or sends no status is treated like one that hangs: its
  * command stays pending. */
 static void replied(enum ovnha_result result, const char *text, void *aux)
@@ -176,9 +189,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     json_t *status = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
 
     if (json_is_array(json_object_get(status, "replicas"))) {
-        json_decref(connection->status);
-        connection->status = json_incref(status);
-        ovnha_gate_take_confirmations(gate);
+        take_status(gate, status);
     } else if (strcmp(connection->pending, "gate/load-tls") != 0) {
         qb_log(LOG_ERR, "invalid reply from the gate of %s to %s: %.200s",
                ovnha_gate_name(gate), connection->pending, text);

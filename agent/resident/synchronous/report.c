@@ -10,6 +10,9 @@
 /* Longer than clients wait for a replica that can be excluded, by default. */
 #define BLOCKED_MS 6000
 
+/* A replica that owes an answer for this long interrupts the service. */
+#define SILENT_MS 500
+
 /* Except in strict mode, the active node ends the wait for such a replica by itself. */
 static bool is_returning(const struct resident *r, size_t p)
 {
@@ -164,12 +167,14 @@ bool ovnha_synchronous_awaits_replica(const struct resident *r)
     return false;
 }
 
-static bool has_confirmed_at_every_gate(const struct resident *r, size_t p)
+static bool confirms_at_every_gate(const struct resident *r, size_t p)
 {
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         const struct gate_connection *gate = &r->synchronous->gate[g].connection;
+        const struct gate_session session =
+            ovnha_gate_status_session(gate->status, gate->bound.id[p]);
 
-        if (ovnha_gate_status_session(gate->status, gate->bound.id[p]).confirmed <= 0) {
+        if (session.confirmed <= 0 || session.late_ms >= SILENT_MS) {
             return false;
         }
     }
@@ -186,7 +191,7 @@ bool ovnha_synchronous_lacks_replica(const struct resident *r)
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (ovnha_awaited_requires(&r->synchronous->awaited, record,
                                    ovnha_peers_at(r, p)->state.node) &&
-            !has_confirmed_at_every_gate(r, p)) {
+            !confirms_at_every_gate(r, p)) {
             return true;
         }
     }

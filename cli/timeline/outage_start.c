@@ -98,17 +98,17 @@ const struct ovnha_event *ovnha_earlier_loss(const struct ovnha_event *known,
     return known && ovnha_loss_began(known) <= ovnha_loss_began(event) ? known : event;
 }
 
-/* The last such event of `node` before the moment `began`, or NULL. */
+/* The last such event of `node` before `moment`, or NULL. */
 static const struct ovnha_event *last_before(const struct ovnha_events *events,
                                              bool (*matches)(const struct ovnha_event *),
-                                             const char *node, int64_t began)
+                                             const char *node, int64_t moment)
 {
     const struct ovnha_event *last = NULL;
 
     for (size_t i = 0; i < events->n; i++) {
         const struct ovnha_event *event = &events->event[i];
 
-        if (event->from >= began - SAME_MOMENT_MS) {
+        if (event->from >= moment) {
             break;
         }
         if (matches(event) && strcmp(event->host, node) == 0) {
@@ -126,16 +126,39 @@ static bool reports_wait(const struct ovnha_event *event)
 static bool clients_waited_before(const struct ovnha_events *events, const char *former,
                                   int64_t began)
 {
-    const struct ovnha_event *last = last_before(events, reports_wait, former, began);
+    const struct ovnha_event *last =
+        last_before(events, reports_wait, former, began - SAME_MOMENT_MS);
 
     return last && last->wait == OVNHA_WAIT_BEGINS;
 }
 
-static bool had_stopped_replicating(const struct ovnha_events *events, const char *node,
-                                    int64_t began)
+/* When the former active node left the membership, at the latest at the promotion. */
+static int64_t date_departure(const struct ovnha_events *events,
+                              const struct ovnha_failover *failover, size_t end)
 {
-    const struct ovnha_event *last = last_before(events, is_attachment, node, began);
+    const struct ovnha_event *event = failover->lost;
 
+    for (; event < &events->event[end]; event++) {
+        if (event->loss == OVNHA_LOSS_LEFT &&
+            ovnha_event_is_loss_of(events, event, failover->former)) {
+            break;
+        }
+    }
+    return event->from;
+}
+
+/* A lost host closes no connection, so its replicas stay attached until it has left.  The
+ * successor tells, or else the node that has lost the token. */
+static bool had_stopped_replicating(const struct ovnha_events *events,
+                                    const struct ovnha_failover *failover, size_t end)
+{
+    const int64_t departure = date_departure(events, failover, end);
+    const struct ovnha_event *last =
+        last_before(events, is_attachment, failover->now, departure);
+
+    if (!last) {
+        last = last_before(events, is_attachment, failover->lost->host, departure);
+    }
     return last && !last->active[0];
 }
 
@@ -153,11 +176,8 @@ bool ovnha_start_is_doubtful(const struct ovnha_events *events,
         return true;
     }
     /* The node may have been demoted, or lost its servers, before its host failed. */
-    const bool may_have_stopped_earlier =
-        lost->loss == OVNHA_LOSS_TOKEN &&
-        had_stopped_replicating(events, failover->now, failover->zero);
-
-    if (may_have_stopped_earlier) {
+    if (lost->loss == OVNHA_LOSS_TOKEN &&
+        had_stopped_replicating(events, failover, end)) {
         return true;
     }
     /* An isolated node cannot tell when the clients of its successor lost it. */

@@ -356,6 +356,12 @@ is "but it does if replication had begun again" "$(outage_of "$data"/power-off-n
 	<(agent_says 54:07.000 node1 "attached to node2 as 62aa5b7d"))" "$prompt"
 is "or if only another replica had stopped" \
 	"$(outage_of "$data"/power-off-node1*.txt <(sed s/node1/node3/ "$work/detached.txt"))" "$prompt"
+is "a replica can notice the end of replication after the last token" \
+	"$(outage_of "$data"/power-off-node1*.txt <(agent_says 54:10.000 node1 "attached to nobody as "))" unknown:
+is "without the successor's log, the node that lost the token tells" "$(outage_of <(
+	sed '/corosync/s/node1/node3/; /attached to/d' "$data"/power-off-node1*.txt
+	sed s/node1/node3/ "$work/detached.txt"
+))" unknown:
 is "a token's time stamp without milliseconds counts as the middle of its second" \
 	"$(outage_of "$data"/kill-node?.txt <(loss_of token 2 | sed 's/[.][0-9]00 / /'))" 5452
 sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"

@@ -59,6 +59,7 @@ void ovnha_reporting_watch_northd(struct resident *r);
 /* What clients wait for although this node serves.  It is only reported. */
 enum ovnha_client_wait {
     OVNHA_CLIENTS_DO_NOT_WAIT,
+    OVNHA_CLIENTS_LACK_SERVER,
     OVNHA_CLIENTS_LACK_ADDRESS,
     OVNHA_CLIENTS_LACK_REPLICA,
 };

@@ -182,6 +182,22 @@ static void history_has_a_restart_in_place(void **state)
     assert_all_recorded(2, OVNHA_CAUSE_RESTART, active, 1, 1000);
 }
 
+/* The other server responds as active meanwhile. */
+static void history_counts_the_loading_of_a_restarted_server(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    kill_server(active, 0);
+    while (!ovnha_resident_is_restarting(active->helper)) {
+        pass(1);
+    }
+    begin_loading(active, 0, 4000);
+    pass(10000);
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_RESTART, active, 4000, 5500);
+}
+
 static void history_has_a_server_failure(void **state)
 {
     struct host *others[2], *active;
@@ -364,6 +380,7 @@ static const struct CMUnitTest stories[] = {
     STORY(history_has_the_time_until_a_replica_is_in_sync),
     STORY(history_has_the_duration_of_a_restore),
     STORY(history_has_a_restart_in_place),
+    STORY(history_counts_the_loading_of_a_restarted_server),
     STORY(history_has_a_server_failure),
     STORY(history_has_a_host_loss_that_the_lost_host_does_not_know),
     STORY(history_has_a_host_loss_of_two_nodes),

@@ -285,6 +285,8 @@ void kill_server(struct host *host, size_t i);
 void start_by_hand(struct host *host);
 /* It says nothing for so long: it is busy, or hangs. */
 void silence_server(struct host *host, size_t i, bool is_busy, int ms);
+/* The restart of a dead server takes `ms`, during which it runs and does not respond. */
+void begin_loading(struct host *host, size_t i, int ms);
 /* What was not on disk yet is gone, too: the last second. */
 void lose_power(struct host *host);
 /* Replaces the files of a host that is off with those of a minute ago. */

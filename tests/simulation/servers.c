@@ -559,6 +559,22 @@ void silence_server(struct host *host, size_t i, bool is_busy, int ms)
     }
 }
 
+/* A step takes no time here, so the one that starts the server follows the loading. */
+static void end_loading(void *aux)
+{
+    struct model_server *server = aux;
+
+    server->process = GONE;
+}
+
+void begin_loading(struct host *host, size_t i, int ms)
+{
+    host->pid[i] = ++last_pid;
+    host->is_busy = true;
+    host->world.server[i].process = HUNG;
+    later(NULL, ms, end_loading, &host->world.server[i]);
+}
+
 #define SYNCED_MS 1000
 
 static void lose_writes(struct host *host, int ms)

@@ -190,6 +190,10 @@ static void set_time(struct ovnha_role_history *h, enum ovnha_role_time which, i
 /* For `ovnha timeline`: each promotion ends with one of these lines. */
 static void log_wait(struct ovnha_role_history *h, enum ovnha_client_wait wait)
 {
+    static const char *const awaited[] = {[OVNHA_CLIENTS_LACK_SERVER] =
+                                              "the restart of a server",
+                                          [OVNHA_CLIENTS_LACK_ADDRESS] = "the virtual IP",
+                                          [OVNHA_CLIENTS_LACK_REPLICA] = "a replica"};
     const bool is_promotion = h->state == OVNHA_FORMER_NOT_SERVING;
 
     if (wait == h->wait && !is_promotion) {
@@ -199,8 +203,7 @@ static void log_wait(struct ovnha_role_history *h, enum ovnha_client_wait wait)
     if (wait == OVNHA_CLIENTS_DO_NOT_WAIT) {
         qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_SERVED);
     } else {
-        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT,
-               wait == OVNHA_CLIENTS_LACK_ADDRESS ? "the virtual IP" : "a replica");
+        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT, awaited[wait]);
     }
 }
 

@@ -22,7 +22,7 @@
 enum ovnha_event_loss {
     OVNHA_LOSS_NONE,
     OVNHA_LOSS_TOKEN,  /* somebody is: the membership that follows says who */
-    OVNHA_LOSS_LINK,   /* it is not heard on a link */
+    OVNHA_LOSS_LINK,   /* it is not heard on a link, or its fencing has failed */
     OVNHA_LOSS_LEFT,   /* it has left */
     OVNHA_LOSS_QUORUM, /* it says so of itself: its partition has no quorum */
 };

@@ -9,6 +9,9 @@
 /* A wait that began this shortly before another sign belongs to the same moment. */
 #define SAME_MOMENT_MS 500
 
+/* A replica notices a closed session within this time, and a silent one only later. */
+#define NOTICE_MS 3000
+
 static bool ends_service_of(const struct ovnha_event *event, const char *node)
 {
     return event->ends_service && strcmp(event->host, node) == 0;
@@ -147,17 +150,19 @@ static int64_t date_departure(const struct ovnha_events *events,
     return event->from;
 }
 
-/* A lost host closes no connection, so its replicas stay attached until it has left.  The
+/* A lost host closes no connection, so its replicas stay attached at first.  The
  * successor tells, or else the node that has lost the token. */
 static bool had_stopped_replicating(const struct ovnha_events *events,
                                     const struct ovnha_failover *failover, size_t end)
 {
     const int64_t departure = date_departure(events, failover, end);
+    const int64_t noticed = failover->zero + NOTICE_MS;
+    const int64_t moment = departure < noticed ? departure : noticed;
     const struct ovnha_event *last =
-        last_before(events, is_attachment, failover->now, departure);
+        last_before(events, is_attachment, failover->now, moment);
 
     if (!last) {
-        last = last_before(events, is_attachment, failover->lost->host, departure);
+        last = last_before(events, is_attachment, failover->lost->host, moment);
     }
     return last && !last->active[0];
 }

@@ -358,6 +358,14 @@ is "or if only another replica had stopped" \
 	"$(outage_of "$data"/power-off-node1*.txt <(sed s/node1/node3/ "$work/detached.txt"))" "$prompt"
 is "a replica can notice the end of replication after the last token" \
 	"$(outage_of "$data"/power-off-node1*.txt <(agent_says 54:10.000 node1 "attached to nobody as "))" unknown:
+sed 's/16:54:09.431/16:54:05.500/; s/in 1237 ms/in 3000 ms/' "$data/power-off-node1-corosync.txt" >"$work/long-token.txt"
+is "with a long token, it gives up on a silent node before that has left" \
+	"$(outage_of "$data/power-off-node1.txt" "$work/long-token.txt" <(agent_says 54:11.000 node1 "attached to nobody as "))" \
+	"$(outage_of "$data/power-off-node1.txt" "$work/long-token.txt" | grep -x '[0-9]*')"
+is "an earlier fencing that has failed does not start the outage" "$(outage_of "$data"/power-off-node1*.txt <(
+	at 03.000 node1 pacemaker-fenced "Operation 'reboot' targeting node2 by unknown node for pacemaker-controld.9@node1: Requested item has expired" |
+		sed s/:53:/:54:/
+))" "$prompt"
 is "without the successor's log, the node that lost the token tells" "$(outage_of <(
 	sed '/corosync/s/node1/node3/; /attached to/d' "$data"/power-off-node1*.txt
 	sed s/node1/node3/ "$work/detached.txt"

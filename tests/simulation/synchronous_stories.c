@@ -127,6 +127,29 @@ static void clients_wait_max_lag_for_the_last_replica(void **state)
     assert_all_is_well();
 }
 
+/* The record that it first receives has a voter with its name and another ID. */
+static void a_node_with_a_new_disk_does_not_await_itself(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    struct host *renewed = others[0];
+
+    power_off(renewed);
+    pass(SETTLE_MS);
+    replace_disk(renewed);
+    power_on(renewed);
+    assert_all_is_well();
+    active->managed.is_banned = true;
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), renewed);
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_true(acknowledges_within(200));
+    assert_reports(renewed, "awaited", "[]");
+    assert_false(ovnha_synchronous_awaits_replica(renewed->helper));
+    assert_false(ovnha_synchronous_lacks_replica(renewed->helper));
+}
+
 static void a_crashed_replica_stalls_clients_for_at_most_max_lag(void **state)
 {
     (void)state;
@@ -639,6 +662,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_stall_before_a_host_loss_loses_nothing_acknowledged),
     STORY(a_stalled_replica_is_excluded_and_returns),
     STORY(clients_wait_max_lag_for_the_last_replica),
+    STORY(a_node_with_a_new_disk_does_not_await_itself),
     STORY(a_crashed_replica_stalls_clients_for_at_most_max_lag),
     STORY(a_busy_active_server_excludes_no_replica),
     STORY(an_uncommitted_removal_holds_clients),

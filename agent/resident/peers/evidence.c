@@ -30,6 +30,10 @@ static void add_voters(struct resident *r, const struct ovnha_voters *voters)
         if (ovnha_voter_is(voter, ovnha_instance_node(r), own_id)) {
             continue;
         }
+        /* The former disk of this node is no peer: the gates would await it by name. */
+        if (strcmp(voter->node, ovnha_instance_node(r)) == 0) {
+            continue;
+        }
         if (ovnha_resident_peer(r, voter->node)) {
             continue;
         }

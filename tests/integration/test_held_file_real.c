@@ -146,6 +146,89 @@ static void test_another_file_stays_and_the_deleted_one_is_kept(void **state)
     globfree(&kept);
 }
 
+/* Adds a record to the server's file. */
+static void insert_row(const struct server *server)
+{
+    run_program((const char *const[]){
+        "ovsdb-client", "transact", server->method,
+        "[\"OVN_Northbound\",{\"op\":\"insert\",\"table\":\"Logical_Switch\",\"row\":{}}]",
+        NULL});
+}
+
+/* The copy takes the place of the server's file, which gets one more record.  Afterwards,
+ * `expected` is the server's file. */
+static void exchange_file(const struct server *server, const char *copy)
+{
+    assert_int_equal(rename(server->database, expected), 0);
+    run_program((const char *const[]){"cp", copy, server->database, NULL});
+    insert_row(server);
+}
+
+static void test_a_duplicate_gets_the_later_records(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+
+    note_file(server);
+    exchange_file(server, expected);
+    crash(server);
+    assert_is_expected(server->database);
+    assert_int_equal(integrity(), OVNHA_INTEGRITY_INTACT);
+}
+
+static void test_a_duplicate_that_ends_within_a_record_is_completed(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+
+    note_file(server);
+    insert_row(server);
+    exchange_file(server, expected);
+    run_program((const char *const[]){"truncate", "--size=-9", server->database, NULL});
+    crash(server);
+    assert_is_expected(server->database);
+}
+
+static void assert_crash_changes_nothing(struct server *server)
+{
+    assert_int_equal(unlink(expected), 0);
+    run_program((const char *const[]){"cp", server->database, expected, NULL});
+    kill_server(server);
+    ovnha_held_file_put_back(&context, 0, false, &held);
+    ovnha_held_file_destroy(&held);
+    assert_is_expected(server->database);
+}
+
+static void test_a_copy_from_before_the_checkpoint_stays(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+    const off_t size = (off_t)ovnha_database_file_size(server->database);
+
+    insert_row(server);
+    note_file(server);
+    exchange_file(server, expected);
+    assert_int_equal(truncate(server->database, size), 0);
+    assert_crash_changes_nothing(server);
+}
+
+static void test_a_copy_with_a_record_of_its_own_stays(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+    char copy[OVNHA_PATH_SIZE + 8];
+
+    note_file(server);
+    snprintf(copy, sizeof copy, "%s.copy", expected);
+    run_program((const char *const[]){"cp", server->database, copy, NULL});
+    run_program((const char *const[]){
+        "ovsdb-tool", "transact", copy,
+        "[\"OVN_Northbound\",{\"op\":\"insert\",\"table\":\"Address_Set\",\"row\":{}}]",
+        NULL});
+    exchange_file(server, copy);
+    assert_crash_changes_nothing(server);
+}
+
 /* The process that copies gets SIGXFSZ. */
 static void test_a_crash_during_the_copy_leaves_no_file(void **state)
 {
@@ -178,6 +261,10 @@ int main(void)
         TEST(test_the_file_of_a_compaction_is_held),
         TEST(test_a_file_from_before_a_compaction_is_not_put_back),
         TEST(test_another_file_stays_and_the_deleted_one_is_kept),
+        TEST(test_a_duplicate_gets_the_later_records),
+        TEST(test_a_duplicate_that_ends_within_a_record_is_completed),
+        TEST(test_a_copy_from_before_the_checkpoint_stays),
+        TEST(test_a_copy_with_a_record_of_its_own_stays),
         TEST(test_a_crash_during_the_copy_leaves_no_file),
     };
 

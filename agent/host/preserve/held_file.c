@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Puts back a database file that was deleted or moved away under its server. */
+/* Restores a database file that was deleted or moved away under its server. */
 #include "held_file.h"
 
 #include <errno.h>
@@ -13,13 +13,16 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
+#include <ovnha/daemon.h>
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
+#include "agent/host/database/file_integrity.h"
 #include "agent/host/database/file_origin.h"
 #include "agent/state/bounded_io.h"
 #include "libovnha/base/close.h"
 #include "libovnha/base/file_access.h"
+#include "libovnha/base/owned_file.h"
 #include "libovnha/base/proc.h"
 #include "libovnha/copies/kept_copy.h"
 #include "quarantine.h"
@@ -159,8 +162,14 @@ static bool is_vacant(const char *path)
     return lstat(path, &status) != 0 && errno == ENOENT;
 }
 
+/* The file at `path` must be missing, or another one that no server uses. */
 static bool belongs_at(const struct ovnha_held_file *held, const char *path)
 {
+    struct stat own, found;
+
+    if (fstat(held->fd, &own) == 0 && stat(path, &found) == 0) {
+        return !ovnha_is_inode(path, &found, &own) && !ovnha_daemon_has_database(path);
+    }
     if (!is_vacant(path)) {
         return false;
     }
@@ -237,6 +246,54 @@ static int copy_to_path(const struct order *order, int fd)
     return errnum ? errnum : ovnha_sync_directory(order->context->database_dir);
 }
 
+/* Whether the file at the path is the beginning of `original`, and so recent that a start
+ * would accept it, although it may lack acknowledged writes. */
+static bool is_duplicate(const struct order *order, struct ovnha_db_log *original)
+{
+    const char *path = order->context->paths.file[order->db];
+    struct ovnha_db_log log = {.fd = -1};
+    const struct ovnha_integrity_verdict verdict =
+        ovnha_integrity_check(order->context, order->db, &log);
+    struct ovnha_database_file found, own;
+
+    if (verdict.integrity != OVNHA_INTEGRITY_TORN || verdict.tail_has_data) {
+        return false;
+    }
+    if (ovnha_database_file_read_named(path, "", &found, NULL) != OVNHA_OK) {
+        return false;
+    }
+    ovnha_database_file_scan(original, "", found.chain, &own);
+    return own.has_chain;
+}
+
+/* Every record of the duplicate stays as it is. */
+static int complete_duplicate(const struct order *order, int fd)
+{
+    struct ovnha_db_log original = {.fd = fd, .size = lseek(fd, 0, SEEK_END)};
+    const struct ovnha_kept_source source = {
+        .fd = fd, .size = original.size, .may_fill_disk = true};
+
+    if (!is_duplicate(order, &original)) {
+        return EEXIST;
+    }
+    const int copy =
+        ovnha_owned_file_open(order->context->paths.file[order->db], O_WRONLY);
+
+    if (copy < 0) {
+        return errno;
+    }
+    int errnum = ovnha_kept_copy_into(&source, copy);
+
+    if (!errnum && fsync(copy) != 0) {
+        errnum = errno;
+    }
+    if (!errnum) {
+        ovnha_file_origin_set(copy, fd);
+    }
+    close(copy);
+    return errnum;
+}
+
 /* During a stop, both the daemon and the agent hold the file, so they take turns. */
 static int put_back(const void *aux)
 {
@@ -249,7 +306,7 @@ static int put_back(const void *aux)
     (void)flock(fd, LOCK_EX);
     const int errnum = is_vacant(order->context->paths.file[order->db])
                            ? copy_to_path(order, fd)
-                           : EEXIST;
+                           : complete_duplicate(order, fd);
 
     close(fd);
     return errnum;

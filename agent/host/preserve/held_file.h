@@ -8,8 +8,9 @@
  * agent holds a descriptor of the file, and puts the file back when the server has ended
  * and nothing is at the database's path.  The next server then starts on the same data.
  *
- * Nothing is overwritten, and nothing is put into a directory on another mount, where a
- * volume may be missing. */
+ * A duplicate that has taken the file's place gets the records that it lacks.  No other
+ * file is changed, and none is created in a directory on another mount, where a volume
+ * may be missing. */
 
 /* Starts as all zeros. */
 struct ovnha_held_file {

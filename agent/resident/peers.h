@@ -32,11 +32,11 @@ struct resident_stream {
 /* A peer's last heartbeat, and what was derived from it. */
 struct resident_peer_beat {
     bool serves;
-    bool clients_wait;    /* for its address or a replica, although it serves */
-    bool measures;        /* it reported this node's lag, so it may acknowledge writes */
-    ovnha_msec lag_ms;    /* that lag, or 0 */
-    uint64_t counter;     /* of this node's generation when the heartbeat arrived */
-    bool ineligible;      /* it runs as a replica and cannot be promoted */
+    bool clients_wait; /* for its address, a replica or a restart, although it serves */
+    bool measures;     /* it reported this node's lag, so it may acknowledge writes */
+    ovnha_msec lag_ms; /* that lag, or 0 */
+    uint64_t counter;  /* of this node's generation when the heartbeat arrived */
+    bool ineligible;   /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     int64_t failure;      /* its last ovnha_sync_failure() since a node served, or 0 */
     bool gated;           /* no lag behind it forbids a promotion */

@@ -220,8 +220,7 @@ bool ovnha_failover_next(const struct ovnha_events *events, size_t from,
     failover->first = find_first(events, from, end, failover->former);
 
     const size_t limit = find_limit(events, end);
-    const int64_t since = events->event[failover->in_place ? failover->first : end].from;
-    const struct ovnha_event *service = ovnha_find_service(events, failover, since, limit);
+    const struct ovnha_event *service = ovnha_find_service(events, failover, end, limit);
 
     failover->last = find_last(events, end, limit, service);
 

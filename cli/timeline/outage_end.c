@@ -10,10 +10,27 @@ static bool is_on_new_active(const struct ovnha_event *event,
     return strcmp(event->host, failover->now) == 0;
 }
 
+/* Clients can write before a restart in place reports its end, but not before the crash.
+ */
+static int64_t date_earliest_service(const struct ovnha_events *events,
+                                     const struct ovnha_failover *failover, size_t end)
+{
+    for (size_t i = failover->first; i < end && failover->in_place; i++) {
+        const struct ovnha_event *event = &events->event[i];
+
+        if (event->ends_service && is_on_new_active(event, failover)) {
+            return event->from;
+        }
+    }
+    return events->event[end].from;
+}
+
 const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
                                              const struct ovnha_failover *failover,
-                                             int64_t since, size_t limit)
+                                             size_t end, size_t limit)
 {
+    const int64_t since = date_earliest_service(events, failover, end);
+
     for (size_t i = failover->first; i < limit; i++) {
         const struct ovnha_event *event = &events->event[i];
 

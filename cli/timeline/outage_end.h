@@ -7,11 +7,11 @@
 /* The end of an outage, which outlasts the promotion if clients wait for the virtual IP
  * or for a replica.  Pure. */
 
-/* The first report after `since`, and before the event `limit`, that clients can write on
- * the new active node; or NULL. */
+/* The first report that clients can write on the new active node, after the role change
+ * that ends with the event `end`, and before the event `limit`; or NULL. */
 const struct ovnha_event *ovnha_find_service(const struct ovnha_events *events,
                                              const struct ovnha_failover *failover,
-                                             int64_t since, size_t limit);
+                                             size_t end, size_t limit);
 
 /* Whether event `i` starts a virtual IP that the new active node has started before, so
  * that it ends another outage. */

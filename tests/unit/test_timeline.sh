@@ -366,6 +366,17 @@ is "an earlier fencing that has failed does not start the outage" "$(outage_of "
 	at 03.000 node1 pacemaker-fenced "Operation 'reboot' targeting node2 by unknown node for pacemaker-controld.9@node1: Requested item has expired" |
 		sed s/:53:/:54:/
 ))" "$prompt"
+is "nor does a device that has failed" "$(outage_of "$data"/power-off-node1*.txt <(
+	at 03.000 node1 pacemaker-fenced "Operation 'reboot' targeting node2 using ipmi could not be executed: Timed Out" |
+		sed s/:53:/:54:/
+))" "$prompt"
+is "a wait that has ended before a crash does not end the restart in place" "$(outage_of <(
+	agent_says 53:40.000 node2 "server nb does not answer"
+	agent_says 53:41.000 node2 "clients can write"
+	agent_says 53:50.000 node2 "process 345 has ended"
+	agent_says 53:50.500 node2 "the restart in place is done"
+	agent_says 53:53.000 node2 "clients can write"
+))" 3000
 is "without the successor's log, the node that lost the token tells" "$(outage_of <(
 	sed '/corosync/s/node1/node3/; /attached to/d' "$data"/power-off-node1*.txt
 	sed s/node1/node3/ "$work/detached.txt"

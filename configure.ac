@@ -47,8 +47,14 @@ OVNHA_SWITCH([hardening], [yes], [build with the usual hardening flags])
 
 AC_SUBST([OVNHA_CFLAGS])
 AC_SUBST([OVNHA_LDFLAGS])
-OVNHA_ACCEPTS([-std=gnu11], [OVNHA_CFLAGS="-std=gnu11"],
-              [AC_MSG_ERROR([a C11 compiler is needed])])
+dnl The packages for Debian 12 and Enterprise Linux 9 are built by compilers that
+dnl know C23 only as a draft.
+OVNHA_ACCEPTS([-std=gnu23], [OVNHA_CFLAGS="-std=gnu23"],
+  [OVNHA_ACCEPTS([-std=gnu2x], [OVNHA_CFLAGS="-std=gnu2x"],
+    [AC_MSG_ERROR([$CC does not support C23: set CC to a newer compiler, such as GCC 16])])])
+dnl Since GCC 15, {0} need not clear padding, nor more of a union than its first member.
+OVNHA_ACCEPTS([-fzero-init-padding-bits=all],
+  [OVNHA_CFLAGS="$OVNHA_CFLAGS -fzero-init-padding-bits=all"])
 
 m4_foreach_w([flag], [-Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes
                       -Wpointer-arith -Wwrite-strings -Wvla -Wformat=2 -Wswitch-enum

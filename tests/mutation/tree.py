@@ -88,7 +88,9 @@ class Tree:
         """Without -Werror, because a mutation may leave a function unused."""
         if (self.build / "Makefile").exists():
             return
-        compiler = "ccache gcc" if shutil.which("ccache") else "gcc"
+        compiler = os.environ.get("CC", "gcc")
+        if shutil.which("ccache"):
+            compiler = f"ccache {compiler}"
         prefix = self.copy / "_build/debug-prefix"
         (self.copy / "m4").mkdir(exist_ok=True)
         self.step(["autoreconf", "-i", self.copy])

@@ -43,6 +43,8 @@ unexported() { # functions that an installed header declares
 		comm -23 - <(sed 's/.* //; s/@.*//' "$work/symbols" | sort)
 }
 is "each function of an installed header is there" "$(unexported 2>&1)" ""
+ok "a program in C11 can include every installed header" \
+	"${compiler[@]}" -std=gnu11 -pedantic-errors -fsyntax-only -I"$OVNHA_SRCDIR/libovnha" "$work/installed.c"
 
 preprocess() { # INCLUDE-DIRECTORY OPTION...: all released headers, from there
 	(cd "$work/include" && printf '#include <%s>\n' ovnha/*.h) >"$work/all.h"

@@ -25,6 +25,7 @@
 #include "libovnha/base/owned_file.h"
 #include "libovnha/base/proc.h"
 #include "libovnha/copies/kept_copy.h"
+#include "overwrite.h"
 #include "quarantine.h"
 
 #define FD_PATH_SIZE 48
@@ -266,15 +267,19 @@ static bool is_duplicate(const struct order *order, struct ovnha_db_log *origina
     return own.has_chain;
 }
 
-/* Every record of the duplicate stays as it is. */
+/* Like trimming, this keeps every complete record. */
 static int complete_duplicate(const struct order *order, int fd)
 {
     struct ovnha_db_log original = {.fd = fd, .size = lseek(fd, 0, SEEK_END)};
     const struct ovnha_kept_source source = {
         .fd = fd, .size = original.size, .may_fill_disk = true};
+    struct ovnha_overwrite trim = {.action = OVNHA_OVERWRITE_TRIM};
 
     if (!is_duplicate(order, &original)) {
         return EEXIST;
+    }
+    if (ovnha_overwrite_prepare(order->context, order->db, &trim, NULL) != OVNHA_OK) {
+        return EBUSY;
     }
     const int copy =
         ovnha_owned_file_open(order->context->paths.file[order->db], O_WRONLY);

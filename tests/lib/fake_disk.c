@@ -297,7 +297,9 @@ int fake_disk_set_up(void **state)
     inodes = mmap(NULL, MAX_INODES * sizeof *inodes, PROT_READ | PROT_WRITE,
                   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     assert_ptr_not_equal(inodes, MAP_FAILED);
-    assert_int_equal(prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L), 0);
+    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) != 0) {
+        assert_int_equal(errno, EINVAL); /* qemu-user leaves the orphans to init */
+    }
     snprintf(root, sizeof root, "/tmp/ovnha-disk-XXXXXX");
     assert_non_null(mkdtemp(root));
     test_pid = getpid();

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Status and doctor on two nodes with a quorum device and a watchdog. */
+#include <fcntl.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -567,22 +570,55 @@ static void test_a_former_active_node_that_awaits_fencing(void **state)
         &(struct site){.edits = {REPLACED, "quorum='true'", "quorum='false'"}}));
 }
 
+/* A child, because qemu-user ignores a new name in the caller's own /proc/PID/stat. */
+static pid_t start_process(const char *name, const char *pidfile)
+{
+    int named[2];
+    char byte;
+
+    assert_int_equal(pipe(named), 0);
+    const pid_t pid = fork();
+
+    assert_true(pid >= 0);
+    if (pid == 0) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        prctl(PR_SET_NAME, name);
+        close(named[1]);
+        pause();
+        _exit(0);
+    }
+    close(named[1]);
+    assert_int_equal(read(named[0], &byte, 1), 0);
+    close(named[0]);
+    const int fd = open(pidfile, O_WRONLY | O_TRUNC | O_CLOEXEC);
+
+    assert_true(dprintf(fd, "%10d\n", (int)pid) > 0);
+    close(fd);
+    return pid;
+}
+
+static void end_process(pid_t pid)
+{
+    assert_int_equal(kill(pid, SIGKILL), 0);
+    assert_int_equal(waitpid(pid, NULL, 0), pid);
+}
+
 static void test_whether_sbd_runs(void **state)
 {
-    char path[] = "/tmp/ovnha-test-sbd.XXXXXX", name[16];
-    const int fd = mkstemp(path);
+    char path[] = "/tmp/ovnha-test-sbd.XXXXXX";
 
     (void)state;
+    close(mkstemp(path));
     assert_true(ovnha_sbd_is_absent(path));
-    assert_true(dprintf(fd, "%10d\n", (int)getpid()) > 0);
-    close(fd);
-    assert_true(ovnha_sbd_is_absent(path));
+    const pid_t other = start_process("other", path);
 
-    /* This process takes its name. */
-    assert_int_equal(prctl(PR_GET_NAME, name), 0);
-    assert_int_equal(prctl(PR_SET_NAME, "sbd"), 0);
+    assert_true(ovnha_sbd_is_absent(path));
+    end_process(other);
+    const pid_t sbd = start_process("sbd", path);
+
     assert_false(ovnha_sbd_is_absent(path));
-    assert_int_equal(prctl(PR_SET_NAME, name), 0);
+    end_process(sbd);
+    assert_true(ovnha_sbd_is_absent(path));
     unlink(path);
     assert_true(ovnha_sbd_is_absent(path));
 }

@@ -416,13 +416,6 @@ int set_up_address(void **state)
     return set_up(state);
 }
 
-int tear_down_address(void **state)
-{
-    unsetenv("OCF_RESKEY_master_ip");
-    unsetenv("OCF_RESKEY_wake_clients");
-    return tear_down(state);
-}
-
 void clients_are_led_to_an_address_that_moves(void **state)
 {
     struct host *others[2], *active = start(others);

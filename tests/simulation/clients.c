@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "disks.h"
-#include "person_stories.h"
+#include "stories.h"
 
 #define STEP_MS    200
 #define ARRIVAL_MS 2000 /* between two clients that arrive */
@@ -364,10 +364,8 @@ void begin_clients(size_t n, unsigned seed, unsigned ports)
 
 int tear_down_clients(void **unused)
 {
-    const int result = tear_down_address(unused);
+    const int result = tear_down(unused);
 
-    unsetenv("OCF_RESKEY_on_crash");
-    unsetenv("OCF_RESKEY_move_if_not_served");
     forget_clients();
     return result;
 }

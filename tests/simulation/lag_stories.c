@@ -59,13 +59,6 @@ static struct host *start_with(const char *max_lag, struct host *others[2])
     return start(others);
 }
 
-static int unset_parameters(void **state)
-{
-    unsetenv("OCF_RESKEY_max_lag");
-    unsetenv("OCF_RESKEY_on_crash");
-    return tear_down(state);
-}
-
 static void lag_host_loss_after_a_restart_fails_over(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -647,17 +640,14 @@ static void lag_without_a_daemon_does_not_outrank_the_active_node(void **state)
     }
 }
 
-#define WITH_PARAMETERS(name)                                                            \
-    cmocka_unit_test_setup_teardown(name, set_up, unset_parameters)
-
 static const struct CMUnitTest stories[] = {
     STORY(lag_without_a_daemon_does_not_outrank_the_active_node),
     STORY(lag_host_loss_after_a_restart_fails_over),
     STORY(lag_also_with_two_hosts),
     STORY(lag_but_not_beyond_max_lag),
-    WITH_PARAMETERS(lag_limit_can_be_raised),
-    WITH_PARAMETERS(lag_limit_applies_to_a_stall),
-    WITH_PARAMETERS(lag_limit_zero_excludes_at_once),
+    STORY(lag_limit_can_be_raised),
+    STORY(lag_limit_applies_to_a_stall),
+    STORY(lag_limit_zero_excludes_at_once),
     STORY(lag_replica_of_an_idle_database_lacks_nothing),
     STORY(lag_replica_of_a_silent_server_lacks_nothing),
     STORY(lag_reload_counts_before_it_is_recorded),
@@ -678,14 +668,14 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_second_replica_passes_one_that_cannot_connect),
     STORY(lag_rebooted_active_outranks_a_lagging_replica),
     STORY(lag_replica_waits_for_the_active_to_start),
-    WITH_PARAMETERS(lag_replica_waits_for_the_recovery_of_the_active),
-    WITH_PARAMETERS(lag_replica_takes_over_from_a_bad_file),
-    WITH_PARAMETERS(lag_replica_takes_over_from_a_banned_node),
-    WITH_PARAMETERS(lag_replica_takes_over_if_the_active_does_not_start),
-    WITH_PARAMETERS(lag_slow_replica_is_measured_by_its_oldest_missing_write),
-    WITH_PARAMETERS(lag_stalled_replica_leaves_early_if_another_keeps_up),
-    WITH_PARAMETERS(lag_stalled_replica_does_not_displace_a_lagging_one),
-    WITH_PARAMETERS(lag_crash_does_not_move_the_role_to_a_stalled_replica),
+    STORY(lag_replica_waits_for_the_recovery_of_the_active),
+    STORY(lag_replica_takes_over_from_a_bad_file),
+    STORY(lag_replica_takes_over_from_a_banned_node),
+    STORY(lag_replica_takes_over_if_the_active_does_not_start),
+    STORY(lag_slow_replica_is_measured_by_its_oldest_missing_write),
+    STORY(lag_stalled_replica_leaves_early_if_another_keeps_up),
+    STORY(lag_stalled_replica_does_not_displace_a_lagging_one),
+    STORY(lag_crash_does_not_move_the_role_to_a_stalled_replica),
     STORY(lag_accept_loss_does_not_call_a_lagging_replica_complete),
     STORY(lag_older_version_is_not_kept),
     STORY(lag_unusable_replica_does_not_hide_the_awaited_node),

@@ -195,7 +195,7 @@ static const struct CMUnitTest stories[] = {
     STORY(an_agent_is_answered),
     STORY(also_without_corosync),
     cmocka_unit_test_setup_teardown(clients_are_led_to_an_address_that_moves,
-                                    set_up_address, tear_down_address),
+                                    set_up_address, tear_down),
     STORY(without_one_they_are_led_to_the_active),
     STORY(who_asks_is_told_when_that_is_known),
     STORY(many_ask_at_once),

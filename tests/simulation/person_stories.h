@@ -22,7 +22,6 @@ void many_ask_at_once(void **state);
 void who_has_hung_up_is_forgotten(void **state);
 /* Three hosts, and an address that is where the active is. */
 int set_up_address(void **state);
-int tear_down_address(void **state);
 
 /* attribute_stories.c */
 void people_see_who_is_in_sync(void **state);

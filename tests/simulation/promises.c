@@ -5,11 +5,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/eligibility.h>
 
 #include "agent/state/record_file.h"
 #include "disks.h"
+#include "libovnha/base/text_match.h"
 #include "lineages.h"
 #include "witness.h"
 
@@ -722,11 +724,28 @@ int set_up(void **state)
     return 0;
 }
 
+/* All groups can run in one process. */
+static void unset_parameters(void)
+{
+    char name[256];
+
+    for (size_t i = 0; environ[i];) {
+        if (ovnha_starts_with(environ[i], "OCF_RESKEY_")) {
+            snprintf(name, sizeof name, "%.*s", (int)strcspn(environ[i], "="),
+                     environ[i]);
+            unsetenv(name);
+        } else {
+            i++;
+        }
+    }
+}
+
 int tear_down(void **state)
 {
     (void)state;
     must_serve = NULL;
     end_hosts();
+    unset_parameters();
     return 0;
 }
 

@@ -95,7 +95,6 @@ static void the_survivor_announces_its_address_for_some_time(void **state)
     pass(30000);
     assert_int_equal(count_announcements(5000), 0);
     assert_recovers();
-    end_hosts();
 }
 
 static void either_host_is_lost_and_never_fenced(void **state)

@@ -3,6 +3,8 @@
  */
 #include "disputes.h"
 
+#include "commands.h"
+
 /* Enough for a higher generation number than the site's. */
 #define RESTARTS 3
 
@@ -296,6 +298,64 @@ static void a_node_from_a_clone_of_the_site_is_held(void **state)
     assert_replicates_after_reinit(b);
 }
 
+/* By then, a demotion has stopped waiting for the barrier, and compares the replicas. */
+#define COMPARING_MS 33000
+
+/* The last host misses the barrier, but stays in sync, because no removal is recorded. */
+static void begin_unrecorded_switchover(size_t n)
+{
+    begin_durable(n);
+    start_site();
+    hosts[n - 1].is_stuck = true;
+    a->has_hung_cib = a->managed.is_banned = true;
+}
+
+static void assert_serves_across_a_power_cut(struct host *successor)
+{
+    for (int ms = 0; !accepts_writes(successor); ms += 1000) {
+        assert_in_range(ms, 0, 3 * SETTLE_MS);
+        pass(1000);
+    }
+    successor->is_stuck = a->has_hung_cib = false;
+    pass(STEP_MS);
+    power_off_all();
+    accept_all_losses(); /* those of Southbound */
+    power_on_all();
+    complete_cluster();
+    assert_all_is_well();
+}
+
+static void a_successor_without_the_barrier_is_no_clone(void **state)
+{
+    (void)state;
+    begin_unrecorded_switchover(2);
+    stop_pacemaker(a);
+    assert_serves_across_a_power_cut(b);
+}
+
+static void nor_is_it_for_a_replica_that_has_stopped_with_the_barrier(void **state)
+{
+    (void)state;
+    begin_unrecorded_switchover(3);
+    b->managed.is_banned = true;
+    pass(COMPARING_MS);
+    stop_pacemaker(b);
+    assert_serves_across_a_power_cut(c);
+}
+
+static void nor_if_the_active_host_reboots_after_the_barrier(void **state)
+{
+    (void)state;
+    begin_unrecorded_switchover(3);
+    b->managed.is_banned = true;
+    pass(COMPARING_MS);
+    stop_pacemaker(b);
+    pass(5000);
+    power_off(a);
+    power_on(a);
+    assert_serves_across_a_power_cut(c);
+}
+
 /*
  * A history that accept-loss has discarded.
  */
@@ -481,6 +541,9 @@ static const struct CMUnitTest stories[] = {
     STORY(a_held_node_stays_held_when_its_processes_restart),
     STORY(a_held_node_replicates_after_reinit),
     STORY(a_node_from_a_clone_of_the_site_is_held),
+    STORY(a_successor_without_the_barrier_is_no_clone),
+    STORY(nor_is_it_for_a_replica_that_has_stopped_with_the_barrier),
+    STORY(nor_if_the_active_host_reboots_after_the_barrier),
     STORY(a_discarded_node_replicates),
     STORY(a_discarded_state_stays_so_when_its_author_is_admitted),
     STORY(a_discarded_node_replicates_if_both_boot_together),

@@ -158,6 +158,7 @@ struct host {
     bool is_loading;      /* its servers have connected, and do not replicate yet */
     bool has_met_all;     /* of two hosts that is quorum */
     bool has_silent_cib;  /* what is asked of it may happen all the same */
+    bool has_hung_cib;    /* it answers nothing, and does nothing */
     bool is_over;         /* the helper's loop was stopped */
     bool is_mute;         /* ... or it was killed, and says nothing any more */
     bool has_lost_socket; /* somebody has cleared its directory */

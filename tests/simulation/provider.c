@@ -375,6 +375,9 @@ static void share(const struct host *from)
  * between any two questions. */
 static bool is_unanswered(void)
 {
+    if (here->has_hung_cib) {
+        return true;
+    }
     return here->has_silent_cib && (ovnha_now() / SPELL_MS % 2 || any_of(2));
 }
 

@@ -35,6 +35,8 @@ struct resident_handover {
     ovnha_msec record_again_at; /* after a failure */
     char completed[OVNHA_UUID_SIZE];
     char completed_in[OVNHA_UUID_SIZE];
+    char heard[OVNHA_UUID_SIZE]; /* the last barrier that another node has announced */
+    char heard_in[OVNHA_UUID_SIZE];
 };
 
 struct resident_restart {
@@ -78,6 +80,9 @@ void ovnha_proofs_end(struct resident *r);
 void ovnha_proofs_reset(struct resident_handover *handover);
 /* On a replica: finds out whether it has all writes of another node's switchover. */
 void ovnha_proofs_answer(struct resident *r);
+/* Whether this node has heard of a barrier in `generation` that its databases lack.  It
+ * is still in sync if the active node could not record that. */
+bool ovnha_proofs_missed_barrier(const struct resident *r, const char *generation);
 
 /* busy_servers.c */
 

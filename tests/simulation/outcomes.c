@@ -272,6 +272,19 @@ static bool most_cannot_vote(void)
     return 2 * n > n_hosts;
 }
 
+/* Only a new revision by the active node ends a withdrawal (protocol.md, Withdrawal). */
+static bool cannot_rejoin(const struct host *host)
+{
+    const struct host *active = promoted_host();
+
+    if (!active || active == host) {
+        return false;
+    }
+    const bool cannot_store = active->write_ms || !can_store_state(active);
+
+    return cannot_store && host->helper && ovnha_sync_has_withdrawn(host->helper);
+}
+
 static void note_candidates(struct run_record *run)
 {
     run->able = NULL;
@@ -279,6 +292,9 @@ static void note_candidates(struct run_record *run)
     for (size_t i = 0; i < n_hosts; i++) {
         const struct host *host = &hosts[i];
 
+        if (cannot_rejoin(host)) {
+            continue;
+        }
         if (is_promotable(host) && (accepts_writes(host) || !most_cannot_vote())) {
             run->has_candidate = true;
             if (!((clients.staying | clients.arriving) & ~sound_ports(host))) {

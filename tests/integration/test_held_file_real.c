@@ -189,6 +189,20 @@ static void test_a_duplicate_that_ends_within_a_record_is_completed(void **state
     assert_is_expected(server->database);
 }
 
+static void test_a_duplicate_from_just_after_a_compaction_is_completed(void **state)
+{
+    SKIP_WITHOUT_SERVERS();
+    struct server *server = start_and_hold(*state);
+
+    insert_row(server);
+    note_file(server);
+    tell(server, "ovsdb-server/compact", NULL);
+    hold();
+    exchange_file(server, expected);
+    crash(server);
+    assert_is_expected(server->database);
+}
+
 static void assert_crash_changes_nothing(struct server *server)
 {
     assert_int_equal(unlink(expected), 0);
@@ -263,6 +277,7 @@ int main(void)
         TEST(test_another_file_stays_and_the_deleted_one_is_kept),
         TEST(test_a_duplicate_gets_the_later_records),
         TEST(test_a_duplicate_that_ends_within_a_record_is_completed),
+        TEST(test_a_duplicate_from_just_after_a_compaction_is_completed),
         TEST(test_a_copy_from_before_the_checkpoint_stays),
         TEST(test_a_copy_with_a_record_of_its_own_stays),
         TEST(test_a_crash_during_the_copy_leaves_no_file),

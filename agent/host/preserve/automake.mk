@@ -10,6 +10,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/preserve/conversion_check.h \
 	agent/host/preserve/conversion_history.c \
 	agent/host/preserve/conversion_history.h \
+	agent/host/preserve/duplicate.c \
+	agent/host/preserve/duplicate.h \
 	agent/host/preserve/foreign_file.c \
 	agent/host/preserve/foreign_file.h \
 	agent/host/preserve/held_file.c \

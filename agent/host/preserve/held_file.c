@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Restores a database file that was deleted or moved away under its server. */
+/* Puts back a database file that was deleted or moved away under its server. */
 #include "held_file.h"
 
 #include <errno.h>
@@ -13,19 +13,16 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
-#include <ovnha/daemon.h>
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-#include "agent/host/database/file_integrity.h"
 #include "agent/host/database/file_origin.h"
 #include "agent/state/bounded_io.h"
 #include "libovnha/base/close.h"
 #include "libovnha/base/file_access.h"
-#include "libovnha/base/owned_file.h"
 #include "libovnha/base/proc.h"
 #include "libovnha/copies/kept_copy.h"
-#include "overwrite.h"
+#include "duplicate.h"
 #include "quarantine.h"
 
 #define FD_PATH_SIZE 48
@@ -163,14 +160,8 @@ static bool is_vacant(const char *path)
     return lstat(path, &status) != 0 && errno == ENOENT;
 }
 
-/* The file at `path` must be missing, or another one that no server uses. */
 static bool belongs_at(const struct ovnha_held_file *held, const char *path)
 {
-    struct stat own, found;
-
-    if (fstat(held->fd, &own) == 0 && stat(path, &found) == 0) {
-        return !ovnha_is_inode(path, &found, &own) && !ovnha_daemon_has_database(path);
-    }
     if (!is_vacant(path)) {
         return false;
     }
@@ -184,6 +175,16 @@ static bool is_deleted(const struct ovnha_held_file *held)
     struct stat status;
 
     return fstat(held->fd, &status) == 0 && status.st_nlink == 0;
+}
+
+static bool has_other_file(const struct ovnha_held_file *held, const char *path)
+{
+    struct stat own, found;
+
+    if (fstat(held->fd, &own) != 0 || stat(path, &found) != 0) {
+        return false;
+    }
+    return S_ISREG(found.st_mode) && !ovnha_is_inode(path, &found, &own);
 }
 
 struct order {
@@ -247,58 +248,6 @@ static int copy_to_path(const struct order *order, int fd)
     return errnum ? errnum : ovnha_sync_directory(order->context->database_dir);
 }
 
-/* Whether the file at the path is the beginning of `original`, and so recent that a start
- * would accept it, although it may lack acknowledged writes. */
-static bool is_duplicate(const struct order *order, struct ovnha_db_log *original)
-{
-    const char *path = order->context->paths.file[order->db];
-    struct ovnha_db_log log = {.fd = -1};
-    const struct ovnha_integrity_verdict verdict =
-        ovnha_integrity_check(order->context, order->db, &log);
-    struct ovnha_database_file found, own;
-
-    if (verdict.integrity != OVNHA_INTEGRITY_TORN || verdict.tail_has_data) {
-        return false;
-    }
-    if (ovnha_database_file_read_named(path, "", &found, NULL) != OVNHA_OK) {
-        return false;
-    }
-    ovnha_database_file_scan(original, "", found.chain, &own);
-    return own.has_chain;
-}
-
-/* Like trimming, this keeps every complete record. */
-static int complete_duplicate(const struct order *order, int fd)
-{
-    struct ovnha_db_log original = {.fd = fd, .size = lseek(fd, 0, SEEK_END)};
-    const struct ovnha_kept_source source = {
-        .fd = fd, .size = original.size, .may_fill_disk = true};
-    struct ovnha_overwrite trim = {.action = OVNHA_OVERWRITE_TRIM};
-
-    if (!is_duplicate(order, &original)) {
-        return EEXIST;
-    }
-    if (ovnha_overwrite_prepare(order->context, order->db, &trim, NULL) != OVNHA_OK) {
-        return EBUSY;
-    }
-    const int copy =
-        ovnha_owned_file_open(order->context->paths.file[order->db], O_WRONLY);
-
-    if (copy < 0) {
-        return errno;
-    }
-    int errnum = ovnha_kept_copy_into(&source, copy);
-
-    if (!errnum && fsync(copy) != 0) {
-        errnum = errno;
-    }
-    if (!errnum) {
-        ovnha_file_origin_set(copy, fd);
-    }
-    close(copy);
-    return errnum;
-}
-
 /* During a stop, both the daemon and the agent hold the file, so they take turns. */
 static int put_back(const void *aux)
 {
@@ -311,7 +260,7 @@ static int put_back(const void *aux)
     (void)flock(fd, LOCK_EX);
     const int errnum = is_vacant(order->context->paths.file[order->db])
                            ? copy_to_path(order, fd)
-                           : complete_duplicate(order, fd);
+                           : EEXIST;
 
     close(fd);
     return errnum;
@@ -345,6 +294,28 @@ static bool try_put_back(const struct order *order)
     return errnum == 0;
 }
 
+static int complete(const void *aux)
+{
+    const struct order *order = aux;
+
+    return ovnha_duplicate_complete(order->context, order->db, order->source);
+}
+
+static void try_complete(const struct order *order)
+{
+    const char *path = order->context->paths.file[order->db];
+    const int errnum = ovnha_bounded_io(complete, order, STALL_MS);
+
+    if (errnum == 0) {
+        ovnha_log(LOG_WARNING,
+                  "%s was replaced by a copy under its server, and now has all writes",
+                  path);
+    } else if (errnum != EEXIST) {
+        ovnha_log(LOG_ERR, "cannot add the server's last writes to %s: %s", path,
+                  strerror(errnum));
+    }
+}
+
 static void try_quarantine(const struct order *order)
 {
     const bool is_kept = ovnha_bounded_io(quarantine, order, STALL_MS) == 0;
@@ -372,6 +343,10 @@ void ovnha_held_file_put_back(const struct ovnha_context *context, size_t i,
 
     if (would_be_lost && is_last_chance) {
         try_quarantine(&order);
+    }
+    /* Last, because the disk of that file may stall. */
+    if (!is_back && !held->is_outdated && has_other_file(held, path)) {
+        try_complete(&order);
     }
     release(held);
 }

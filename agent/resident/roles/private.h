@@ -80,9 +80,9 @@ void ovnha_proofs_end(struct resident *r);
 void ovnha_proofs_reset(struct resident_handover *handover);
 /* On a replica: finds out whether it has all writes of another node's switchover. */
 void ovnha_proofs_answer(struct resident *r);
-/* Whether this node has heard of a barrier in `generation` that its databases lack.  It
- * is still in sync if the active node could not record that. */
-bool ovnha_proofs_missed_barrier(const struct resident *r, const char *generation);
+/* The last barrier that another node has announced in `generation`, or "".  A replica
+ * that lacks it is still in sync if the active node could not record that. */
+const char *ovnha_proofs_heard_barrier(const struct resident *r, const char *generation);
 
 /* busy_servers.c */
 

@@ -178,11 +178,12 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid,
                                       has_all_confirmed(r));
     ovnha_resident_note_change(r);
-    /* A node that takes over without the barrier would pass for a clone. */
-    const bool lacks_barrier =
-        has_all_of_parent ? !is_complete : ovnha_proofs_missed_barrier(r, parent);
+    const char *heard = has_all_of_parent ? "" : ovnha_proofs_heard_barrier(r, parent);
 
-    if (!lacks_barrier) {
+    /* A node that takes over without the barrier would pass for a clone. */
+    if (heard[0]) {
+        ovnha_history_add_ancestor(&fresh, heard);
+    } else if (is_complete || !has_all_of_parent) {
         ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
     }
     ovnha_repl_open(&fresh);

@@ -359,12 +359,11 @@ static void note_barrier(struct resident_handover *handover,
     }
 }
 
-bool ovnha_proofs_missed_barrier(const struct resident *r, const char *generation)
+const char *ovnha_proofs_heard_barrier(const struct resident *r, const char *generation)
 {
     const struct resident_handover *handover = &r->roles->handover;
 
-    return strcmp(handover->heard_in, generation) == 0 &&
-           strcmp(handover->heard, ovnha_instance_marks(r)[0].barrier) != 0;
+    return strcmp(handover->heard_in, generation) == 0 ? handover->heard : "";
 }
 
 static bool can_compare(const struct resident *r, const struct resident_peer *peer)

@@ -459,18 +459,35 @@ static bool awaits_removed_voter(struct host *host)
            has_reason(host, "awaits-nodes");
 }
 
+/* An administrator prefers a node that is in sync. */
+static struct host *choose_waiting_host(void)
+{
+    struct host *chosen = NULL;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (!awaits_removed_voter(&hosts[i])) {
+            continue;
+        }
+        if (is_in_sync(&hosts[i], &hosts[i])) {
+            return &hosts[i];
+        }
+        chosen = chosen ? chosen : &hosts[i];
+    }
+    return chosen;
+}
+
 /* The administrator ends such a wait with accept-loss, which must lose nothing here. */
 void assert_all_is_well_after_removals(void)
 {
     pass(SETTLE_MS);
-    for (size_t i = 0; i < n_hosts && !somebody_serves(); i++) {
-        if (awaits_removed_voter(&hosts[i])) {
-            print_message("#   %s awaits a removed node: accept-loss\n", hosts[i].name);
-            forgive_dropped_writes(&hosts[i]);
-            assert_keeps_all(&hosts[i]);
-            assert_true(accept_loss(&hosts[i]));
-            pass(SETTLE_MS);
-        }
+    struct host *chosen = somebody_serves() ? NULL : choose_waiting_host();
+
+    if (chosen) {
+        print_message("#   %s awaits a removed node: accept-loss\n", chosen->name);
+        forgive_dropped_writes(chosen);
+        assert_keeps_all(chosen);
+        assert_true(accept_loss(chosen));
+        pass(SETTLE_MS);
     }
     assert_all_is_well_now();
 }

@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "agent/resident/membership.h"
+#include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"
 #include "libovnha/protocol/majority.h"
@@ -22,6 +23,9 @@ void ovnha_peers_destroy(struct resident_peers *peers)
     json_decref(peers->earlier_lags);
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         json_decref(peers->gate_answer[i].status);
+    }
+    for (size_t p = 0; p < peers->n_peers; p++) {
+        ovnha_resident_tails_clear(&peers->peer[p].tails);
     }
 }
 

@@ -11,6 +11,7 @@ void ovnha_roles_destroy(struct resident_roles *roles)
     ovnha_task_kill(&roles->handover.reader.task);
     json_decref(roles->handover.proofs.drained);
     json_decref(roles->handover.drained);
+    ovnha_resident_tails_clear(&roles->handover.tails);
 }
 
 const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r)

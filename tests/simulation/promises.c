@@ -121,7 +121,9 @@ static void write_all(void *aux)
     for (size_t i = 0; i < n_hosts && !clients_rest; i++) {
         if (accepts_writes(&hosts[i]) && gate_forwards(&hosts[i], 0) &&
             n_written < WRITES_MAX) {
-            is_to_be_kept[n_written] = !is_split() && is_recorded(&hosts[i]);
+            /* On a stale quorum, only what a gate acknowledges or reveals must last. */
+            is_to_be_kept[n_written] =
+                !is_split() && !is_away(&hosts[i]) && is_recorded(&hosts[i]);
             acknowledged_at[n_written] = ovnha_now();
             write_row(&hosts[i], n_written++);
         }

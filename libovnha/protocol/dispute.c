@@ -66,6 +66,16 @@ static bool has_no_successor(const struct ovnha_promotion_facts *facts,
            all_vouch(facts, &last->leaving, last);
 }
 
+/* The barrier with which a node has stopped is proof only if every successor had it. */
+static bool lacks_final_barrier(const struct ovnha_repl_state *later,
+                                const struct ovnha_node_report *report)
+{
+    if (report->was_barrier_missed) {
+        return false;
+    }
+    return ovnha_history_lacks_barrier(later, report->record, report->final_barrier);
+}
+
 /* Whether a node of the generation of `state` shows that `later` does not continue it. */
 static bool is_disproven(const struct ovnha_promotion_facts *facts,
                          const struct ovnha_repl_state *later,
@@ -77,7 +87,7 @@ static bool is_disproven(const struct ovnha_promotion_facts *facts,
         if (!have_one_generation(report->record, state)) {
             continue;
         }
-        if (ovnha_history_lacks_barrier(later, report->record, report->final_barrier)) {
+        if (lacks_final_barrier(later, report)) {
             return true;
         }
         if (has_no_successor(facts, report->record)) {

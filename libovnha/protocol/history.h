@@ -34,7 +34,7 @@ enum ovnha_history_origin {
 struct ovnha_ancestor {
     uint64_t counter;
     char generation[OVNHA_SHORT_UUID_SIZE];
-    char barrier[OVNHA_SHORT_UUID_SIZE]; /* the last one that it knew, or "" */
+    char barrier[OVNHA_SHORT_UUID_SIZE]; /* the last one in the databases, or "" */
 };
 
 struct ovnha_history {

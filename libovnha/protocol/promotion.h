@@ -38,6 +38,7 @@ struct ovnha_node_report {
     bool candidate;  /* it can be promoted, and is not banned */
     bool ineligible; /* it cannot be promoted, and no restart will change that */
     char final_barrier[OVNHA_UUID_SIZE]; /* that ended its record's generation, or "" */
+    bool was_barrier_missed;             /* by a node that could still be promoted */
     bool serves;                         /* its record's generation */
     int64_t written_at_ms;        /* its databases' last write by its own clock, or 0 */
     bool has_same_clock;          /* within OVNHA_SAME_CLOCK_MS (outdated.h) */

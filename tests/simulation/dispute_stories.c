@@ -298,6 +298,32 @@ static void a_node_from_a_clone_of_the_site_is_held(void **state)
     assert_replicates_after_reinit(b);
 }
 
+/* The clone continues the site's last generation, so only the barrier exposes it. */
+static void a_clone_lacks_the_barrier_of_a_stopped_site(void **state)
+{
+    (void)state;
+    begin_durable(2);
+    start_site();
+    const struct image *serving[] = {take_image(a), take_image(b)};
+
+    set_all_standby(true);
+    pass(STEP_MS);
+    power_off_all();
+    const struct image *stopped = take_image(a);
+
+    set_all_standby(false);
+    restore_image(a, serving[0]);
+    restore_image(b, serving[1]);
+    const struct image *clone = run_test_cluster(RESTARTS, REPLICAS_FIRST);
+
+    restore_image(a, stopped);
+    install_image(b, clone, NO_CIB);
+    power_on_all();
+    pass(SETTLE_MS);
+    assert_all_wait();
+    assert_all_have(choose(a));
+}
+
 /* By then, a demotion has stopped waiting for the barrier, and compares the replicas. */
 #define COMPARING_MS 33000
 
@@ -343,16 +369,44 @@ static void nor_is_it_for_a_replica_that_has_stopped_with_the_barrier(void **sta
     assert_serves_across_a_power_cut(c);
 }
 
-static void nor_if_the_active_host_reboots_after_the_barrier(void **state)
+/* Returns when host b has stored the barrier, and while host a still tries to record. */
+static void stop_replica_with_barrier(void)
 {
-    (void)state;
     begin_unrecorded_switchover(3);
     b->managed.is_banned = true;
     pass(COMPARING_MS);
     stop_pacemaker(b);
     pass(5000);
+}
+
+static void nor_if_the_active_host_reboots_after_the_barrier(void **state)
+{
+    (void)state;
+    stop_replica_with_barrier();
     power_off(a);
     power_on(a);
+    assert_serves_across_a_power_cut(c);
+}
+
+static void nor_if_the_daemon_of_the_successor_restarts(void **state)
+{
+    (void)state;
+    stop_replica_with_barrier();
+    power_off(a);
+    kill_helper(c);
+    power_on(a);
+    assert_serves_across_a_power_cut(c);
+}
+
+static void nor_if_the_host_of_the_successor_has_rebooted(void **state)
+{
+    (void)state;
+    stop_replica_with_barrier();
+    power_off_all();
+    c->is_stuck = a->has_hung_cib = false;
+    power_on(a);
+    power_on(c);
+    a->managed.is_banned = true;
     assert_serves_across_a_power_cut(c);
 }
 
@@ -541,9 +595,12 @@ static const struct CMUnitTest stories[] = {
     STORY(a_held_node_stays_held_when_its_processes_restart),
     STORY(a_held_node_replicates_after_reinit),
     STORY(a_node_from_a_clone_of_the_site_is_held),
+    STORY(a_clone_lacks_the_barrier_of_a_stopped_site),
     STORY(a_successor_without_the_barrier_is_no_clone),
     STORY(nor_is_it_for_a_replica_that_has_stopped_with_the_barrier),
     STORY(nor_if_the_active_host_reboots_after_the_barrier),
+    STORY(nor_if_the_daemon_of_the_successor_restarts),
+    STORY(nor_if_the_host_of_the_successor_has_rebooted),
     STORY(a_discarded_node_replicates),
     STORY(a_discarded_state_stays_so_when_its_author_is_admitted),
     STORY(a_discarded_node_replicates_if_both_boot_together),

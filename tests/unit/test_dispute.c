@@ -304,6 +304,18 @@ static void a_clone_lacks_the_barrier_with_which_the_site_stopped(void **state)
     assert_true(facts.dispute.has_forked);
 }
 
+static void a_barrier_that_a_listed_node_has_missed_exposes_no_clone(void **state)
+{
+    (void)state;
+    ovnha_repl_join(&kept[A], "b", "token");
+    ovnha_text_copy(reports.report[A].final_barrier, OVNHA_UUID_SIZE, "stopped-here");
+    reports.report[A].was_barrier_missed = true;
+    kept[B] = kept[A];
+    promote_after(&kept[B], B, "g2", "earlier");
+    assert_string_equal(decide(B), "in-sync");
+    assert_false(facts.dispute.has_forked);
+}
+
 static void a_clone_lacks_the_later_generations_of_the_site(void **state)
 {
     (void)state;
@@ -516,6 +528,7 @@ int main(void)
         TEST(two_choices_wait_for_a_third),
         TEST(a_later_generation_from_cloned_disks_is_a_conflict),
         TEST(a_clone_lacks_the_barrier_with_which_the_site_stopped),
+        TEST(a_barrier_that_a_listed_node_has_missed_exposes_no_clone),
         TEST(a_clone_lacks_the_later_generations_of_the_site),
         TEST(a_serving_site_exposes_a_clone_from_an_earlier_version),
         TEST(a_fork_stays_a_conflict_when_its_proof_has_ended),

@@ -3,6 +3,8 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -76,6 +78,48 @@ static void a_handover_of_an_earlier_generation_is_ignored(void **state)
     assert_false(ovnha_final_state_lacks_barrier(*state));
 }
 
+static void list_replica(struct resident *r, const char *node, const char *barrier_seen)
+{
+    ovnha_repl_join(&r->sync->record, node, "token");
+    ovnha_text_copy(ovnha_resident_add_peer(r, node)->barrier_seen, OVNHA_UUID_SIZE,
+                    barrier_seen);
+}
+
+/* What the next daemon reports if this one stops with the barrier b0. */
+static bool is_missed_after_restart(struct resident *r)
+{
+    char directory[] = "/tmp/ovnha-final-XXXXXX";
+    char path[OVNHA_PATH_SIZE];
+
+    assert_non_null(mkdtemp(directory));
+    ovnha_text_copy(r->core->context.paths.durable_dir,
+                    sizeof r->core->context.paths.durable_dir, directory);
+    hand_over(r, "g1", "b0");
+    ovnha_final_state_remember(r, "b0", NULL);
+    ovnha_final_state_save(r);
+    ovnha_final_state_load(r);
+    unlink(ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path));
+    rmdir(directory);
+    assert_string_equal(ovnha_final_state_barrier(r), "b0");
+    return ovnha_final_state_was_missed(r);
+}
+
+static void every_node_that_can_be_promoted_must_report_the_barrier(void **state)
+{
+    struct resident *r = *state;
+
+    ovnha_repl_join(&r->sync->record, "b", "token");
+    assert_true(is_missed_after_restart(r));
+    list_replica(r, "a", "b0");
+    assert_false(is_missed_after_restart(r));
+    list_replica(r, "c", "earlier");
+    assert_true(is_missed_after_restart(r));
+    ovnha_repl_leave(&r->sync->record, "c");
+    assert_true(is_missed_after_restart(r));
+    r->sync->record.leaving.n = 0;
+    assert_false(is_missed_after_restart(r));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, free_resident)
 
 int main(void)
@@ -86,6 +130,7 @@ int main(void)
         TEST(a_handover_before_a_restart_counts),
         TEST(the_latest_handover_counts),
         TEST(a_handover_of_an_earlier_generation_is_ignored),
+        TEST(every_node_that_can_be_promoted_must_report_the_barrier),
     };
 
     return cmocka_run_group_tests_name("resident_final_state", tests, NULL, NULL);

@@ -49,6 +49,7 @@ void ovnha_resident_tell(struct resident *r)
         {"barrier", json_string(ovnha_roles_barrier(r))},
         {"barrier-seen", json_string(ovnha_instance_barrier_seen(r))},
         {"final-barrier", json_string(ovnha_final_state_barrier(r))},
+        {"final-barrier-missed", json_boolean(ovnha_final_state_was_missed(r))},
         {"tails", ovnha_resident_tails_to_json(ovnha_roles_tails(r))},
         {"completed", json_string(ovnha_roles_completed(r))},
         {"drained", json_incref(ovnha_roles_drained(r))},

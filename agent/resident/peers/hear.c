@@ -53,6 +53,7 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->ranks_lagging = FLAG("ranks-lagging");
     peer->answers_feeders = FLAG("answers-feeders");
     peer->votes = json_object_get(message, "votes") ? FLAG("votes") : !FLAG("unwritable");
+    peer->report.was_barrier_missed = FLAG("final-barrier-missed");
     peer->report.populated = FLAG("populated");
     peer->report.unbroken = FLAG("unbroken");
     peer->report.kept_power = FLAG("kept-power");

@@ -35,8 +35,6 @@ struct resident_handover {
     ovnha_msec record_again_at; /* after a failure */
     char completed[OVNHA_UUID_SIZE];
     char completed_in[OVNHA_UUID_SIZE];
-    char heard[OVNHA_UUID_SIZE]; /* the last barrier that another node has announced */
-    char heard_in[OVNHA_UUID_SIZE];
 };
 
 struct resident_restart {
@@ -80,9 +78,6 @@ void ovnha_proofs_end(struct resident *r);
 void ovnha_proofs_reset(struct resident_handover *handover);
 /* On a replica: finds out whether it has all writes of another node's switchover. */
 void ovnha_proofs_answer(struct resident *r);
-/* The last barrier that another node has announced in `generation`, or "".  A replica
- * that lacks it is still in sync if the active node could not record that. */
-const char *ovnha_proofs_heard_barrier(const struct resident *r, const char *generation);
 
 /* busy_servers.c */
 

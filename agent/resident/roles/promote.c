@@ -178,14 +178,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     ovnha_storage_publish_inheritance(r, r->roles->promotion.attempt.uuid,
                                       has_all_confirmed(r));
     ovnha_resident_note_change(r);
-    const char *heard = has_all_of_parent ? "" : ovnha_proofs_heard_barrier(r, parent);
-
-    /* A node that takes over without the barrier would pass for a clone. */
-    if (heard[0]) {
-        ovnha_history_add_ancestor(&fresh, heard);
-    } else if (is_complete || !has_all_of_parent) {
-        ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
-    }
+    ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */
     assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));

@@ -348,24 +348,6 @@ static bool was_drained(const struct resident *r, const struct resident_drained 
     return false;
 }
 
-/* The peer's next daemon no longer reports it. */
-static void note_barrier(struct resident_handover *handover,
-                         const struct resident_peer *peer)
-{
-    if (peer->state.present && peer->barrier[0]) {
-        ovnha_text_copy(handover->heard, sizeof handover->heard, peer->barrier);
-        ovnha_text_copy(handover->heard_in, sizeof handover->heard_in,
-                        peer->state.kept.generation.uuid);
-    }
-}
-
-const char *ovnha_proofs_heard_barrier(const struct resident *r, const char *generation)
-{
-    const struct resident_handover *handover = &r->roles->handover;
-
-    return strcmp(handover->heard_in, generation) == 0 ? handover->heard : "";
-}
-
 static bool can_compare(const struct resident *r, const struct resident_peer *peer)
 {
     return peer->tails.known && peer->barrier[0] &&
@@ -382,7 +364,6 @@ void ovnha_proofs_answer(struct resident *r)
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const struct resident_peer *peer = ovnha_peers_at(r, p);
 
-        note_barrier(handover, peer);
         if (was_drained(r, &peer->drained) &&
             strcmp(peer->drained.generation, handover->completed_in) != 0) {
             complete(r, peer->drained.barrier);

@@ -10,6 +10,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "libovnha/base/json_member.h"
 
@@ -44,13 +45,47 @@ static bool is_of_current_generation(const struct resident *r, const json_t *pro
            strcmp(generation, ovnha_sync_record(r)->generation.uuid) == 0;
 }
 
+static bool has_reported(const struct resident *r, const char *node, const char *barrier)
+{
+    if (strcmp(node, ovnha_instance_node(r)) == 0) {
+        return true;
+    }
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && strcmp(peer->barrier_seen, barrier) == 0;
+}
+
+static bool have_all_reported(const struct resident *r, const struct ovnha_members *nodes,
+                              const char *barrier)
+{
+    for (size_t i = 0; i < nodes->n; i++) {
+        if (!has_reported(r, nodes->member[i].node, barrier)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A node that is pending removal can be promoted by voters that have not heard of it. */
+static bool may_successor_lack(const struct resident *r, const char *barrier)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    return !have_all_reported(r, &record->in_sync, barrier) ||
+           !have_all_reported(r, &record->leaving, barrier);
+}
+
 void ovnha_final_state_save(struct resident *r)
 {
     json_t *proof = r->storage->final_state.proof;
+    const char *barrier = ovnha_json_string_or_empty(proof, "barrier");
     struct ovnha_err err;
 
-    if (is_of_current_generation(r, proof) &&
-        ovnha_context_store(r->context, OVNHA_STATE_FINAL_STATE, json_incref(proof),
+    if (!is_of_current_generation(r, proof)) {
+        return;
+    }
+    json_object_set_new(proof, "missed", json_boolean(may_successor_lack(r, barrier)));
+    if (ovnha_context_store(r->context, OVNHA_STATE_FINAL_STATE, json_incref(proof),
                             JSON_COMPACT, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
@@ -77,6 +112,7 @@ void ovnha_final_state_load(struct resident *r)
     ovnha_text_copy(state->barrier, sizeof state->barrier,
                     ovnha_json_string_or_empty(proof, "barrier"));
     state->had_barrier = json_is_true(json_object_get(proof, "has-barrier"));
+    state->was_missed = json_is_true(json_object_get(proof, "missed"));
     json_decref(proof);
 }
 
@@ -97,6 +133,11 @@ const char *ovnha_final_state_barrier(const struct resident *r)
                              : r->storage->final_state.had_barrier;
 
     return is_held ? barrier : "";
+}
+
+bool ovnha_final_state_was_missed(const struct resident *r)
+{
+    return r->storage->final_state.was_missed;
 }
 
 bool ovnha_final_state_lacks_barrier(const struct resident *r)

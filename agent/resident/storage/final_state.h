@@ -14,7 +14,7 @@
  * The proof is stored beside the record as "final.json":
  *
  *   {"format": 1, "generation": UUID, "barrier": UUID, "has-barrier": BOOL,
- *    "tails": [...]}
+ *    "missed": BOOL, "tails": [...]}
  *
  * A replica that only its sessions have proven complete stores no tails.  The barrier
  * alone still exposes another node whose disk was reverted. */
@@ -26,6 +26,7 @@ struct ovnha_final_state {
     struct ovnha_summary_reader reader;
     char generation[OVNHA_UUID_SIZE], barrier[OVNHA_UUID_SIZE]; /* as loaded, or "" */
     bool had_barrier; /* as loaded; a full disk takes no barrier */
+    bool was_missed;  /* as loaded */
 };
 
 /* This node holds all writes of the current generation, which ended with 'barrier' and
@@ -42,6 +43,10 @@ void ovnha_final_state_load(struct resident *r);
 /* The barrier that ended the current generation before this daemon started.  "" if there
  * is none, or if the databases turn out to lack it. */
 const char *ovnha_final_state_barrier(const struct resident *r);
+
+/* Whether a node that could still be promoted had not reported that barrier when this one
+ * stopped.  The site's next generation may then lack it. */
+bool ovnha_final_state_was_missed(const struct resident *r);
 
 /* Whether a handover has ended the current generation, but its barrier is not in the
  * databases, as when the active node's disk was full. */

@@ -47,6 +47,7 @@ static void add_own_report(const struct resident *r, struct ovnha_promotion_fact
     ovnha_text_copy(own.marker, sizeof own.marker, ovnha_instance_marks(r)[0].generation);
     ovnha_text_copy(own.last_barrier, OVNHA_UUID_SIZE, ovnha_instance_barrier_seen(r));
     ovnha_text_copy(own.final_barrier, OVNHA_UUID_SIZE, ovnha_final_state_barrier(r));
+    own.was_barrier_missed = ovnha_final_state_was_missed(r);
     ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
     if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||
         r->sync->unreadable[0]) {

@@ -111,6 +111,9 @@ void ovnha_peers_leave(struct resident *r);
 /* The table of peers.  Entries are never removed or moved. */
 size_t ovnha_peers_count(const struct resident *r);
 const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i);
+/* Whether `barrier` is the last one that each other node of `nodes` has reported. */
+bool ovnha_peers_have_barrier(const struct resident *r, const struct ovnha_members *nodes,
+                              const char *barrier);
 /* Whether a majority of `voters` can store a revision without this node. */
 bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters);
 /* The same for a revision of `record`, which may be changing its voters. */

@@ -66,9 +66,9 @@ static bool has_no_successor(const struct ovnha_promotion_facts *facts,
            all_vouch(facts, &last->leaving, last);
 }
 
-/* The barrier with which a node has stopped is proof only if every successor had it. */
-static bool lacks_final_barrier(const struct ovnha_repl_state *later,
-                                const struct ovnha_node_report *report)
+/* A node's final barrier counts only if every node that could succeed it reported it. */
+static bool is_disproven_by_barrier(const struct ovnha_repl_state *later,
+                                    const struct ovnha_node_report *report)
 {
     if (report->was_barrier_missed) {
         return false;
@@ -87,7 +87,7 @@ static bool is_disproven(const struct ovnha_promotion_facts *facts,
         if (!have_one_generation(report->record, state)) {
             continue;
         }
-        if (lacks_final_barrier(later, report)) {
+        if (is_disproven_by_barrier(later, report)) {
             return true;
         }
         if (has_no_successor(facts, report->record)) {

@@ -298,30 +298,50 @@ static void a_node_from_a_clone_of_the_site_is_held(void **state)
     assert_replicates_after_reinit(b);
 }
 
-/* The clone continues the site's last generation, so only the barrier exposes it. */
-static void a_clone_lacks_the_barrier_of_a_stopped_site(void **state)
-{
-    (void)state;
-    begin_durable(2);
-    start_site();
-    const struct image *serving[] = {take_image(a), take_image(b)};
+enum stop_order { TOGETHER, REPLICA_FIRST };
 
+/* The clone continues the site's last generation, so only the barrier exposes it. */
+static void stop_site_and_add_clone(size_t n, enum stop_order order,
+                                    struct host *replaced)
+{
+    const struct image *serving[HOSTS_MAX];
+    const struct image *stopped[HOSTS_MAX];
+
+    begin_durable(n);
+    start_site();
+    for (size_t i = 0; i < n; i++) {
+        serving[i] = take_image(&hosts[i]);
+    }
+    b->managed.is_standby = order == REPLICA_FIRST;
+    pass(STEP_MS);
     set_all_standby(true);
     pass(STEP_MS);
     power_off_all();
-    const struct image *stopped = take_image(a);
-
     set_all_standby(false);
-    restore_image(a, serving[0]);
-    restore_image(b, serving[1]);
+    for (size_t i = 0; i < n; i++) {
+        stopped[i] = take_image(&hosts[i]);
+        restore_image(&hosts[i], serving[i]);
+    }
     const struct image *clone = run_test_cluster(RESTARTS, REPLICAS_FIRST);
 
-    restore_image(a, stopped);
-    install_image(b, clone, NO_CIB);
+    for (size_t i = 0; i < n; i++) {
+        restore_image(&hosts[i], stopped[i]);
+    }
+    install_image(replaced, clone, NO_CIB);
     power_on_all();
     pass(SETTLE_MS);
     assert_all_wait();
-    assert_all_have(choose(a));
+}
+
+static void a_clone_lacks_the_barrier_of_a_stopped_site(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= HOSTS_MAX; n++) {
+        stop_site_and_add_clone(n, TOGETHER, b);
+        stop_site_and_add_clone(n, REPLICA_FIRST, b);
+        stop_site_and_add_clone(n, TOGETHER, a); /* only replicas have the barrier */
+        assert_all_have(choose(b));
+    }
 }
 
 /* By then, a demotion has stopped waiting for the barrier, and compares the replicas. */

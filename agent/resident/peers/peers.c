@@ -3,7 +3,9 @@
 #include "private.h"
 
 #include <assert.h>
+#include <string.h>
 
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -46,6 +48,21 @@ bool ovnha_peers_has_left(const struct resident *r, const char *node)
 
     return peer && peer->nodeid && !ovnha_membership_lacks_corosync(r) &&
            !ovnha_resident_is_cluster_member(r, peer->nodeid);
+}
+
+bool ovnha_peers_have_barrier(const struct resident *r, const struct ovnha_members *nodes,
+                              const char *barrier)
+{
+    for (size_t i = 0; i < nodes->n; i++) {
+        const char *node = nodes->member[i].node;
+        const struct resident_peer *peer = ovnha_resident_peer(r, node);
+        const bool has_barrier = peer && strcmp(peer->barrier_seen, barrier) == 0;
+
+        if (!has_barrier && strcmp(node, ovnha_instance_node(r)) != 0) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters)

@@ -42,16 +42,8 @@
 
 static bool replicas_hold_barrier(const struct resident *r)
 {
-    for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
-        const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
-        const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
-        if (strcmp(node, ovnha_instance_node(r)) != 0 &&
-            (!peer || strcmp(peer->barrier_seen, r->roles->handover.barrier) != 0)) {
-            return false;
-        }
-    }
-    return true;
+    return ovnha_peers_have_barrier(r, &ovnha_sync_record(r)->in_sync,
+                                    r->roles->handover.barrier);
 }
 
 bool ovnha_resident_awaits_handover(const struct resident *r)

@@ -45,34 +45,13 @@ static bool is_of_current_generation(const struct resident *r, const json_t *pro
            strcmp(generation, ovnha_sync_record(r)->generation.uuid) == 0;
 }
 
-static bool has_reported(const struct resident *r, const char *node, const char *barrier)
-{
-    if (strcmp(node, ovnha_instance_node(r)) == 0) {
-        return true;
-    }
-    const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
-    return peer && strcmp(peer->barrier_seen, barrier) == 0;
-}
-
-static bool have_all_reported(const struct resident *r, const struct ovnha_members *nodes,
-                              const char *barrier)
-{
-    for (size_t i = 0; i < nodes->n; i++) {
-        if (!has_reported(r, nodes->member[i].node, barrier)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* A node that is pending removal can be promoted by voters that have not heard of it. */
+/* A node that is pending removal can be promoted by voters that have not stored that. */
 static bool may_successor_lack(const struct resident *r, const char *barrier)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    return !have_all_reported(r, &record->in_sync, barrier) ||
-           !have_all_reported(r, &record->leaving, barrier);
+    return !ovnha_peers_have_barrier(r, &record->in_sync, barrier) ||
+           !ovnha_peers_have_barrier(r, &record->leaving, barrier);
 }
 
 void ovnha_final_state_save(struct resident *r)

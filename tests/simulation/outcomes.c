@@ -38,6 +38,7 @@ struct moment {
     bool is_diagnosed;          /* the active node can see a fault of its own */
     bool has_only_expired; /* that fault is an expired certificate, and nothing else */
     bool blocks_votes;     /* it cannot store a vote that the other of two nodes needs */
+    bool has_other_ca;     /* it accepts writes, but its CA is not that of the replicas */
     bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
 };
 
@@ -152,6 +153,10 @@ static const char *find_exception(enum property property, const struct sequence 
         if (now->has_only_expired && now->unreached & now->connected) {
             return "connected clients might not return from an expired certificate";
         }
+        /* A lone replica blames its own TLS files (protocol.md, Client ports). */
+        if (now->has_other_ca && sequence->n_hosts == 2) {
+            return "no third node shows which CA the clients have";
+        }
         if (is_unexplained && has_tried_all(run, second)) {
             return "each node has failed its trial in this outage";
         }
@@ -221,6 +226,7 @@ static void note_faults(struct moment *now)
     now->blocks_votes = n_hosts == 2 && accepts_writes(host) && !host->has_full_disk &&
                         !path->lacks_carrier &&
                         (host->write_ms || host->state_directory.is_stalled);
+    now->has_other_ca = path->has_other_ca && accepts_writes(host);
     now->has_hung_relay = path->relay == RELAY_HUNG;
     now->is_address_unmanaged = clients.is_address_unmanaged;
 }

@@ -417,6 +417,30 @@ static void node_in_maintenance_is_read_only_without_quorum(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
+/* The unmanaged node makes itself writable again, while Pacemaker promotes another. */
+static void promotion_beside_a_return_of_quorum_fails_nothing(void **state)
+{
+    (void)state;
+    for (int delay_ms = 0; delay_ms <= 60; delay_ms += 15) {
+        tear_down(NULL);
+        begin(3, 1);
+        start_and_forget();
+        toggle_node_maintenance(active);
+        pass(5000);
+        accept_all_losses();
+        cut_off(active);
+        pass(500);
+        heal();
+        for (int ms = 0; !ovnha_resident_is_restarting(active->helper); ms++) {
+            assert_in_range(ms, 0, SETTLE_MS);
+            pass(1);
+        }
+        pass(delay_ms);
+        run_on(others[0], "promote");
+        assert_recovers();
+    }
+}
+
 static void replace_other_daemons(struct host *host)
 {
     host->after_work = NULL;
@@ -804,6 +828,7 @@ static const struct CMUnitTest stories[] = {
     STORY(maintenance_window_reaches_the_replicas),
     STORY(node_in_maintenance_fails_over_when_lost),
     STORY(node_in_maintenance_is_read_only_without_quorum),
+    STORY(promotion_beside_a_return_of_quorum_fails_nothing),
     STORY(promote_on_an_outdated_score_does_not_fail),
     STORY(unpromoted_monitor_demotes_only_a_managed_instance),
     STORY(replicas_follow_without_a_notification),

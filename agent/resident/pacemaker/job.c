@@ -247,17 +247,20 @@ void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *
 static void attempt_recorded(bool refused, const char *text, void *aux)
 {
     struct resident *r = aux;
+    const struct ovnha_role_decision *decision = ovnha_decision(r);
+    const bool is_candidate = decision->verdict.candidacy == OVNHA_MAY;
+    /* Another node has opened a generation since this promote began. */
+    const bool is_overtaken = is_candidate && decision->response == OVNHA_RESPONSE_REFUSE;
 
     if (refused && ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
         r->pacemaker->job.recording = NULL;
         r->pacemaker->job.awaits_server = true;
     } else if (refused && promotes_by_order(r) &&
-               (ovnha_decision(r)->verdict.candidacy != OVNHA_MAY ||
-                !ovnha_view(r)->is_known)) {
+               (!is_candidate || is_overtaken || !ovnha_view(r)->is_known)) {
         /* The servers are still read-only, so the promote can be skipped after all. */
         r->pacemaker->calls.call[0]->has_stalled =
-            !ovnha_view(r)->is_known ||
-            ovnha_decision(r)->sound_role != OVNHA_ROLE_BACKUP;
+            is_overtaken || !ovnha_view(r)->is_known ||
+            decision->sound_role != OVNHA_ROLE_BACKUP;
         r->pacemaker->job.recording = NULL;
         abort_job(r, true);
     } else {

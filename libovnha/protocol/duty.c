@@ -302,7 +302,8 @@ static bool may_return(const struct ovnha_duty_facts *facts,
 }
 
 /* An in-sync node that is gone, or that lacks more than max_lag or an unknown amount. */
-static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
+static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts,
+                                            const char *except)
 {
     for (size_t i = 0; i < facts->record.in_sync.n; i++) {
         const struct ovnha_member *member = &facts->record.in_sync.member[i];
@@ -314,8 +315,10 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
                 ? !is_current(facts, partner) && !may_lag(facts, partner)
                 : (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
                       (partner && ovnha_partner_is_off(partner));
+        const bool is_excepted =
+            strcmp(member->node, facts->self) == 0 || strcmp(member->node, except) == 0;
 
-        if (is_lost && strcmp(member->node, facts->self) != 0) {
+        if (is_lost && !is_excepted) {
             return member;
         }
     }
@@ -505,9 +508,12 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     }
     partner = find(facts, should_dismiss);
     if (partner && may_change_voters(facts)) {
-        return duty(OVNHA_DUTY_DISMISS, partner->node, "");
+        struct ovnha_duty dismiss = duty(OVNHA_DUTY_DISMISS, partner->node, "");
+
+        dismiss.delays_removal = find_lost(facts, partner->node) != NULL;
+        return dismiss;
     }
-    lost = find_lost(facts);
+    lost = find_lost(facts, "");
     if (lost) {
         return duty(OVNHA_DUTY_LEAVE, lost->node, lost->attachment);
     }

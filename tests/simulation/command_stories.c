@@ -441,6 +441,25 @@ static void promotion_beside_a_return_of_quorum_fails_nothing(void **state)
     }
 }
 
+/* The node learns of the end of its maintenance from the CIB that it has lacked. */
+static void removal_that_waited_for_pacemaker_does_not_end_the_service(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_node_maintenance(active);
+    pass(5000);
+    stop_pacemaker(active);
+    kill_server(others[0], 0);
+    others[0]->is_refused[0] = true;
+    pass(20000);
+    others[0]->is_refused[0] = false;
+    must_serve = active;
+    undo_all();
+    pass(SETTLE_MS);
+    must_serve = NULL;
+    assert_recovers();
+}
+
 static void replace_other_daemons(struct host *host)
 {
     host->after_work = NULL;
@@ -829,6 +848,7 @@ static const struct CMUnitTest stories[] = {
     STORY(node_in_maintenance_fails_over_when_lost),
     STORY(node_in_maintenance_is_read_only_without_quorum),
     STORY(promotion_beside_a_return_of_quorum_fails_nothing),
+    STORY(removal_that_waited_for_pacemaker_does_not_end_the_service),
     STORY(promote_on_an_outdated_score_does_not_fail),
     STORY(unpromoted_monitor_demotes_only_a_managed_instance),
     STORY(replicas_follow_without_a_notification),

@@ -82,6 +82,21 @@ static void the_cib_is_silent_for_a_while(void **state)
     assert_ptr_equal(the_active(), active);
 }
 
+/* The stopped replica has withdrawn, but the other could be promoted without the writes.
+ */
+static void a_failing_dismissal_hides_no_lost_replica(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    active->has_hung_cib = others[0]->managed.is_standby = true;
+    pass(20000);
+    assert_true(accepts_writes(active));
+    power_off(others[1]);
+    pass(20000);
+    assert_false(accepts_writes(active));
+}
+
 /* pcs reads the configuration, changes it, and puts all of it back. */
 static void an_older_record_comes_back_into_the_cib(void **state)
 {
@@ -439,6 +454,7 @@ static void a_foreign_record_keeps_empty_hosts_waiting(void **state)
 
 static const struct CMUnitTest stories[] = {
     STORY(the_cib_is_silent_for_a_while),
+    STORY(a_failing_dismissal_hides_no_lost_replica),
     STORY(an_older_record_comes_back_into_the_cib),
     STORY(who_serves_without_a_record_begins_one),
     STORY(a_promise_holds_when_an_older_promotion_comes_back),

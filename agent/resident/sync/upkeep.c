@@ -71,16 +71,18 @@ static void measure(struct resident *r, struct resident_duration *duration, bool
 }
 
 /* While the record cannot say that a replica left, it would be promoted without what
- * is acknowledged meanwhile. */
+ * is acknowledged meanwhile.  An unmanaged node keeps serving, so its time begins when
+ * Pacemaker manages it again. */
 static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                           enum ovnha_result result)
 {
-    const bool failed = task->kind == OVNHA_DUTY_LEAVE && result != OVNHA_OK;
+    const bool is_removal_due = task->kind == OVNHA_DUTY_LEAVE || task->delays_removal;
+    const bool failed = is_removal_due && result != OVNHA_OK;
+    const bool matters = ovnha_resident_may_write(r) && !ovnha_view_is_unmanaged(r);
     const bool is_unshared =
         r->sync->unshared && r->sync->record.leaving.n > 0 && !ovnha_view(r)->is_slow;
 
-    measure(r, &r->sync->unrecorded,
-            ovnha_resident_may_write(r) && (failed || is_unshared));
+    measure(r, &r->sync->unrecorded, matters && (failed || is_unshared));
 }
 
 /* Slow voters can be a revision behind for long, so each revision has its own time. */

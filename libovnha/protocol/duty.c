@@ -302,23 +302,28 @@ static bool may_return(const struct ovnha_duty_facts *facts,
 }
 
 /* An in-sync node that is gone, or that lacks more than max_lag or an unknown amount. */
-static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts,
-                                            const char *except)
+static bool is_lost(const struct ovnha_duty_facts *facts, const char *node)
+{
+    const struct ovnha_partner *partner = find_partner(facts, node);
+
+    if (strcmp(node, facts->self) == 0) {
+        return false;
+    }
+    if (partner && partner->present) {
+        return !is_current(facts, partner) && !may_lag(facts, partner);
+    }
+    /* With two voters, an absent one may be serving too, and each would remove the other,
+     * so it must be known to be off. */
+    return (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
+           (partner && ovnha_partner_is_off(partner));
+}
+
+static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->record.in_sync.n; i++) {
         const struct ovnha_member *member = &facts->record.in_sync.member[i];
-        const struct ovnha_partner *partner = find_partner(facts, member->node);
-        /* With two voters, an absent one may be serving too, and each would remove the
-         * other, so it must be known to be off. */
-        const bool is_lost =
-            partner && partner->present
-                ? !is_current(facts, partner) && !may_lag(facts, partner)
-                : (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
-                      (partner && ovnha_partner_is_off(partner));
-        const bool is_excepted =
-            strcmp(member->node, facts->self) == 0 || strcmp(member->node, except) == 0;
 
-        if (is_lost && !is_excepted) {
+        if (is_lost(facts, member->node)) {
             return member;
         }
     }
@@ -408,6 +413,21 @@ static bool should_dismiss(const struct ovnha_duty_facts *facts,
     return is_voter(facts, partner) &&
            (partner->removed || (partner->leaves && others_can_settle(facts, partner)) ||
             (partner->has_failed_disk && is_dispensable(facts, partner)));
+}
+
+/* A replica that is to be dismissed withdraws, or cannot be promoted in any case. */
+static bool has_lost_candidate(const struct ovnha_duty_facts *facts)
+{
+    for (size_t i = 0; i < facts->record.in_sync.n; i++) {
+        const char *node = facts->record.in_sync.member[i].node;
+        const struct ovnha_partner *partner = find_partner(facts, node);
+        const bool is_dismissed = partner && should_dismiss(facts, partner);
+
+        if (!is_dismissed && is_lost(facts, node)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool knows_format_1_only(const struct ovnha_duty_facts *facts,
@@ -510,10 +530,10 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (partner && may_change_voters(facts)) {
         struct ovnha_duty dismiss = duty(OVNHA_DUTY_DISMISS, partner->node, "");
 
-        dismiss.delays_removal = find_lost(facts, partner->node) != NULL;
+        dismiss.delays_removal = has_lost_candidate(facts);
         return dismiss;
     }
-    lost = find_lost(facts, "");
+    lost = find_lost(facts);
     if (lost) {
         return duty(OVNHA_DUTY_LEAVE, lost->node, lost->attachment);
     }

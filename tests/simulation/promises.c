@@ -464,6 +464,9 @@ static bool replicas_may_stay(const struct host *active)
         if (replica == active || !is_in_sync(active, replica)) {
             continue;
         }
+        if (replica->is_removed || has_withdrawn(active, replica)) {
+            continue; /* it cannot be promoted */
+        }
         if (!lacks_nothing(active, replica)) {
             return false;
         }

@@ -97,6 +97,17 @@ static void a_failing_dismissal_hides_no_lost_replica(void **state)
     assert_false(accepts_writes(active));
 }
 
+static void stopped_replicas_do_not_end_the_service_without_the_cib(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    active->has_hung_cib = true;
+    others[0]->managed.is_standby = others[1]->managed.is_standby = true;
+    pass(SETTLE_MS);
+    assert_true(accepts_writes(active));
+}
+
 /* pcs reads the configuration, changes it, and puts all of it back. */
 static void an_older_record_comes_back_into_the_cib(void **state)
 {
@@ -455,6 +466,7 @@ static void a_foreign_record_keeps_empty_hosts_waiting(void **state)
 static const struct CMUnitTest stories[] = {
     STORY(the_cib_is_silent_for_a_while),
     STORY(a_failing_dismissal_hides_no_lost_replica),
+    STORY(stopped_replicas_do_not_end_the_service_without_the_cib),
     STORY(an_older_record_comes_back_into_the_cib),
     STORY(who_serves_without_a_record_begins_one),
     STORY(a_promise_holds_when_an_older_promotion_comes_back),

@@ -530,7 +530,7 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (partner && may_change_voters(facts)) {
         struct ovnha_duty dismiss = duty(OVNHA_DUTY_DISMISS, partner->node, "");
 
-        dismiss.delays_removal = has_lost_candidate(facts);
+        dismiss.precedes_removal = has_lost_candidate(facts);
         return dismiss;
     }
     lost = find_lost(facts);

@@ -82,9 +82,9 @@ struct ovnha_duty {
     enum ovnha_duty_kind kind;
     char node[OVNHA_NODE_SIZE];
     char attachment[OVNHA_UUID_SIZE];
-    bool can_wait;       /* no acknowledged write depends on when the CIB gets it */
-    bool is_urgent;      /* it depends on no report, and clients may be waiting for it */
-    bool delays_removal; /* another replica is lost, and leaves only after this duty */
+    bool can_wait;  /* no acknowledged write depends on when the CIB gets it */
+    bool is_urgent; /* it depends on no report, and clients may be waiting for it */
+    bool precedes_removal; /* another replica is lost, and leaves after this duty */
 };
 
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);

@@ -249,7 +249,7 @@ static void attempt_recorded(bool refused, const char *text, void *aux)
     struct resident *r = aux;
     const struct ovnha_role_decision *decision = ovnha_decision(r);
     const bool is_candidate = decision->verdict.candidacy == OVNHA_MAY;
-    /* Another node has opened a generation since this promote began. */
+    /* A candidate is refused only if it lags behind an active node that still runs. */
     const bool is_overtaken = is_candidate && decision->response == OVNHA_RESPONSE_REFUSE;
 
     if (refused && ovnha_busy_hides_roles(ovnha_instance_facts(r))) {

@@ -76,7 +76,7 @@ static void measure(struct resident *r, struct resident_duration *duration, bool
 static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                           enum ovnha_result result)
 {
-    const bool is_removal_due = task->kind == OVNHA_DUTY_LEAVE || task->delays_removal;
+    const bool is_removal_due = task->kind == OVNHA_DUTY_LEAVE || task->precedes_removal;
     const bool failed = is_removal_due && result != OVNHA_OK;
     const bool matters = ovnha_resident_may_write(r) && !ovnha_view_is_unmanaged(r);
     const bool is_unshared =

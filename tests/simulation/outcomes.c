@@ -278,17 +278,21 @@ static bool most_cannot_vote(void)
     return 2 * n > n_hosts;
 }
 
-/* Only a new revision by the active node ends a withdrawal (protocol.md, Withdrawal). */
+/* Only a new revision by the active node ends a withdrawal (protocol.md, Withdrawal).
+ * That node may have failed since. */
 static bool cannot_rejoin(const struct host *host)
 {
-    const struct host *active = promoted_host();
-
-    if (!active || active == host) {
+    if (!host->helper || !ovnha_sync_has_withdrawn(host->helper)) {
         return false;
     }
-    const bool cannot_store = active->write_ms || !can_store_state(active);
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct host *other = &hosts[i];
 
-    return cannot_store && host->helper && ovnha_sync_has_withdrawn(host->helper);
+        if (strcmp(other->name, ovnha_sync_record(host->helper)->active) == 0) {
+            return other != host && (other->write_ms || !can_store_state(other));
+        }
+    }
+    return false;
 }
 
 static void note_candidates(struct run_record *run)

@@ -154,7 +154,9 @@ static const char *find_exception(enum property property, const struct sequence 
             return "connected clients might not return from an expired certificate";
         }
         /* A lone replica blames its own TLS files (protocol.md, Client ports). */
-        if (now->has_other_ca && sequence->n_hosts == 2) {
+        const bool has_lone_judge = now->has_other_ca && sequence->n_hosts == 2;
+
+        if (has_lone_judge && now->unreached & now->connected) {
             return "no third node shows which CA the clients have";
         }
         if (is_unexplained && has_tried_all(run, second)) {

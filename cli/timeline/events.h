@@ -49,12 +49,14 @@ struct ovnha_event {
     bool ends_service; /* clients are not served from then on, if they were */
     bool serves;       /* clients are let in */
     bool restarted;    /* a restart in place is over */
+    bool fences;       /* the node in `lost` has been fenced */
     bool repeated;     /* another event tells the same */
     char host[OVNHA_LOG_WORD];
     char text[OVNHA_EVENT_TEXT];
     enum ovnha_event_wait wait;
     enum ovnha_event_loss loss;
     char lost[OVNHA_EVENT_LOST]; /* of which nodes: names, or corosync's ids */
+    char joined[OVNHA_LOG_WORD]; /* the node that has become a member, or "" */
     /* By the record, or by who follows it: */
     char active[OVNHA_LOG_WORD];  /* "": nobody, or it does not say */
     char attempt[OVNHA_LOG_WORD]; /* who attempts to take its place; "": nobody */

@@ -90,6 +90,8 @@ enum foreign {
     LINK = OVNHA_LOSS_LINK,
     LEFT = OVNHA_LOSS_LEFT,
     QUORUM = OVNHA_LOSS_QUORUM,
+    FENCED,
+    JOINED,
     GRAPH,
     BEGUN,
     ENDED,
@@ -113,11 +115,12 @@ static const struct foreign_line {
     {"pacemaker-controld", "Result of %s operation for %s on %s: %s", RESULT, 1},
     {"pacemaker-controld", "Our peer on the DC (%s) is dead%s", LEFT, 0},
     {"pacemaker-controld", "Node %s state is now lost%s", LEFT, 0},
-    {"pacemaker-fenced", "Operation '%s' targeting %s by %s: OK%s", LEFT, 1},
+    {"pacemaker-controld", "Node %s state is now member%s", JOINED, 0},
+    {"pacemaker-fenced", "Operation '%s' targeting %s by %s: OK%s", FENCED, 1},
     {"pacemaker-fenced", "Operation '%s' targeting %s by %s", LINK, 1},
-    {"pacemaker-fenced", "Operation '%s' targeting %s using %s returned 0%s", LEFT, 1},
+    {"pacemaker-fenced", "Operation '%s' targeting %s using %s returned 0%s", FENCED, 1},
     {"pacemaker-fenced", "Operation '%s' targeting %s using %s", LINK, 1},
-    {"pacemaker-controld", "Peer %s was terminated (%s) by %s", LEFT, 0},
+    {"pacemaker-controld", "Peer %s was terminated (%s) by %s", FENCED, 0},
     {"pacemaker-controld", "Quorum lost%s", QUORUM, 0},
     {"pacemaker-attrd", "Setting master-%s[%s]%s: %s -> %s", SCORE, 0},
     {"pacemaker-schedulerd", "Calculated transition %d%s, saving inputs in %s", GRAPH, 0},
@@ -154,9 +157,11 @@ static void add_foreign(struct ovnha_events *events, const struct ovnha_log_entr
     case LINK:
     case LEFT:
     case QUORUM:
+    case FENCED:
         event = ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry);
         event->cause = true;
-        event->loss = (enum ovnha_event_loss)line->what;
+        event->fences = line->what == FENCED;
+        event->loss = event->fences ? OVNHA_LOSS_LEFT : (enum ovnha_event_loss)line->what;
         ovnha_text_copy(event->lost, sizeof event->lost,
                         line->what == TOKEN    ? ""
                         : line->what == QUORUM ? entry->host
@@ -165,6 +170,10 @@ static void add_foreign(struct ovnha_events *events, const struct ovnha_log_entr
             event->earliest -= parse_missing_ms(subject);
             event->earliest += entry->stamp.coarse ? HALF_SECOND_MS : 0;
         }
+        return;
+    case JOINED:
+        event = ovnha_events_add_text(events, OVNHA_EVENT_SIGN, entry);
+        ovnha_text_copy(event->joined, sizeof event->joined, subject);
         return;
     case GRAPH:
         ovnha_events_add_text(events, OVNHA_EVENT_GRAPH, entry);

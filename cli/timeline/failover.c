@@ -247,5 +247,8 @@ bool ovnha_failover_is_detail(const struct ovnha_events *events,
                               const struct ovnha_failover *failover,
                               const struct ovnha_event *event)
 {
+    if (event->joined[0]) {
+        return strcmp(event->joined, failover->former) != 0;
+    }
     return event->detail || is_loss_of_another(events, event, failover->former);
 }

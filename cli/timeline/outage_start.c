@@ -167,6 +167,24 @@ static bool had_stopped_replicating(const struct ovnha_events *events,
     return last && !last->active[0];
 }
 
+/* Such a node serves again without a promotion.  Its replication sessions can outlast the
+ * absence, so no new attachment shows that. */
+static bool has_returned_unfenced(const struct ovnha_events *events,
+                                  const struct ovnha_failover *failover, size_t end)
+{
+    const struct ovnha_event *event = failover->lost;
+
+    for (; event < &events->event[end]; event++) {
+        if (event->fences && ovnha_event_is_loss_of(events, event, failover->former)) {
+            return false;
+        }
+        if (strcmp(event->joined, failover->former) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ovnha_start_is_doubtful(const struct ovnha_events *events,
                              const struct ovnha_failover *failover, size_t end)
 {
@@ -183,6 +201,9 @@ bool ovnha_start_is_doubtful(const struct ovnha_events *events,
     /* The node may have been demoted, or lost its servers, before its host failed. */
     if (lost->loss == OVNHA_LOSS_TOKEN &&
         had_stopped_replicating(events, failover, end)) {
+        return true;
+    }
+    if (lost->loss == OVNHA_LOSS_TOKEN && has_returned_unfenced(events, failover, end)) {
         return true;
     }
     /* An isolated node cannot tell when the clients of its successor lost it. */

@@ -362,6 +362,27 @@ sed 's/16:54:09.431/16:54:05.500/; s/in 1237 ms/in 3000 ms/' "$data/power-off-no
 is "with a long token, it gives up on a silent node before that has left" \
 	"$(outage_of "$data/power-off-node1.txt" "$work/long-token.txt" <(agent_says 54:11.000 node1 "attached to nobody as "))" \
 	"$(outage_of "$data/power-off-node1.txt" "$work/long-token.txt" | grep -x '[0-9]*')"
+returns() { # NODE [HOST]: between the departure and the promotion
+	at 12.000 "${2:-node1}" pacemaker-controld "Node $1 state is now member" | sed s/:53:/:54:/
+}
+told=$(timeline --cib "$work/cib.xml" "$data"/power-off-node1*.txt <(returns node2))
+says "a lost node that returns may have served again" "outage    unknown: " "node2 state is now member"
+is "also if a third node sees it return" "$(outage_of "$data"/power-off-node1*.txt <(returns node2 node3))" unknown:
+is "or its replica had given up" "$(outage_of "$data"/power-off-node1*.txt <(returns node2) \
+	<(agent_says 54:11.900 node1 "attached to nobody as "))" unknown:
+is "or the promotion comes minutes later" "$(outage_of "$data/power-off-node1-corosync.txt" <(returns node2) \
+	<(sed -E 's/^(Nov 21 16):54:(1[3-9]|[2-5][0-9])/\1:57:\2/' "$data/power-off-node1.txt"))" unknown:
+for kind in fenced terminated; do
+	is "but not if it was $kind first" "$(outage_of "$data"/power-off-node1*.txt <(returns node2) \
+		<(loss_of "$kind" 2 | sed s/:53:50.000/:54:11.900/))" "$prompt"
+done
+is "the fencing of another node does not count" "$(outage_of "$data"/power-off-node1*.txt <(returns node2) \
+	<(loss_of fenced 3 | sed s/:53:50.000/:54:11.900/))" unknown:
+told=$(timeline --cib "$work/cib.xml" "$data"/power-off-node1*.txt <(returns node3))
+says "the return of another node does not matter" "outage    $prompt ms: "
+says_not "... and is a detail" "node3 state is now member"
+is "nor does a return after the promotion" \
+	"$(outage_of "$data"/power-off-node1*.txt <(returns node2 | sed s/12.000/19.000/))" "$prompt"
 is "an earlier fencing that has failed does not start the outage" "$(outage_of "$data"/power-off-node1*.txt <(
 	at 03.000 node1 pacemaker-fenced "Operation 'reboot' targeting node2 by unknown node for pacemaker-controld.9@node1: Requested item has expired" |
 		sed s/:53:/:54:/

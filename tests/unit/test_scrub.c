@@ -8,10 +8,13 @@
 
 #include <ftw.h>
 #include <poll.h>
+#include <string.h>
+#include <sys/wait.h>
 
 #include <cmocka.h>
 
 #include "agent/host/database/damage_report.h"
+#include "agent/host/database/file_notes.h"
 #include "agent/resident/storage/scrub.h"
 #include "tests/lib/db_text.h"
 
@@ -29,6 +32,7 @@ static int set_up(void **state)
     if (!mkdtemp(root)) {
         return -1;
     }
+    context.params.settings.guard = false;
     context.params.settings.db[0].database = &ovnha_databases[0];
     snprintf(context.paths.file[0], OVNHA_PATH_SIZE, "%s/ovnnb_db.db", root);
     snprintf(context.paths.quarantine, OVNHA_PATH_SIZE, "%s/quarantine", root);
@@ -117,12 +121,52 @@ static void test_intact_file_is_never_damaged(void **state)
     assert_false(is_reported());
 }
 
+/* The pass waits for newer notes before it reports such a file. */
+static void start_pass_on_outdated_file(void)
+{
+    const char *name = ovnha_databases[0].name;
+    struct ovnha_file_note note = {.date = 3};
+
+    memset(note.first, 'a', sizeof note.first - 1);
+    memset(note.last, 'b', sizeof note.last - 1);
+    context.params.settings.guard = true;
+    snprintf(context.paths.files, sizeof context.paths.files, "%s/files.json", root);
+    assert_int_equal(
+        ovnha_file_notes_write(context.paths.files, &name, &note, NULL, 1, NULL),
+        OVNHA_OK);
+    start_pass(false);
+}
+
+static void test_outdated_file_is_reported(void **state)
+{
+    (void)state;
+    start_pass_on_outdated_file();
+    await(is_reported);
+    await(has_taken_outcome);
+}
+
+/* By then, another server may have loaded the file. */
+static void test_pass_reports_nothing_after_a_stop(void **state)
+{
+    (void)state;
+    start_pass_on_outdated_file();
+    const pid_t child = scrub.file[0].task.child.pid;
+
+    ovnha_scrub_stop(&scrub);
+    assert_int_equal(waitpid(child, NULL, 0), child);
+    assert_false(is_reported());
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(
             test_file_is_damaged_from_the_report_to_the_rewrite, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_intact_file_is_never_damaged, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_outdated_file_is_reported, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_pass_reports_nothing_after_a_stop, set_up,
                                         tear_down),
     };
 

@@ -94,6 +94,14 @@ static void report(const struct pass *pass, const struct ovnha_integrity_verdict
     }
 }
 
+/* After the daemon has stopped, another server may have loaded the file. */
+static bool is_abandoned(const struct pass *pass)
+{
+    struct pollfd hangup = {.fd = pass->parent};
+
+    return poll(&hangup, 1, 0) > 0;
+}
+
 static enum ovnha_result scrub(const struct ovnha_task_call *call)
 {
     struct pass *pass = call->aux;
@@ -107,6 +115,7 @@ static enum ovnha_result scrub(const struct ovnha_task_call *call)
     const bool damaged =
         ovnha_integrity_check_running(pass->context, pass->db, &pass->log, &verdict);
 
+    pass->aborted = pass->aborted || is_abandoned(pass);
     outcome->complete = !pass->aborted && current_inode(pass) == pass->inode;
     if (damaged && outcome->complete) {
         report(pass, &verdict, outcome);

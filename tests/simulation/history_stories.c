@@ -9,6 +9,8 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/membership.h"
+
 static struct ovnha_role_changes list;
 
 static const char *file_of(const struct host *host)
@@ -261,6 +263,32 @@ static void history_of_a_partitioned_replica_has_no_guess(void **state)
                      -1);
 }
 
+/* Clients may have been served between the two losses, although no heartbeat says so. */
+static void history_does_not_date_the_loss_of_a_node_that_had_returned(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_left_alone = true;
+    }
+    cut_off(active);
+    pass(5000);
+    heal();
+    while (!ovnha_resident_is_cluster_member(others[0]->helper, active->id)) {
+        pass(1);
+    }
+    pass(5);
+    has_fencing = true;
+    power_off(active);
+    others[0]->managed.is_left_alone = others[1]->managed.is_left_alone = false;
+    assert_all_is_well();
+    assert_int_equal(
+        assert_last_change(the_active(), OVNHA_CAUSE_HOST_LOSS, active, the_active()),
+        -1);
+}
+
 static void history_has_regained_quorum(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -385,6 +413,7 @@ static const struct CMUnitTest stories[] = {
     STORY(history_has_a_host_loss_that_the_lost_host_does_not_know),
     STORY(history_has_a_host_loss_of_two_nodes),
     STORY(history_of_a_partitioned_replica_has_no_guess),
+    STORY(history_does_not_date_the_loss_of_a_node_that_had_returned),
     STORY(history_has_regained_quorum),
     STORY(history_counts_a_silent_replica_before_a_loss_of_quorum),
     STORY(history_counts_a_silent_replica_before_a_host_loss),

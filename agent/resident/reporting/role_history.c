@@ -62,6 +62,7 @@ struct ovnha_role_history {
     enum ovnha_former_state state;
     enum ovnha_client_wait wait; /* as last logged by this active node */
     bool are_served;             /* clients could write at the last observation */
+    bool was_lost;               /* at the last observation in which it did not serve */
     bool awaits_service;         /* they have not been served in this generation yet */
 
     /* The last promotion attempt that was seen on top of the current generation. */
@@ -287,7 +288,13 @@ static void see_outage(const struct resident *r, struct ovnha_role_history *h,
 {
     const bool is_lost = peer && !ovnha_resident_is_cluster_member(r, peer->nodeid);
     const bool has_barrier = peer ? peer->barrier[0] : ovnha_roles_barrier(r)[0];
+    const bool is_lost_again = h->state == OVNHA_FORMER_LOST && is_lost && !h->was_lost;
 
+    /* It may have served between the losses, for less than the time to a heartbeat. */
+    if (is_lost_again) {
+        h->ended_at = 0;
+    }
+    h->was_lost = is_lost;
     if (h->state == OVNHA_FORMER_SERVING) {
         begin_outage(h, is_lost ? date_loss(h, peer) : h->observed_at);
         h->state = is_lost ? OVNHA_FORMER_LOST : OVNHA_FORMER_RESTARTING;

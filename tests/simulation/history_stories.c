@@ -263,12 +263,8 @@ static void history_of_a_partitioned_replica_has_no_guess(void **state)
                      -1);
 }
 
-/* Clients may have been served between the two losses, although no heartbeat says so. */
-static void history_does_not_date_the_loss_of_a_node_that_had_returned(void **state)
+static void cut_off_without_failover(struct host *active)
 {
-    struct host *others[2], *active = start(others);
-
-    (void)state;
     has_fencing = false;
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].managed.is_left_alone = true;
@@ -276,7 +272,18 @@ static void history_does_not_date_the_loss_of_a_node_that_had_returned(void **st
     cut_off(active);
     pass(5000);
     heal();
-    while (!ovnha_resident_is_cluster_member(others[0]->helper, active->id)) {
+}
+
+/* Clients may have been served between the two losses, although no heartbeat says so. */
+static void history_does_not_date_the_loss_of_a_node_that_had_returned(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    cut_off_without_failover(active);
+    for (int ms = 0; !ovnha_resident_is_cluster_member(others[0]->helper, active->id);
+         ms++) {
+        assert_in_range(ms, 0, SETTLE_MS);
         pass(1);
     }
     pass(5);
@@ -294,13 +301,7 @@ static void history_has_regained_quorum(void **state)
     struct host *others[2], *active = start(others);
 
     (void)state;
-    has_fencing = false;
-    for (size_t i = 0; i < n_hosts; i++) {
-        hosts[i].managed.is_left_alone = true;
-    }
-    cut_off(active);
-    pass(5000);
-    heal();
+    cut_off_without_failover(active);
     pass(20000);
     assert_in_range(assert_last_change(active, OVNHA_CAUSE_QUORUM, active, the_active()),
                     5000, 10000);

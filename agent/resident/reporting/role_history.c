@@ -60,9 +60,9 @@ struct ovnha_role_history {
     ovnha_msec ended_at;   /* when service ended, in this generation or before; or 0 */
     ovnha_msec unheard_at; /* when that node's daemon went away while it served; or 0 */
     enum ovnha_former_state state;
+    bool was_lost;               /* that node, when it was last seen not to serve */
     enum ovnha_client_wait wait; /* as last logged by this active node */
     bool are_served;             /* clients could write at the last observation */
-    bool was_lost;               /* at the last observation in which it did not serve */
     bool awaits_service;         /* they have not been served in this generation yet */
 
     /* The last promotion attempt that was seen on top of the current generation. */

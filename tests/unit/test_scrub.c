@@ -1,20 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The background verification of a database file, as the daemon sees it. */
+/* The background verification and repair of a database file, as the daemon sees them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <poll.h>
+#include <pthread.h>
+#include <signal.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/file_notes.h"
+#include "agent/host/repair/compactor.h"
 #include "agent/resident/storage/scrub.h"
 #include "tests/lib/db_text.h"
 
@@ -22,8 +27,52 @@
 #define POLL_MS 5
 
 static char root[32];
-static struct ovnha_context context;
+static const struct ovnha_invocation invocation = {.durable_dir = root};
+static struct ovnha_context context = {.invocation = &invocation};
 static struct ovnha_scrub scrub;
+static pid_t server;
+static bool holds_children;
+
+static void hold_child(void)
+{
+    if (holds_children) {
+        raise(SIGSTOP);
+    }
+}
+
+static void await_hold(pid_t child)
+{
+    int status;
+
+    assert_int_equal(waitpid(child, &status, WUNTRACED), child);
+    assert_true(WIFSTOPPED(status));
+    holds_children = false;
+}
+
+/* A process that holds the pidfile, as a server does. */
+static void start_server(void)
+{
+    server = fork();
+    assert_true(server >= 0);
+    if (server == 0) {
+        const int fd = open(context.paths.pidfile[0], O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+        if (fd >= 0 && lockf(fd, F_LOCK, 0) == 0) {
+            raise(SIGSTOP);
+        }
+        _exit(1);
+    }
+    await_hold(server);
+}
+
+static void stop_server(void)
+{
+    if (server > 0) {
+        kill(server, SIGKILL);
+        assert_int_equal(waitpid(server, NULL, 0), server);
+    }
+    server = 0;
+}
 
 static int set_up(void **state)
 {
@@ -36,6 +85,8 @@ static int set_up(void **state)
     context.params.settings.db[0].database = &ovnha_databases[0];
     snprintf(context.paths.file[0], OVNHA_PATH_SIZE, "%s/ovnnb_db.db", root);
     snprintf(context.paths.quarantine, OVNHA_PATH_SIZE, "%s/quarantine", root);
+    snprintf(context.paths.pidfile[0], OVNHA_PATH_SIZE, "%s/ovnnb_db.pid", root);
+    snprintf(context.paths.control[0], OVNHA_PATH_SIZE, "%s/ovnnb_db.ctl", root);
     scrub = (struct ovnha_scrub){.context = &context};
     return 0;
 }
@@ -53,6 +104,7 @@ static int tear_down(void **state)
 {
     (void)state;
     ovnha_scrub_stop(&scrub);
+    stop_server();
     return nftw(root, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 }
 
@@ -140,21 +192,73 @@ static void start_pass_on_outdated_file(void)
 static void test_outdated_file_is_reported(void **state)
 {
     (void)state;
+    start_server();
     start_pass_on_outdated_file();
     await(is_reported);
     await(has_taken_outcome);
 }
 
-/* By then, another server may have loaded the file. */
-static void test_pass_reports_nothing_after_a_stop(void **state)
+static bool has_pass_ended(void)
 {
-    (void)state;
+    ovnha_scrub_run(&scrub, 0, false, 3600000);
+    return !ovnha_task_is_pending(&scrub.file[0].task);
+}
+
+static void expect_no_report_after(void (*event)(void))
+{
+    start_server();
+    holds_children = true;
     start_pass_on_outdated_file();
     const pid_t child = scrub.file[0].task.child.pid;
 
-    ovnha_scrub_stop(&scrub);
-    assert_int_equal(waitpid(child, NULL, 0), child);
+    await_hold(child);
+    event();
+    kill(child, SIGCONT);
+    await(has_pass_ended);
     assert_false(is_reported());
+}
+
+static void restart_server(void)
+{
+    stop_server();
+    start_server();
+}
+
+static void test_pass_reports_nothing_after_a_stop(void **state)
+{
+    (void)state;
+    expect_no_report_after(stop_server);
+}
+
+static void test_pass_reports_nothing_after_a_restart(void **state)
+{
+    (void)state;
+    expect_no_report_after(restart_server);
+}
+
+static struct ovnha_compactor compactor;
+static struct ovnha_task_outcome compaction;
+
+static bool has_compaction_ended(void)
+{
+    return ovnha_compactor_take(&compactor, &compaction);
+}
+
+static void test_repair_leaves_the_next_server_alone(void **state)
+{
+    (void)state;
+    start_server();
+    start_pass(true);
+    await(has_taken_outcome);
+    holds_children = true;
+    assert_int_equal(ovnha_compactor_start(&compactor, &context, 0, true, NULL),
+                     OVNHA_OK);
+    await_hold(compactor.task.child.pid);
+    restart_server();
+    kill(compactor.task.child.pid, SIGCONT);
+    await(has_compaction_ended);
+    assert_int_equal(compaction.result, OVNHA_ERR_CONFLICT);
+    assert_non_null(strstr(compaction.err.text, "its server has stopped"));
 }
 
 int main(void)
@@ -168,7 +272,12 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_pass_reports_nothing_after_a_stop, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(test_pass_reports_nothing_after_a_restart, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(test_repair_leaves_the_next_server_alone, set_up,
+                                        tear_down),
     };
 
+    pthread_atfork(NULL, NULL, hold_child);
     return cmocka_run_group_tests_name("scrub", tests, NULL, NULL);
 }

@@ -12,6 +12,7 @@
 
 #include "agent/host/database/damage_report.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/ovsdb/file_lock.h"
 
 /* Read without a pause.  Few large bursts cost less CPU time than many small ones. */
 #define BURST    (1 << 20)
@@ -21,6 +22,7 @@ struct pass {
     const struct ovnha_context *context;
     size_t db;
     bool reported;
+    pid_t server; /* at the start of the pass */
 
     /* Used by the child. */
     int parent;
@@ -94,12 +96,10 @@ static void report(const struct pass *pass, const struct ovnha_integrity_verdict
     }
 }
 
-/* After the daemon has stopped, another server may have loaded the file. */
-static bool is_abandoned(const struct pass *pass)
+/* The start of the next server verifies the file, and may load it. */
+static bool has_server_changed(const struct pass *pass)
 {
-    struct pollfd hangup = {.fd = pass->parent};
-
-    return poll(&hangup, 1, 0) > 0;
+    return ovnha_pidfile_holder(pass->context->paths.pidfile[pass->db]) != pass->server;
 }
 
 static enum ovnha_result scrub(const struct ovnha_task_call *call)
@@ -115,7 +115,7 @@ static enum ovnha_result scrub(const struct ovnha_task_call *call)
     const bool damaged =
         ovnha_integrity_check_running(pass->context, pass->db, &pass->log, &verdict);
 
-    pass->aborted = pass->aborted || is_abandoned(pass);
+    pass->aborted = pass->aborted || has_server_changed(pass);
     outcome->complete = !pass->aborted && current_inode(pass) == pass->inode;
     if (damaged && outcome->complete) {
         report(pass, &verdict, outcome);
@@ -130,7 +130,10 @@ enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
                                        const struct ovnha_context *context, size_t i,
                                        bool reported, struct ovnha_err *err)
 {
-    struct pass pass = {.context = context, .db = i, .reported = reported};
+    struct pass pass = {.context = context,
+                        .db = i,
+                        .reported = reported,
+                        .server = ovnha_pidfile_holder(context->paths.pidfile[i])};
 
     return ovnha_task_start(task, &scrub_task, &pass, err);
 }

@@ -155,6 +155,7 @@ unit_tests = \
 	tests/unit/test_row_store \
 	tests/unit/test_row_stream \
 	tests/unit/test_rows \
+	tests/unit/test_rule_versions \
 	tests/unit/test_run_northd \
 	tests/unit/test_schema \
 	tests/unit/test_server_log \

@@ -4,6 +4,8 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <strings.h>
 
 #include <glib.h>
 
@@ -136,6 +138,71 @@ static bool expand_invisible(xmlNode *parent)
     return !HAVE_EVALUATE_RULE;
 }
 
+static int take_number(const char **version)
+{
+    char *end;
+    const int number = (int)strtol(*version, &end, 10);
+
+    *version = *end == '.' ? end + 1 : end;
+    return number;
+}
+
+/* Pacemaker reads 0 forever at a character that is neither a digit nor a dot.  So its
+ * comparison of "2.1-rc1" with "2.1" never ends. */
+static bool is_comparison_endless(const char *a, const char *b)
+{
+    while (*a || *b) {
+        const char *const a_before = a, *const b_before = b;
+
+        if (take_number(&a) != take_number(&b)) {
+            return false;
+        }
+        if (a == a_before && b == b_before) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The value that an expression compares an attribute with, or NULL. */
+static const char *reference_value(const xmlNode *expression,
+                                   const struct ovnha_rule_input *input)
+{
+    const char *source = ovnha_xml_get(expression, "value-source");
+    const char *value = get_or_null(expression, "value");
+    const struct ovnha_nvpairs *values = NULL;
+
+    if (strcasecmp(source, "param") == 0) {
+        values = input->params;
+    } else if (strcasecmp(source, "meta") == 0) {
+        values = input->meta;
+    }
+    return value && values ? ovnha_nvpairs_get(values, value).text : value;
+}
+
+static bool would_hang(const xmlNode *expression, const struct ovnha_rule_input *input)
+{
+    if (strcasecmp(ovnha_xml_get(expression, "type"), "version") != 0) {
+        return false;
+    }
+    const char *reference = reference_value(expression, input);
+    const char *name = ovnha_xml_get(expression, "attribute");
+    const bool may_be_any = strchr(name, '%'); /* a submatch of the rsc-pattern */
+
+    for (size_t i = 0; reference && input->node && i < input->node->n; i++) {
+        const struct ovnha_nvpair *attribute = &input->node->value[i];
+        const bool is_meant = may_be_any || strcasecmp(attribute->name, name) == 0;
+
+        if (!is_meant || !attribute->text) {
+            continue;
+        }
+        if (is_comparison_endless(attribute->text, reference)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Adds a copy of the rule to `parent`, with its references replaced: the library would
  * follow a loop of them until the stack overflows.  Returns false if the rule is invalid.
  */
@@ -157,7 +224,8 @@ static bool expand(xmlNode *parent, const xmlNode *reference,
         if (ovnha_xml_is(one, "rule")) {
             is_valid = expand(copy, one, input, budget);
         } else if (one->type == XML_ELEMENT_NODE) {
-            is_valid = xmlAddChild(copy, xmlDocCopyNode(one, parent->doc, 1)) != NULL;
+            is_valid = !would_hang(one, input) &&
+                       xmlAddChild(copy, xmlDocCopyNode(one, parent->doc, 1)) != NULL;
         }
     }
     return is_valid;

@@ -33,7 +33,7 @@ struct ovnha_rule_input {
 bool ovnha_rule_can_see(const xmlNode *element, const struct ovnha_rule_input *input);
 
 /* OVNHA_UNKNOWN if a reference in the rule is dangling or forms a loop, or if it leaves
- * `copied` in Pacemaker 2.1.8 or later. */
+ * `copied` in Pacemaker 2.1.8 or later.  Also if the library would hang on a version. */
 enum ovnha_tristate ovnha_rule_test(const xmlNode *rule,
                                     const struct ovnha_rule_input *input);
 

@@ -36,9 +36,10 @@ struct moment {
     unsigned connected;
     unsigned failed_promotions; /* the hosts on which one has failed in this second */
     bool is_diagnosed;          /* the active node can see a fault of its own */
-    bool has_only_expired; /* that fault is an expired certificate, and nothing else */
-    bool blocks_votes;     /* it cannot store a vote that the other of two nodes needs */
-    bool has_other_ca;     /* it accepts writes, but its CA is not that of the replicas */
+    bool has_node_fault;        /* one that does not depend on a port */
+    unsigned diagnosed_ports;   /* those that fail for a reason that ends with a move */
+    bool blocks_votes; /* it cannot store a vote that the other of two nodes needs */
+    bool has_other_ca; /* it accepts writes, but its CA is not that of the replicas */
     bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
 };
 
@@ -146,12 +147,11 @@ static const char *find_exception(enum property property, const struct sequence 
         if (now->blocks_votes) {
             return "only fencing could move the role, and it could then not return";
         }
-        if (is_unexplained && now->unreached & now->connected) {
+        /* Also for an expired certificate (doc/development/mechanisms.md). */
+        const unsigned at_risk = now->unreached & now->connected & ~now->diagnosed_ports;
+
+        if (at_risk && !now->has_node_fault) {
             return "a move would cut the clients of a failing port";
-        }
-        /* Certificates expire together (doc/development/mechanisms.md). */
-        if (now->has_only_expired && now->unreached & now->connected) {
-            return "connected clients might not return from an expired certificate";
         }
         /* A lone replica blames its own TLS files (protocol.md, Client ports). */
         const bool has_lone_judge = now->has_other_ca && sequence->n_hosts == 2;
@@ -215,15 +215,15 @@ static void note_faults(struct moment *now)
 {
     const struct host *host = now->active;
     const struct path *path = path_of(host);
-    const bool has_other_diagnosis =
-        !accepts_writes(host) || host->has_full_disk || host->write_ms ||
-        has_directory_fault(host) || path->lacks_carrier || path->taken & now->failing ||
-        (now->failing & RELAY &&
-         (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
+    const bool has_lost_relay =
+        path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF;
     const bool has_expired = path->has_expired || path->holds_expired;
 
-    now->is_diagnosed = has_other_diagnosis || has_expired;
-    now->has_only_expired = has_expired && !has_other_diagnosis;
+    now->has_node_fault = !accepts_writes(host) || host->has_full_disk ||
+                          host->write_ms || has_directory_fault(host) ||
+                          path->lacks_carrier;
+    now->diagnosed_ports = now->failing & (path->taken | (has_lost_relay ? RELAY : 0));
+    now->is_diagnosed = now->has_node_fault || now->diagnosed_ports || has_expired;
     now->has_hidden_fault = path->blocked || path->dropped || host->failing_step;
     now->blocks_votes = n_hosts == 2 && accepts_writes(host) && !host->has_full_disk &&
                         !path->lacks_carrier &&

@@ -32,8 +32,8 @@ struct turn {
     bool is_vacant;          /* no node was promoted after it had given way */
 
     /* The votes for another node's promotion. */
-    bool is_needed; /* the other nodes are no majority without this one */
-    bool can_leave; /* ... but they suffice once it is off */
+    bool is_needed; /* the others with a proof are no majority without this one */
+    bool can_leave; /* the others are exactly half, and suffice once it is off */
     bool must_go;   /* no client can write here, whichever node would do better */
     bool is_in_way; /* it does not serve, and a node that could is waiting for it */
 };
@@ -735,14 +735,17 @@ static void weigh_own_vote(struct turn *t)
     const unsigned fatal =
         OVNHA_FAILED_PROMOTION | OVNHA_FAILED_GATE | OVNHA_LACKS_CARRIER;
     const bool is_vacant = t->out->role < OVNHA_NODE_SILENT && !peer_serves(f, false);
-    size_t others = 0;
+    size_t others = 0, unproven = 0;
 
     for (size_t i = 0; i < voters->n; i++) {
         const struct ovnha_peer_facts *peer = find_peer(f, voters->voter[i].node);
 
-        others += peer->is_present && peer->can_vote;
+        if (peer->is_present && peer->can_vote) {
+            others++;
+            unproven += t->out->asks_for_proofs && peer->lacks_proof;
+        }
     }
-    t->is_needed = voters->n > 0 && 2 * others <= voters->n;
+    t->is_needed = voters->n > 0 && 2 * (others - unproven) <= voters->n;
     t->can_leave = voters->n > 0 && 2 * others == voters->n;
     t->must_go = f->cannot_write || f->self.impediments & fatal;
     t->is_in_way =

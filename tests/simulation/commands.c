@@ -442,21 +442,28 @@ static bool was_removed(const struct ovnha_voter *voter)
     return false;
 }
 
-/* A node was removed, but no active node has recorded that, and the voters that remain
+static bool lacks_majority_after_removals(const struct ovnha_voters *voters)
+{
+    size_t n_removed = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        n_removed += was_removed(&voters->voter[i]);
+    }
+    return n_removed > 0 && 2 * n_removed >= voters->n;
+}
+
+/* A node was removed, but no active node has settled that, and the voters that remain
  * are no majority.  For all that they know, it was promoted before its removal. */
 static bool awaits_removed_voter(struct host *host)
 {
     if (!has_record(host)) {
         return false;
     }
-    const struct ovnha_voters *voters = &host->helper->sync->record.voters;
-    size_t n_removed = 0;
+    const struct ovnha_repl_state *record = &host->helper->sync->record;
+    const bool lacks_majority = lacks_majority_after_removals(&record->voters) ||
+                                lacks_majority_after_removals(&record->before);
 
-    for (size_t i = 0; i < voters->n; i++) {
-        n_removed += was_removed(&voters->voter[i]);
-    }
-    return n_removed > 0 && 2 * n_removed >= voters->n &&
-           has_reason(host, "awaits-nodes");
+    return lacks_majority && has_reason(host, "awaits-nodes");
 }
 
 /* An administrator prefers a node that is in sync. */

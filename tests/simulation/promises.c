@@ -374,7 +374,9 @@ static bool cannot_become_voter(const struct host *active, const struct host *ho
  * from the active node's report, and refuses a promotion. */
 static bool knows_without_storing(const struct host *active, const struct host *host)
 {
-    if (can_store_state(host) || !host->helper) {
+    const bool can_store = can_store_state(host) && host->write_ms < OVNHA_HUNG_MS;
+
+    if (can_store || !host->helper) {
         return false;
     }
     const struct resident_peer *peer = ovnha_resident_peer(host->helper, active->name);

@@ -51,6 +51,7 @@ struct simulated_group {
     void *aux;
     unsigned serial;            /* distinguishes a daemon from its predecessor */
     unsigned member[HOSTS_MAX]; /* the serial of each member, or 0 */
+    bool was_apart[HOSTS_MAX];  /* since the last report, while this host was away */
 };
 
 struct message {
@@ -75,18 +76,26 @@ static void tell_group(void *aux)
     bool has_joined = false;
 
     (void)aux;
-    for (size_t i = 0; i < n_hosts && group && !is_away(here); i++) {
+    for (size_t i = 0; i < n_hosts && group; i++) {
         const bool is_member = hosts[i].group && is_reached(here, &hosts[i]);
         const unsigned serial = is_member ? hosts[i].group->serial : 0;
         const unsigned previous = group->member[i];
+        const bool was_apart = group->was_apart[i];
 
-        if (serial == previous) {
+        /* A host that returns sees its peers leave, and then join. */
+        if (is_away(here)) {
+            group->was_apart[i] |= &hosts[i] != here && !is_reached(here, &hosts[i]);
+            continue;
+        }
+        if (serial == previous && !was_apart) {
             continue;
         }
         group->member[i] = serial;
+        group->was_apart[i] = false;
         has_joined |= is_member;
         if (previous) {
-            group->callbacks->left(hosts[i].id, has_exited(&hosts[i]), group->aux);
+            group->callbacks->left(hosts[i].id, !was_apart && has_exited(&hosts[i]),
+                                   group->aux);
         }
     }
     if (has_joined) {

@@ -2,6 +2,7 @@
 /* Decides this node's role, verdict and score, and its response to Pacemaker. */
 #include "role_decision.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -726,27 +727,44 @@ static bool has_promotable_peer(const struct ovnha_role_facts *f)
     return false;
 }
 
+/* By how many the other nodes that can vote outnumber the rest of `voters`. */
+static int margin_in(const struct ovnha_role_facts *f, const struct ovnha_voters *voters,
+                     bool needs_proof)
+{
+    int margin = 0;
+
+    if (voters->n == 0) {
+        return INT_MAX;
+    }
+    for (size_t i = 0; i < voters->n; i++) {
+        const struct ovnha_peer_facts *peer = find_peer(f, voters->voter[i].node);
+        const bool is_unproven = needs_proof && peer->lacks_proof;
+
+        margin += peer->is_present && peer->can_vote && !is_unproven ? 1 : -1;
+    }
+    return margin;
+}
+
+/* Until a change of the voters is settled, a promotion needs both sets. */
+static int margin_of_others(const struct ovnha_role_facts *f, bool needs_proof)
+{
+    const int now = margin_in(f, &f->record->voters, needs_proof);
+    const int before = margin_in(f, &f->record->before, needs_proof);
+
+    return now < before ? now : before;
+}
+
 /* A failing port is no reason to go at all costs.  The successor may fail it too, or more
  * of them, and the role could not return to a fenced node. */
 static void weigh_own_vote(struct turn *t)
 {
     const struct ovnha_role_facts *f = t->facts;
-    const struct ovnha_voters *voters = &f->record->voters;
     const unsigned fatal =
         OVNHA_FAILED_PROMOTION | OVNHA_FAILED_GATE | OVNHA_LACKS_CARRIER;
     const bool is_vacant = t->out->role < OVNHA_NODE_SILENT && !peer_serves(f, false);
-    size_t others = 0, unproven = 0;
 
-    for (size_t i = 0; i < voters->n; i++) {
-        const struct ovnha_peer_facts *peer = find_peer(f, voters->voter[i].node);
-
-        if (peer->is_present && peer->can_vote) {
-            others++;
-            unproven += t->out->asks_for_proofs && peer->lacks_proof;
-        }
-    }
-    t->is_needed = voters->n > 0 && 2 * (others - unproven) <= voters->n;
-    t->can_leave = voters->n > 0 && 2 * others == voters->n;
+    t->is_needed = margin_of_others(f, t->out->asks_for_proofs) <= 0;
+    t->can_leave = margin_of_others(f, false) == 0;
     t->must_go = f->cannot_write || f->self.impediments & fatal;
     t->is_in_way =
         is_vacant && (f->vote.is_owed || f->node.is_recorded) && has_promotable_peer(f);

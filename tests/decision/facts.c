@@ -192,6 +192,8 @@ static bool set_standing(struct ovnha_repl_state *record, char *word)
         ovnha_repl_carry(record, &entry, "g0");
     } else if (strcmp(word, "voter") == 0) {
         ovnha_voters_put(&record->voters, entry.node, "");
+    } else if (strcmp(word, "previous-voter") == 0) {
+        ovnha_voters_put(&record->before, entry.node, "");
     } else if (strcmp(word, "out") == 0) {
         ovnha_repl_leave(record, entry.node);
     } else {

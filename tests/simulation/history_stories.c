@@ -338,6 +338,28 @@ static void history_counts_a_silent_replica_before_a_loss_of_quorum(void **state
                     12000, 14000);
 }
 
+/* Clients are served for a moment, which may lie between two routine observations. */
+static void history_does_not_count_a_silence_that_has_ended(void **state)
+{
+    (void)state;
+    for (int silent_ms = 3000; silent_ms < 3500; silent_ms += 100) {
+        end_hosts();
+        begin(3, 1);
+        struct host *active = start_with_silent_replicas(silent_ms);
+        const int before = count_acknowledged();
+
+        for (size_t i = 0; i < n_hosts; i++) {
+            hosts[i].is_stuck = false;
+        }
+        pass(250);
+        assert_true(count_acknowledged() > before);
+        kill_server(active, 0);
+        pass(10000);
+        assert_in_range(assert_last_change(active, OVNHA_CAUSE_RESTART, active, active),
+                        1, 1000);
+    }
+}
+
 static void history_counts_a_silent_replica_before_a_host_loss(void **state)
 {
     const int silent_ms = 8000;
@@ -417,6 +439,7 @@ static const struct CMUnitTest stories[] = {
     STORY(history_does_not_date_the_loss_of_a_node_that_had_returned),
     STORY(history_has_regained_quorum),
     STORY(history_counts_a_silent_replica_before_a_loss_of_quorum),
+    STORY(history_does_not_count_a_silence_that_has_ended),
     STORY(history_counts_a_silent_replica_before_a_host_loss),
     STORY(history_survives_a_power_failure),
     STORY(history_that_is_unwritable_or_damaged_does_not_affect_service),

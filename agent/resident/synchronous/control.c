@@ -162,7 +162,7 @@ static void update(struct resident *r)
     }
 }
 
-/* The role history dates an outage by the turn in which it sees clients wait. */
+/* The role history dates the start and the end of a wait by the turn that sees them. */
 static void take_status(struct resident_gate *gate, json_t *status)
 {
     const bool lacked_replica = ovnha_synchronous_lacks_replica(gate->r);
@@ -170,7 +170,7 @@ static void take_status(struct resident_gate *gate, json_t *status)
     json_decref(gate->connection.status);
     gate->connection.status = json_incref(status);
     ovnha_gate_take_confirmations(gate);
-    if (!lacked_replica && ovnha_synchronous_lacks_replica(gate->r)) {
+    if (lacked_replica != ovnha_synchronous_lacks_replica(gate->r)) {
         ovnha_resident_wake(gate->r);
     }
 }

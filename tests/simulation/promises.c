@@ -123,7 +123,7 @@ static void write_all(void *aux)
             n_written < WRITES_MAX) {
             /* On a stale quorum, only what a gate acknowledges or reveals must last. */
             is_to_be_kept[n_written] =
-                !is_split() && !is_away(&hosts[i]) && is_recorded(&hosts[i]);
+                !is_split() && !was_just_away(&hosts[i]) && is_recorded(&hosts[i]);
             acknowledged_at[n_written] = ovnha_now();
             write_row(&hosts[i], n_written++);
         }

@@ -28,7 +28,7 @@
 #define WRITES_MAX 4096
 #define POLLS_MAX  32
 #define GROUP_FD   1
-#define CALL_MS    60000 /* the timeout of each operation */
+#define CALL_MS    60000 /* from the call of each operation to its deadline */
 
 /* What a database holds. */
 struct copy {

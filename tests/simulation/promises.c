@@ -354,6 +354,7 @@ static void watch_opening(const struct host *host)
     if (ovnha_resident_quorum(host->helper) != OVNHA_YES) {
         fail_msg("%s opens a record without quorum", host->name);
     }
+    *attempt = (struct kept){0}; /* accept-loss on an older disk may reuse its number */
 }
 
 /* It has no say until it has stored the state. */
@@ -537,9 +538,11 @@ static void watch_writes(const struct host *host, size_t *n_writable)
 static void watch_operation(const struct host *host)
 {
     const struct managed *managed = &host->managed;
+    /* The agent gives the daemon a deadline that is 5% before Pacemaker's timeout. */
+    const int timeout_ms = CALL_MS + CALL_MS / 20;
 
     if (managed->calling && !is_paused(host) &&
-        ovnha_now() > managed->called_at + CALL_MS) {
+        ovnha_now() > managed->called_at + timeout_ms) {
         fail_msg("%s: a %s takes too long", host->name, managed->calling);
     }
 }

@@ -177,7 +177,7 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_mandir}/man3/libovnha.3*
 
 %changelog
-* Fri Jan 08 2027 ovnha maintainers <maintainers@ovnha.example> - 1.4.0-1
+* Sat Jan 09 2027 ovnha maintainers <maintainers@ovnha.example> - 1.4.0-1
 - New version: see CHANGELOG.
 
 * Mon Jan 04 2027 ovnha maintainers <maintainers@ovnha.example> - 1.3.0-1

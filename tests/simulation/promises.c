@@ -394,6 +394,16 @@ static bool has_rejoined_without_daemon(const struct host *host)
     return has_witness && requires_quorum && !host->helper && !accepts_writes(host);
 }
 
+/* The only node in sync needs no vote of a node without a daemon (protocol.md, Voters).
+ * The removal of that node is settled, so it cannot be promoted. */
+static bool is_removed_without_daemon(const struct host *active, const struct host *host)
+{
+    if (host->helper || !active->helper) {
+        return false;
+    }
+    return ovnha_repl_has_only(&active->helper->sync->record, active->name);
+}
+
 /* Most hosts know who takes writes, or are off: the others could be promoted without what
  * he has. */
 static void watch_knowledge(const struct host *active)
@@ -405,6 +415,7 @@ static void watch_knowledge(const struct host *active)
              !cannot_become_voter(active, &hosts[i]) &&
              !knows_without_storing(active, &hosts[i]) &&
              !has_rejoined_without_daemon(&hosts[i]) &&
+             !is_removed_without_daemon(active, &hosts[i]) &&
              kept[i].lineage == kept[active - hosts].lineage &&
              kept[i].generation < kept[active - hosts].generation;
     }

@@ -12,6 +12,9 @@
 /* A replica notices a closed session within this time, and a silent one only later. */
 #define NOTICE_MS 3000
 
+/* With the default max_lag, clients wait this long for a synchronous replica. */
+#define REPLICA_WAIT_MS 5000
+
 static bool ends_service_of(const struct ovnha_event *event, const char *node)
 {
     return event->ends_service && strcmp(event->host, node) == 0;
@@ -135,6 +138,25 @@ static bool clients_waited_before(const struct ovnha_events *events, const char 
     return last && last->wait == OVNHA_WAIT_BEGINS;
 }
 
+/* Clients wait until a synchronous replica that has attached confirms their writes.  Only
+ * the active node logs the end of that wait. */
+static bool may_have_awaited_replica(const struct ovnha_events *events,
+                                     const struct ovnha_failover *failover)
+{
+    const int64_t until = failover->zero + SAME_MOMENT_MS;
+
+    if (!events->is_synchronous) {
+        return false;
+    }
+    if (last_before(events, reports_wait, failover->former, until)) {
+        return false;
+    }
+    const struct ovnha_event *last =
+        last_before(events, is_attachment, failover->now, until);
+
+    return last && last->active[0] && failover->zero - last->from < REPLICA_WAIT_MS;
+}
+
 /* When the former active node left the membership, at the latest at the promotion. */
 static int64_t date_departure(const struct ovnha_events *events,
                               const struct ovnha_failover *failover, size_t end)
@@ -196,6 +218,9 @@ bool ovnha_start_is_doubtful(const struct ovnha_events *events,
         return true;
     }
     if (clients_waited_before(events, former, failover->zero)) {
+        return true;
+    }
+    if (may_have_awaited_replica(events, failover)) {
         return true;
     }
     /* The node may have been demoted, or lost its servers, before its host failed. */

@@ -407,6 +407,16 @@ is "a token's time stamp without milliseconds counts as the middle of its second
 sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"
 told=$(timeline --cib "$work/gated.xml")
 says "the CIB alone does not show the wait for a replica" "outage    unknown: no log shows when clients were served again"
+sed '/<status>/,/<\/status>/d' "$work/gated.xml" >"$work/gated-cib.xml"
+gated_outage_of() { # LOG...: beside those of the power loss
+	timeline --cib "$work/gated-cib.xml" "$data"/power-off-node1*.txt "$@" \
+		<(agent_says 54:15.000 node1 "clients can write") | awk '$1 == "outage" { print $2 }'
+}
+gated=$(gated_outage_of | grep -x '[0-9]*')
+agent_says 54:07.000 node1 "attached to node2 as 62aa5b7d" >"$work/attached.txt"
+is "clients may still have waited for a replica that had just attached" "$(gated_outage_of "$work/attached.txt")" unknown:
+is "unless the lost node's log shows their service" \
+	"$(gated_outage_of "$work/attached.txt" <(agent_says 54:07.100 node2 "clients can write"))" "$gated"
 sed '/<lrm_rsc_op id="vip_last_0".*operation="start"/d' "$data/move-cib.xml" >"$work/no-address.xml"
 told=$(timeline --cib "$work/no-address.xml")
 says "a virtual IP that has not started gives no figure" "outage    unknown: no log shows when clients were served again"

@@ -172,21 +172,53 @@ static int64_t date_departure(const struct ovnha_events *events,
     return event->from;
 }
 
-/* A lost host closes no connection, so its replicas stay attached at first.  The
- * successor tells, or else the node that has lost the token. */
+/* The end of replication from the former active node, if it still holds at `moment`, or
+ * NULL.  The successor tells, or else the replica with the newest line. */
+static const struct ovnha_event *find_detachment(const struct ovnha_events *events,
+                                                 const struct ovnha_failover *failover,
+                                                 int64_t moment)
+{
+    const struct ovnha_event *last = NULL;
+    const struct ovnha_event *of_successor = NULL;
+
+    for (size_t i = 0; i < events->n && events->event[i].from < moment; i++) {
+        const struct ovnha_event *event = &events->event[i];
+
+        if (!is_attachment(event)) {
+            continue;
+        }
+        if (strcmp(event->host, failover->former) == 0) {
+            continue;
+        }
+        if (strcmp(event->host, failover->now) == 0) {
+            of_successor = event;
+        }
+        last = event;
+    }
+    last = of_successor ? of_successor : last;
+    return last && !last->active[0] ? last : NULL;
+}
+
+/* A node can be demoted, or lose its servers, long before its host fails or its virtual
+ * IP stops.  Its replicas notice that. */
 static bool had_stopped_replicating(const struct ovnha_events *events,
                                     const struct ovnha_failover *failover, size_t end)
 {
-    const int64_t departure = date_departure(events, failover, end);
-    const int64_t noticed = failover->zero + NOTICE_MS;
-    const int64_t moment = departure < noticed ? departure : noticed;
-    const struct ovnha_event *last =
-        last_before(events, is_attachment, failover->now, moment);
+    /* A lost host closes no connection, so its replicas stay attached at first. */
+    if (failover->lost->loss == OVNHA_LOSS_TOKEN) {
+        const int64_t departure = date_departure(events, failover, end);
+        const int64_t noticed = failover->zero + NOTICE_MS;
 
-    if (!last) {
-        last = last_before(events, is_attachment, failover->lost->host, moment);
+        return find_detachment(events, failover,
+                               departure < noticed ? departure : noticed) != NULL;
     }
-    return last && !last->active[0];
+    if (!ovnha_events_has_address(events, failover->lost->resource)) {
+        return false;
+    }
+    const struct ovnha_event *detached =
+        find_detachment(events, failover, failover->zero);
+
+    return detached && detached->from < failover->zero - SAME_MOMENT_MS;
 }
 
 /* Such a node serves again without a promotion.  Its replication sessions can outlast the
@@ -223,9 +255,7 @@ bool ovnha_start_is_doubtful(const struct ovnha_events *events,
     if (may_have_awaited_replica(events, failover)) {
         return true;
     }
-    /* The node may have been demoted, or lost its servers, before its host failed. */
-    if (lost->loss == OVNHA_LOSS_TOKEN &&
-        had_stopped_replicating(events, failover, end)) {
+    if (had_stopped_replicating(events, failover, end)) {
         return true;
     }
     if (lost->loss == OVNHA_LOSS_TOKEN && has_returned_unfenced(events, failover, end)) {

@@ -404,6 +404,24 @@ is "without the successor's log, the node that lost the token tells" "$(outage_o
 ))" unknown:
 is "a token's time stamp without milliseconds counts as the middle of its second" \
 	"$(outage_of "$data"/kill-node?.txt <(loss_of token 2 | sed 's/[.][0-9]00 / /'))" 5452
+move_outage_after() { # [HOST TIME SOURCE]...: attachments before node1 stops its virtual IP at 16:54:00
+	while (($#)); do
+		echo "2026-11-21T$2+0000 $1 ovndb-servers(ovndb)[86] info: attached to $3"
+		shift 3
+	done | timeline --cib "$data/move-cib.xml" /dev/stdin | awk '$1 == "outage" { print $2, $3 }'
+}
+is "a virtual IP that stops after replication has ended gives no figure" \
+	"$(move_outage_after node2 16:53:52.000000 "nobody as ")" "unknown: no"
+is "also if only a third node tells" "$(move_outage_after node3 16:53:52.000000 "nobody as ")" "unknown: no"
+is "an older attachment of a fourth node does not hide that" \
+	"$(move_outage_after node3 16:44:00.000000 "node1 as 62aa5b7d" node4 16:53:52.000000 "nobody as ")" "unknown: no"
+is "nor does a stop minutes later" "$(move_outage_after node2 16:44:00.000000 "nobody as ")" "unknown: no"
+is "but it does if the successor was attached again" "$(move_outage_after node2 16:53:50.000000 "nobody as " \
+	node3 16:53:50.000000 "nobody as " node2 16:53:59.800000 "node1 as 62aa5b7d")" "about 2334"
+is "or if the newest line of another replica is an attachment" \
+	"$(move_outage_after node3 16:44:00.000000 "nobody as " node4 16:53:52.000000 "node1 as 62aa5b7d")" "about 2334"
+is "or if both happen together" "$(move_outage_after node2 16:53:59.800000 "nobody as ")" "about 2334"
+is "the active node's own attachment does not count" "$(move_outage_after node1 16:53:52.000000 "nobody as ")" "about 2334"
 sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"
 told=$(timeline --cib "$work/gated.xml")
 says "the CIB alone does not show the wait for a replica" "outage    unknown: no log shows when clients were served again"

@@ -8,7 +8,7 @@ AM_LDFLAGS = $(OVNHA_LDFLAGS)
 # The feature macros in config.h must precede every system header.
 AM_CPPFLAGS = -include config.h -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
 	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS) $(GROUP_CFLAGS) \
-	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) \
+	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) $(GLIB_CFLAGS) $(MICROHTTPD_CFLAGS) \
 	-DOVNHA_DOC_DIR='"$(docdir)"' \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
 	-DOVNHA_HEURISTIC_PATH='"$(pkglibexecdir)/ovnha-heuristic"' \

@@ -110,6 +110,10 @@ PKG_CHECK_MODULES([RULES], [pacemaker-pe_rules >= 2.1.2])
 PKG_CHECK_MODULES([UUID], [uuid])
 PKG_CHECK_MODULES([OPENSSL], [libssl >= 1.1.1 libcrypto >= 1.1.1])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
+PKG_CHECK_MODULES([GLIB], [glib-2.0 >= 2.66])
+PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.71])
+dnl Nor are those of GLib.
+GLIB_CFLAGS=`AS_ECHO(["$GLIB_CFLAGS"]) | sed 's/-I/-isystem /g'`
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
 PKG_CHECK_EXISTS([cmocka >= 2],

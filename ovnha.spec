@@ -20,11 +20,13 @@ Source0:        %{name}-%{version}.tar.xz
 BuildRequires:  gcc
 BuildRequires:  make
 BuildRequires:  pkgconfig(cmocka) >= 1.1.5
+BuildRequires:  pkgconfig(glib-2.0) >= 2.66
 BuildRequires:  pkgconfig(jansson) >= 2.13
 BuildRequires:  pkgconfig(libcfg) >= 3.0
 BuildRequires:  pkgconfig(libcmap) >= 3.0
 BuildRequires:  pkgconfig(libcorosync_common) >= 3.0
 BuildRequires:  pkgconfig(libcpg) >= 3.0
+BuildRequires:  pkgconfig(libmicrohttpd) >= 0.9.71
 BuildRequires:  pkgconfig(libqb) >= 2.0
 BuildRequires:  pkgconfig(libquorum) >= 3.0
 BuildRequires:  pkgconfig(libvotequorum) >= 3.0

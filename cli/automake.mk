@@ -2,7 +2,8 @@
 # What Pacemaker and the logs say, for the command's parts and their tests.
 noinst_LIBRARIES += cli/libcli.a
 cli_libcli_a_SOURCES =
-cli_libs = cli/libcli.a agent/libforecast.a agent/libxml.a $(RULES_LIBS) $(GROUP_LIBS)
+cli_libs = cli/libcli.a agent/libforecast.a agent/libxml.a $(RULES_LIBS) $(GROUP_LIBS) \
+	$(GLIB_LIBS) $(MICROHTTPD_LIBS)
 
 sbin_PROGRAMS = cli/ovnha
 cli_ovnha_SOURCES = cli/ovnha.c

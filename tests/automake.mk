@@ -764,7 +764,6 @@ dist-hook:
 		$(distdir)/tests/policy/
 	cp $(srcdir)/tests/decision/*.case $(srcdir)/tests/decision/README.md \
 		$(distdir)/tests/decision/
-	cp $(srcdir)/tests/released/policy/*.case $(distdir)/tests/released/policy/
 
 # For those who build packages.
 .PHONY: check-pure

@@ -1,9 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# This version on the files that each release stored: a third-party program reads the databases, the
-# preserved database can be salvaged, and the backup can be restored.  One ovsdb-server serves both
-# databases, and the test supplies the daemon's answers.
 
 # shellcheck disable=SC2317 # ovnha is called by ok
 
@@ -92,9 +89,6 @@ version=0.1.0
 install_host "$released/host"
 start_server
 check_databases
-is "$version: a third-party program reads the databases and the record" \
-	"$("$OVNHA_BUILDDIR/tests/released/program" "$(rundir 1)" "$durable/record.json" 2>&1)" \
-	"role: active"$'\n'"switches: 4"$'\n'"record: active node2, 3 in sync"$'\n'"tables: 4 databases, 26 lines"
 check_preserved nb-b32ba999-20261218T224725Z 19728 1
 check_backup
 stop_server

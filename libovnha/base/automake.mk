@@ -4,6 +4,7 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/base/atomic_file.c \
 	libovnha/base/atomic_file.h \
+	libovnha/base/cleanup.h \
 	libovnha/base/close.h \
 	libovnha/base/cpu_clock.c \
 	libovnha/base/deadline.c \

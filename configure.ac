@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 AC_PREREQ([2.69])
-AC_INIT([ovnha], [1.4.0], [], [ovnha])
+AC_INIT([ovnha], [2.0.0], [], [ovnha])
 AC_CONFIG_SRCDIR([libovnha/ovnha/err.h])
 AC_CONFIG_HEADERS([config.h])
 AC_CONFIG_AUX_DIR([build-aux])

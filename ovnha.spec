@@ -10,7 +10,7 @@
 %global selinuxmodule %{_datadir}/selinux/packages/%{selinuxtype}/ovnha.cil
 
 Name:           ovnha
-Version:        1.4.0
+Version:        2.0.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -179,6 +179,9 @@ restorecon -Ri /run/ovn /run/ovnha || :
 %{_mandir}/man3/libovnha.3*
 
 %changelog
+* Sat Jan 09 2027 ovnha maintainers <maintainers@ovnha.example> - 2.0.0-1
+- New version: see CHANGELOG.
+
 * Sat Jan 09 2027 ovnha maintainers <maintainers@ovnha.example> - 1.4.0-1
 - New version: see CHANGELOG.
 

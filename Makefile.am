@@ -20,8 +20,8 @@ LINK = $(CCLD) $(AM_CFLAGS) $(CFLAGS) $(AM_LDFLAGS) $(LDFLAGS) -o $@
 noinst_LIBRARIES =
 ARFLAGS = cr
 
-EXTRA_DIST = .ci/run .clang-format .clang-tidy .gitignore CONTRIBUTING.md Containerfile LICENSE \
-	README.md bootstrap
+EXTRA_DIST = .ci/check-compiler .ci/run .clang-format .clang-tidy .gitignore CONTRIBUTING.md \
+	Containerfile LICENSE README.md bootstrap
 # What README refers to is where README is.
 nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/alerts.crm \

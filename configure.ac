@@ -47,11 +47,23 @@ OVNHA_SWITCH([hardening], [yes], [build with the usual hardening flags])
 
 AC_SUBST([OVNHA_CFLAGS])
 AC_SUBST([OVNHA_LDFLAGS])
-dnl The packages for Debian 12 and Enterprise Linux 9 are built by compilers that
-dnl know C23 only as a draft.
-OVNHA_ACCEPTS([-std=gnu23], [OVNHA_CFLAGS="-std=gnu23"],
-  [OVNHA_ACCEPTS([-std=gnu2x], [OVNHA_CFLAGS="-std=gnu2x"],
-    [AC_MSG_ERROR([$CC does not support C23: set CC to a newer compiler, such as GCC 16])])])
+OVNHA_CFLAGS=-std=gnu23
+AC_MSG_CHECKING([whether $CC supports C23])
+ovnha_saved_CFLAGS=$CFLAGS
+CFLAGS="$CFLAGS $OVNHA_CFLAGS"
+AC_COMPILE_IFELSE([AC_LANG_SOURCE([[
+    #include <stdckdint.h>
+    constexpr int step = 1;
+    [[nodiscard]] bool advance(int *count);
+    bool advance(int *count) { return count != nullptr && !ckd_add(count, *count, step); }
+  ]])],
+  [AC_MSG_RESULT([yes])],
+  [AC_MSG_RESULT([no])
+   AC_MSG_ERROR([$CC does not support C23. Set CC to GCC 16, or use your distribution's compiler:
+  Debian 13:           gcc (GCC 14)
+  Debian 12:           sudo apt install clang-22 && ./configure CC=clang-22
+  Enterprise Linux 9:  sudo dnf install gcc-toolset-14 && . /opt/rh/gcc-toolset-14/enable])])
+CFLAGS=$ovnha_saved_CFLAGS
 dnl Since GCC 15, {0} need not clear padding, nor more of a union than its first member.
 OVNHA_ACCEPTS([-fzero-init-padding-bits=all],
   [OVNHA_CFLAGS="$OVNHA_CFLAGS -fzero-init-padding-bits=all"])

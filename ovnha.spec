@@ -17,7 +17,14 @@ License:        Apache-2.0
 URL:            https://www.ovn.org
 Source0:        %{name}-%{version}.tar.xz
 
-BuildRequires:  gcc
+%if 0%{?rhel} == 9
+# Its default compiler does not support C23.
+%global enable_toolset . /opt/rh/gcc-toolset-14/enable
+BuildRequires:  gcc-toolset-14
+BuildRequires:  gcc-toolset-14-gcc-plugin-annobin
+%else
+BuildRequires:  gcc >= 14
+%endif
 BuildRequires:  make
 BuildRequires:  pkgconfig(cmocka) >= 1.1.5
 BuildRequires:  pkgconfig(glib-2.0) >= 2.66
@@ -98,16 +105,19 @@ libovnha.
 %autosetup
 
 %build
+%{?enable_toolset}
 %configure --with-ocfdir=%{_prefix}/lib/ocf
 %make_build
 
 %install
+%{?enable_toolset}
 %make_install
 rm %{buildroot}%{_libdir}/libovnha.la
 rm %{buildroot}%{_libexecdir}/ovnha/ovnha_*.la
 install -D -p -m 0644 selinux/ovnha.cil %{buildroot}%{selinuxmodule}
 
 %check
+%{?enable_toolset}
 %make_build check-pure
 
 %pre selinux

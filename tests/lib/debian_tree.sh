@@ -80,12 +80,12 @@ tree_inside() { # ROOT CMD...
 
 # --- making one -------------------------------------------------------------------------------
 
-# The first of the repositories configured here that has this release.
-tree_mirror() {
+# The first of the repositories configured here that has SUITE.
+tree_mirror() { # SUITE
 	local uri try
 	try=$(mktemp)
 	while read -r uri; do
-		if /usr/lib/apt/apt-helper download-file "${uri%/}/dists/$release/InRelease" "$try" \
+		if /usr/lib/apt/apt-helper download-file "${uri%/}/dists/$1/InRelease" "$try" \
 			>/dev/null 2>&1; then
 			rm -f -- "$try"
 			printf '%s\n' "${uri%/}"
@@ -94,7 +94,7 @@ tree_mirror() {
 	done < <(apt-get indextargets --no-release-info --format "\$(REPO_URI)" 'Identifier: Packages' |
 		awk '!seen[$0]++')
 	rm -f -- "$try"
-	die "no repository of this machine's apt has Debian $release"
+	die "no repository of this machine's apt has Debian $1"
 }
 
 tree_remove() { # DIRECTORY
@@ -105,7 +105,7 @@ tree_remove() { # DIRECTORY
 
 tree_make_base() {
 	local from
-	from=$(tree_mirror)
+	from=$(tree_mirror "$release")
 	tree_remove "$root.new"
 	tree_isolated debootstrap --variant=minbase "$release" "$root.new" "$from"
 	# An empty directory may be named, too.
@@ -124,6 +124,13 @@ tree_configure_apt() {
 		>"$root/etc/apt/apt.conf.d/90machine" || true
 	rm -f -- "$root/etc/resolv.conf"
 	cp -L -- /etc/resolv.conf "$root/etc/resolv.conf"
+}
+
+# An installed Debian has this repository, but debootstrap leaves it out.
+tree_add_security() {
+	local from
+	from=$(tree_mirror "$release-security")
+	echo "deb $from $release-security main" >"$root/etc/apt/sources.list.d/security.list"
 }
 
 # shellcheck disable=SC2016 # the format is dpkg-query's

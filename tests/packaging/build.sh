@@ -50,15 +50,7 @@ run() { # TREE CMD...: quietly, unless it fails
 	rm -f "$log"
 }
 
-build_depends() { # what debian/control asks for; the first of alternatives
-	awk '/^Build-Depends:/ {inside = 1; sub(/^[^:]*:/, "")} /^Standards/ {exit} inside' \
-		"$SOURCE/debian/control" | tr ',' '\n' |
-		sed 's/[(<|].*//; s/ //g; s/^debhelper-compat$/debhelper/; /^$/d'
-}
-
 make_build_tree() { # PACKAGE...
-	local -a wanted
-	mapfile -t wanted < <(build_depends)
 	root=$base
 	tree_make
 	if [[ ! -e $base.build ]]; then
@@ -67,7 +59,11 @@ make_build_tree() { # PACKAGE...
 		mv -T "$base.build.new" "$base.build"
 	fi
 	root=$base.build
-	tree_make build-essential fakeroot "${wanted[@]}" "$@"
+	tree_make fakeroot "$@"
+	tree_add_security # for clang-22
+	tree_copy_source "$SOURCE/debian" /usr/src/control/debian
+	in_tree apt-get -o Dpkg::Use-Pty=0 update
+	in_tree apt-get -o Dpkg::Use-Pty=0 build-dep -y --no-install-recommends /usr/src/control
 }
 
 release_into() { # DIRECTORY: an empty one afterwards, but for the release

@@ -51,6 +51,30 @@ ok "it names all at once" names \
 
 ok "the usage has check-quick" answers "*check-quick ?TEST...?*" "$OVNHA_SRCDIR/bootstrap" help
 
+# A gcc that only knows its version.
+with_gcc() { # MAJOR COMMAND...
+	printf '#!/bin/sh\necho %s\n' "$1" >"$work/bin/gcc"
+	chmod +x "$work/bin/gcc"
+	env -u CC PATH="$work/bin:$PATH" "${@:2}" 2>&1
+}
+
+chosen_compiler() { # MAJOR
+	with_gcc "$1" bash -x "$OVNHA_SRCDIR/bootstrap" help | sed -n 's/^+ CC=//p'
+}
+
+is "GCC 14 builds the demo" "$(chosen_compiler 14)" "$work/bin/gcc"
+if grep -qsx VERSION_CODENAME=bookworm /etc/os-release; then
+	is "clang replaces Debian 12's GCC" "$(chosen_compiler 12)" /usr/bin/clang-22
+fi
+ok "CI accepts GCC 16" with_gcc 16 "$OVNHA_SRCDIR/.ci/check-compiler"
+refused "it refuses GCC 15" with_gcc 15 "$OVNHA_SRCDIR/.ci/check-compiler"
+
+if [[ ! -e $OVNHA_SRCDIR/config.status ]]; then
+	mkdir "$work/build"
+	ok "configure names the alternatives to a compiler that lacks constexpr" grep 'CC=clang-22' \
+		<<<"$(cd "$work/build" && "$OVNHA_SRCDIR/configure" -q CPPFLAGS=-Dconstexpr=unknown 2>&1)"
+fi
+
 # A copy of the scripts, on a machine whose unshare fails.
 without_namespaces() { # COMMAND
 	mkdir -p "$work/copy"

@@ -18,7 +18,7 @@ readonly ADVISORY_SUITES=(check-newest)
 readonly MAIN_CLUSTER='cluster/test-(power-off|crash|switchover|synchronous|two-nodes)'
 readonly MAIN_CHECKS='tests/(unit|policy|decision)/[^.]+|tests/integration/test_(daemon|ordering_probe|row_store|unixctl|verify)_real'
 # These inspect the optimized build, or are too slow with sanitizers.
-readonly NEVER_SANITIZED='tests/(packaging|model)/.+|tests/released/test_released_library\.sh'
+readonly NEVER_SANITIZED='tests/(packaging|model)/.+|tests/unit/test_library\.sh'
 # CI runs these with sanitizers, and the others in the optimized build.
 readonly SANITIZED_IN_CI='tests/(unit|policy|decision|fuzz|released)/.+|tests/simulation/.+/(order|lasting)'
 

@@ -50,7 +50,7 @@ is "a test that no plan has is found" \
 is "it runs no field test twice" "$(names_in "${SUITES[@]}" | grep ^field/ | uniq -d)" ""
 is "CI runs the first two suites" "$(sed -n 's#^\./bootstrap ##p' "$SOURCE/.ci/run" | xargs)" "${SUITES[*]:0:2}"
 is "they have every test of make check" "$(missing_from check check-ci | grep /test_)" ""
-is "... and the unit tests with sanitizers" "$(missing_from <(sanitized check-ci) | grep ^tests/unit/)" ""
+is "... and the unit tests with sanitizers" "$(missing_from <(sanitized check-ci) | grep ^tests/unit/ | except "$NEVER_SANITIZED")" ""
 is "a release runs all with sanitizers, except the model and the tests of the optimized build" \
 	"$(missing_from <(sanitized "${SUITES[@]}") | grep /test_ | except "$NEVER_SANITIZED")" ""
 is "check has the main job" "$(names_in check | grep ^test- | xargs)" \

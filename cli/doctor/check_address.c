@@ -116,8 +116,7 @@ static void check_shutdown_lock(const struct ovnha_cli_cluster *cluster,
         findings, OVNHA_CRITICAL,
         "shutdown-lock is set: when the active node shuts down, the virtual IP stays "
         "locked to it, and clients are not served");
-    ovnha_by_pcs(findings, "pcs property set shutdown-lock=false");
-    ovnha_by_crm(findings, "crm configure property shutdown-lock=false");
+    ovnha_by(findings, OVNHA_SET_PROPERTY, "shutdown-lock", "false");
 }
 
 void ovnha_check_vip_held(const struct ovnha_doctor_facts *facts,
@@ -182,7 +181,7 @@ void ovnha_check_vip_order(const struct ovnha_doctor_facts *facts,
                       "ordering constraint %s is mandatory, so Pacemaker demotes %s "
                       "whenever %s stops or restarts",
                       order->id, cluster->db->id, address->id);
-            ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
+            ovnha_by(findings, OVNHA_DELETE_CONSTRAINT, order->id);
         } else if (starts_after_promotion(cluster, address, order) &&
                    ovnha_doctor_follows_quorum(facts)) {
             reverse_order(order, findings);
@@ -207,7 +206,7 @@ void ovnha_check_order_action(const struct ovnha_doctor_facts *facts,
                       "ordering constraint %s waits for the start of %s instead of its "
                       "promotion: %s can be up on a node that does not accept writes",
                       order->id, cluster->db->id, address->id);
-            ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
+            ovnha_by(findings, OVNHA_DELETE_CONSTRAINT, order->id);
         }
     }
 }
@@ -231,8 +230,8 @@ void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
                       "ordering constraint %s is mandatory, so Pacemaker can stop %s for "
                       "seconds when a parameter of %s changes, even without a restart",
                       order->id, address->id, cluster->db->id);
-            ovnha_by_remedy(findings, "give it kind=Optional, or delete it",
-                            OVNHA_DELETE_CONSTRAINT, order->id);
+            ovnha_advise(findings, "give it kind=Optional, or delete it");
+            ovnha_by(findings, OVNHA_DELETE_CONSTRAINT, order->id);
         }
     }
 }
@@ -287,7 +286,7 @@ void ovnha_check_address_agent(const struct ovnha_doctor_facts *facts,
                 "the failures of %s never expire: if all nodes lose their carrier, as "
                 "when a switch restarts, it stays stopped until a cleanup",
                 one->id);
-            ovnha_by_resource_meta(findings, one->id, "failure-timeout", "20s");
+            ovnha_by(findings, OVNHA_SET_META, one->id, "failure-timeout", "20s");
         }
         if (floats && strchr(ovnha_doctor_parameter(one, "ip"), ':') &&
             !is_in_force(one, "lvs_ipv6_addrlabel", facts->host.address_is_no_source) &&

@@ -68,7 +68,7 @@ static void check_proxy_clone(const struct ovnha_cli_resource *proxy,
                   "%s is disabled: the instances in the containers cannot start, or "
                   "reconnect to the cluster",
                   top);
-        ovnha_by_remedy(findings, "", OVNHA_ENABLE, top);
+        ovnha_by(findings, OVNHA_ENABLE, top);
     }
 }
 
@@ -360,7 +360,7 @@ void ovnha_check_bundle_attributes(const struct ovnha_doctor_facts *facts,
                   "%s is not host: Pacemaker does not find the promotion scores, which "
                   "ovnha sets on the hosts",
                   name);
-        ovnha_by_resource_meta(findings, db->id, name, "host");
+        ovnha_by(findings, OVNHA_SET_META, db->id, name, "host");
     }
 }
 

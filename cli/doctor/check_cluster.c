@@ -34,8 +34,7 @@ void ovnha_check_quorum_policy(const struct ovnha_doctor_facts *facts,
     } else {
         return;
     }
-    ovnha_by_pcs(findings, "pcs property set no-quorum-policy=stop");
-    ovnha_by_crm(findings, "crm configure property no-quorum-policy=stop");
+    ovnha_by(findings, OVNHA_SET_PROPERTY, "no-quorum-policy", "stop");
 }
 
 void ovnha_check_maintenance(const struct ovnha_doctor_facts *facts,

@@ -82,9 +82,7 @@ static void advise(const struct ovnha_cli_cluster *cluster,
         ovnha_by_command(findings, "cibadmin --delete --xpath \"//nvpair[@id='%s']\"",
                          config->setting_id);
     } else if (has_instance(cluster, guarded)) {
-        ovnha_by_pcs(findings, "pcs constraint location %s avoids %s", top, node->name);
-        ovnha_by_crm(findings, "crm configure location %s-avoids-%s %s -inf: %s", top,
-                     node->name, top, node->name);
+        ovnha_by(findings, OVNHA_AVOID_NODE, top, node->name);
     } else {
         ovnha_advise(findings, "only if the databases have permanently moved off the "
                                "cluster nodes, and the replicas are up to date");

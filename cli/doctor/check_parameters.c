@@ -30,13 +30,9 @@ void ovnha_by_meta(struct ovnha_findings *findings,
                    const struct ovnha_doctor_facts *facts, const char *name,
                    const char *value)
 {
-    const char *clone = ovnha_cli_top_of(facts->cluster->db);
-
-    ovnha_by_resource_meta(findings, clone, name, value);
-    if (ovnha_cli_in_bundle(facts->cluster)) {
-        ovnha_by_pcs(findings, "pcs resource bundle update %s meta %s=%s", clone, name,
-                     value);
-    }
+    ovnha_by(findings,
+             ovnha_cli_in_bundle(facts->cluster) ? OVNHA_SET_BUNDLE_META : OVNHA_SET_META,
+             ovnha_cli_top_of(facts->cluster->db), name, value);
 }
 
 void ovnha_by_instance_meta(struct ovnha_findings *findings,
@@ -46,7 +42,7 @@ void ovnha_by_instance_meta(struct ovnha_findings *findings,
     const struct ovnha_cli_resource *db = facts->cluster->db;
 
     if (ovnha_cli_pairs_get(&db->meta, name)) {
-        ovnha_by_resource_meta(findings, db->id, name, value);
+        ovnha_by(findings, OVNHA_SET_META, db->id, name, value);
     } else {
         ovnha_by_meta(findings, facts, name, value);
     }

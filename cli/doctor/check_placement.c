@@ -35,10 +35,9 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
                       "%s was removed from the cluster, but ovnha's own quorum for "
                       "promotions still includes it, which can block the next promotion",
                       node);
-            ovnha_advise(findings,
-                         "run ovnha status to see which nodes are required; if no node "
-                         "can be promoted without %s: ovnha accept-loss",
-                         node);
+            ovnha_advise(findings, "run ovnha status to see which nodes are required");
+            ovnha_then(findings, "if no node can be promoted without %s", node);
+            ovnha_run(findings, OVNHA_ACCEPT_LOSS);
         }
     }
 }

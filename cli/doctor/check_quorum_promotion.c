@@ -77,7 +77,7 @@ static void reject(const struct ovnha_doctor_facts *facts,
               "which is not safe on this site: %s",
               db->id, ovnha_quorum_obstacle_text(obstacle));
     ovnha_advise(f, "correct that, or wait for fencing");
-    ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+    ovnha_by(f, OVNHA_SET_META, db->id, "requires", "fencing");
 }
 
 static void explain_other_size(const struct ovnha_doctor_facts *facts,
@@ -89,7 +89,7 @@ static void explain_other_size(const struct ovnha_doctor_facts *facts,
               "requires=quorum is meant for two nodes and a quorum device: Pacemaker can "
               "recover %s while a lost node is not fenced, and still serves clients",
               db->id);
-    ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+    ovnha_by(f, OVNHA_SET_META, db->id, "requires", "fencing");
 }
 
 static void explain_unknown_device(struct ovnha_findings *f)
@@ -113,14 +113,14 @@ static void check_address(const struct ovnha_doctor_facts *facts, bool follows_q
                   "%s lacks requires=quorum: after a failover, clients are not served "
                   "until the lost node is fenced",
                   vip->id);
-        ovnha_by_resource_meta(f, vip->id, "requires", "quorum");
+        ovnha_by(f, OVNHA_SET_META, vip->id, "requires", "quorum");
     } else {
         ovnha_say(
             f, OVNHA_WARNING,
             "%s has requires=quorum, but the promotion waits for fencing: two nodes "
             "can have the virtual IP until then",
             vip->id);
-        ovnha_by_resource_meta(f, vip->id, "requires", "fencing");
+        ovnha_by(f, OVNHA_SET_META, vip->id, "requires", "fencing");
     }
 }
 
@@ -135,18 +135,10 @@ static void suggest_quorum(const struct ovnha_doctor_facts *facts,
               "paused node that wakes alone may not notice that it is outdated",
               db->id);
     ovnha_advise(f, "once all nodes run ovnha 1.4.0 or later");
-    if (!vip) {
-        ovnha_by_resource_meta(f, db->id, "requires", "quorum");
-        return;
+    ovnha_by(f, OVNHA_SET_META, db->id, "requires", "quorum");
+    if (vip) {
+        ovnha_and_by(f, OVNHA_SET_META, vip->id, "requires", "quorum");
     }
-    ovnha_by_pcs(f,
-                 "pcs resource meta %s requires=quorum && pcs resource meta %s "
-                 "requires=quorum",
-                 db->id, vip->id);
-    ovnha_by_crm(f,
-                 "crm resource meta %s set requires quorum && crm resource meta %s set "
-                 "requires quorum",
-                 db->id, vip->id);
 }
 
 static void suggest_synchronous(struct ovnha_findings *f)
@@ -177,7 +169,7 @@ void ovnha_check_requires(const struct ovnha_doctor_facts *facts,
                   "requires=nothing lets Pacemaker run %s without quorum, and recover it "
                   "before a lost node is fenced",
                   db->id);
-        ovnha_by_resource_meta(f, db->id, "requires", "fencing");
+        ovnha_by(f, OVNHA_SET_META, db->id, "requires", "fencing");
     } else if (site.requires_quorum && site.n_nodes != 2) {
         explain_other_size(facts, f);
     } else if (site.requires_quorum && obstacle != OVNHA_FOLLOWS_QUORUM) {

@@ -385,8 +385,7 @@ static void check_device(struct ovnha_findings *f, const struct ovnha_race *race
         ovnha_say(f, OVNHA_WARNING,
                   "%s is disabled, so the nodes do not take turns in the race to fence",
                   delay->id);
-        ovnha_by_pcs(f, "pcs stonith enable %s", delay->id);
-        ovnha_by_crm(f, "crm resource start %s", delay->id);
+        ovnha_by(f, OVNHA_ENABLE_DEVICE, delay->id);
     }
 }
 

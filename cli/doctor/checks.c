@@ -284,16 +284,15 @@ struct node_view {
     struct ovnha_findings findings;
 };
 
-static bool is_found_on_all(const struct node_view *views, size_t n, const char *text)
+static bool is_found_on_all(const struct node_view *views, size_t n,
+                            const struct ovnha_finding *finding)
 {
-    size_t count = 0;
-
     for (size_t i = 0; i < n; i++) {
-        for (size_t k = 0; k < views[i].findings.n; k++) {
-            count += strcmp(views[i].findings.finding[k].text, text) == 0;
+        if (!ovnha_findings_contain(&views[i].findings, finding)) {
+            return false;
         }
     }
-    return count == n;
+    return true;
 }
 
 static void add_finding(struct ovnha_findings *findings,
@@ -306,9 +305,7 @@ static void add_finding(struct ovnha_findings *findings,
         ovnha_findings_add(findings, found->severity, found->kind, found->node, "%s",
                            found->text);
     }
-    ovnha_advise(findings, "%s", found->advice);
-    ovnha_by_pcs(findings, "%s", found->pcs);
-    ovnha_by_crm(findings, "%s", found->crm);
+    *OVNHA_LAST_REMEDY(findings) = found->remedy;
 }
 
 /* Rules can give each node other parameters.  A finding names its node unless all have
@@ -331,7 +328,7 @@ static void run_on_each_node(const struct ovnha_check *check,
             const struct ovnha_finding *found = &views[i].findings.finding[k];
 
             add_finding(findings, found,
-                        is_found_on_all(views, n, found->text) ? NULL : views[i].name);
+                        is_found_on_all(views, n, found) ? NULL : views[i].name);
         }
     }
 }

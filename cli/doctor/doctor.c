@@ -26,13 +26,15 @@ static int list_checks(void)
 
 static void print_finding(const struct ovnha_finding *finding)
 {
+    const struct ovnha_remedy_text remedy = ovnha_remedy_render(&finding->remedy);
+
     printf("%-9s %s: %s\n", ovnha_severities[finding->severity].doctor, finding->code,
            finding->text);
-    if (finding->advice[0]) {
-        printf("          fix: %s%s\n", finding->advice, finding->pcs[0] ? ":" : "");
+    if (remedy.advice[0]) {
+        printf("          fix: %s%s\n", remedy.advice, remedy.pcs[0] ? ":" : "");
     }
-    if (finding->pcs[0]) {
-        printf("          pcs: %s\n          crm: %s\n", finding->pcs, finding->crm);
+    if (remedy.pcs[0]) {
+        printf("          pcs: %s\n          crm: %s\n", remedy.pcs, remedy.crm);
     }
 }
 
@@ -78,13 +80,14 @@ static void print_json(const struct ovnha_doctor_facts *facts,
 
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
-        const bool by_hand = !one->pcs[0];
+        const struct ovnha_remedy_text remedy = ovnha_remedy_render(&one->remedy);
+        const bool by_hand = !remedy.pcs[0];
 
         json_array_append_new(
             list, json_pack("{s:s,s:s,s:s,s:s,s:s}", "check", one->code, "severity",
                             ovnha_severities[one->severity].doctor, "meaning", one->text,
-                            "pcs", by_hand ? one->advice : one->pcs, "crm",
-                            by_hand ? one->advice : one->crm));
+                            "pcs", by_hand ? remedy.advice : remedy.pcs, "crm",
+                            by_hand ? remedy.advice : remedy.crm));
     }
     json_object_set_new(all, "resource", json_string(facts->cluster->db->id));
     json_object_set_new(all, "node", json_string(facts->self->name));

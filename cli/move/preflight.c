@@ -143,9 +143,9 @@ static void offer_manual_promotion(struct ovnha_findings *f)
         struct ovnha_finding *one = &f->finding[i];
 
         if (one->kind == OVNHA_FINDING_MAINTENANCE_MODE) {
-            snprintf(one->advice, sizeof one->advice,
-                     "to move the role now, %s; or end maintenance mode",
-                     OVNHA_SEE("Manual promotion during maintenance"));
+            ovnha_remedy_advise(&one->remedy,
+                                "to move the role now, %s; or end maintenance mode",
+                                OVNHA_SEE("Manual promotion during maintenance"));
         }
     }
 }
@@ -213,16 +213,6 @@ void ovnha_cli_preflight_hosts(const struct ovnha_overview *overview,
     ovnha_find_address_conflict(&preflight->findings, OVNHA_WARNING, &overview->cluster);
 }
 
-static bool has_text(const struct ovnha_findings *findings, const char *text)
-{
-    for (size_t i = 0; i < findings->n; i++) {
-        if (strcmp(findings->finding[i].text, text) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void ovnha_cli_preflight_again(const struct ovnha_cli_cluster *before,
                                const struct ovnha_cli_cluster *now, const char *to,
                                const char *leaving, struct ovnha_findings *f)
@@ -243,7 +233,7 @@ void ovnha_cli_preflight_again(const struct ovnha_cli_cluster *before,
     for (size_t i = 0; i < current.findings.n; i++) {
         struct ovnha_finding *one = &current.findings.finding[i];
 
-        if (has_text(&accepted.findings, one->text)) {
+        if (ovnha_findings_contain(&accepted.findings, one)) {
             one->severity = OVNHA_FINE;
         }
     }
@@ -325,8 +315,9 @@ void ovnha_cli_preflight_choice(const struct ovnha_cli_cluster *cluster,
     ovnha_say(f, OVNHA_WARNING,
               "clients will not be served until a history is chosen, or the ban is "
               "removed");
-    ovnha_advise(f, "on the node whose history you keep: ovnha accept-loss; then: ovnha "
-                    "clear");
+    ovnha_advise(f, "on the node whose history you keep");
+    ovnha_run(f, OVNHA_ACCEPT_LOSS);
+    ovnha_then(f, "then: ovnha clear");
 }
 
 void ovnha_cli_preflight_shutdown(const struct ovnha_cli_cluster *cluster,

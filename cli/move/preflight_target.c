@@ -95,7 +95,7 @@ static void check_follower(const struct ovnha_cli_cluster *cluster,
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_VIP_HELD, "",
                            "%s is unmanaged and would not move with the active role",
                            follower->id);
-        ovnha_by_remedy(f, "", OVNHA_MANAGE, follower->id);
+        ovnha_by(f, OVNHA_MANAGE, follower->id);
     }
     for (size_t i = 0; i < cluster->n_failures; i++) {
         if (strcmp(cluster->failure[i].resource, follower->id) == 0 &&

@@ -317,9 +317,8 @@ static void check_resources(const struct ovnha_restart *restart, const char *fir
         if (r->is_skipped) {
             ovnha_say(notes, OVNHA_WARNING, "%s is not managed, and will not restart",
                       name);
-            ovnha_advise(notes,
-                         "when it is managed on all nodes: ovnha restart --resource %s",
-                         name);
+            ovnha_advise(notes, "when it is managed on all nodes");
+            ovnha_run(notes, OVNHA_RESTART_IN_TURN, "--resource", name);
             continue;
         }
         if (r != restart) {

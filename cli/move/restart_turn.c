@@ -152,7 +152,7 @@ static bool report_other_ban(struct ovnha_cli_work *work,
     if (other && strcmp(other->rule, ids->rule) != 0) {
         ovnha_find_own_constraint(&found, OVNHA_CRITICAL, other);
         ovnha_cli_complain(work, "not finished: %s; %s", found.finding[0].text,
-                           found.finding[0].advice);
+                           ovnha_remedy_render(&found.finding[0].remedy).advice);
     }
     ovnha_cli_cluster_free(&now);
     return found.n > 0;

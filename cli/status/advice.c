@@ -6,20 +6,7 @@
 
 #include "cli/view/reinit_check.h"
 #include "cli/view/best_copy.h"
-#include "cli/view/judge.h"
-
-static size_t room_from(const struct ovnha_finding *finding, const char *at)
-{
-    return sizeof finding->advice - (size_t)(at - finding->advice);
-}
-
-/* The command ends the last clause of the advice. */
-static char *find_last_clause(struct ovnha_finding *finding)
-{
-    char *separator = strrchr(finding->advice, ';');
-
-    return separator ? separator + strlen("; ") : finding->advice;
-}
+#include "libovnha/base/shell_word.h"
 
 /*
  * accept-loss.
@@ -44,41 +31,41 @@ static const struct ovnha_overview_node *find_accepting(const struct ovnha_overv
     return found;
 }
 
-static void explain_refused_loss(const struct ovnha_overview *o,
-                                 struct ovnha_finding *finding)
+static void refuse_loss(const struct ovnha_overview *o, struct ovnha_remedy *remedy,
+                        struct ovnha_remedy_step *step)
 {
     const struct ovnha_overview_node *better = ovnha_find_better_copy(o, o->self);
     const struct ovnha_overview_node *best =
         better ? better : ovnha_overview_node(o, o->self);
-    char *clause = find_last_clause(finding);
 
     if (!best) {
         return;
     }
     if (best->heard == OVNHA_HEARD_ALL) {
-        snprintf(clause, room_from(finding, clause),
-                 "%.128s cannot accept a loss now (%.300s)", best->name,
-                 best->loss_objection);
+        ovnha_remedy_refuse(remedy, step, "%s cannot accept a loss now (%.300s)",
+                            best->name, best->loss_objection);
     } else {
-        snprintf(clause, room_from(finding, clause),
-                 "no node can accept a loss until the resource runs on %.128s, or that "
-                 "node is stopped (pcs cluster stop %.128s)",
-                 best->name, best->name);
+        ovnha_remedy_refuse(
+            remedy, step,
+            "no node can accept a loss until the resource runs on %s, or that "
+            "node is stopped (pcs cluster stop %s)",
+            best->name, OVNHA_SHELL(best->name));
     }
 }
 
 static void check_accept_loss(const struct ovnha_overview *o,
                               struct ovnha_finding *finding)
 {
-    char *command = strstr(finding->advice, OVNHA_BY_ACCEPTING_LOSS);
+    struct ovnha_remedy_step *step =
+        ovnha_remedy_find(&finding->remedy, OVNHA_ACCEPT_LOSS);
 
-    if (!command) {
+    if (!step) {
         return;
     }
     const struct ovnha_overview_node *node = find_accepting(o);
 
     if (!node) {
-        explain_refused_loss(o, finding);
+        refuse_loss(o, &finding->remedy, step);
         return;
     }
     if (finding->kind == OVNHA_FINDING_HISTORIES_DIFFER) {
@@ -87,13 +74,8 @@ static void check_accept_loss(const struct ovnha_overview *o,
     const bool is_best =
         ovnha_find_better_copy(o, o->self) || node == ovnha_find_best_copy(o);
 
-    if (is_best) {
-        snprintf(command, room_from(finding, command),
-                 ", run on %s, which has the best remaining data" OVNHA_BY_ACCEPTING_LOSS,
-                 node->name);
-    } else if (strcmp(node->name, o->self) != 0) {
-        snprintf(command, room_from(finding, command),
-                 ", run on %s" OVNHA_BY_ACCEPTING_LOSS, node->name);
+    if (is_best || strcmp(node->name, o->self) != 0) {
+        ovnha_remedy_set_host(&finding->remedy, step, node->name, is_best);
     }
 }
 
@@ -111,13 +93,16 @@ static const struct ovnha_finding *find_refusal(const struct ovnha_findings *che
     return NULL;
 }
 
-static void check_reinit(const struct ovnha_overview *o, struct ovnha_finding *finding)
+static void check_reinit(const struct ovnha_overview *o, struct ovnha_remedy *remedy)
 {
-    const struct ovnha_overview_node *node = ovnha_overview_node(o, finding->node);
+    struct ovnha_remedy_step *step = ovnha_remedy_find(remedy, OVNHA_REINIT_NODE);
 
-    if (!strstr(finding->advice, ": ovnha reinit ")) {
+    if (!step) {
         return;
     }
+    const struct ovnha_overview_node *node =
+        ovnha_overview_node(o, ovnha_remedy_operand(remedy, step, 0));
+
     if (!node || !node->in_cluster) {
         return;
     }
@@ -126,12 +111,10 @@ static void check_reinit(const struct ovnha_overview *o, struct ovnha_finding *f
     ovnha_reinit_check(&o->cluster, node->seen, &checks);
 
     const struct ovnha_finding *refusal = find_refusal(&checks);
-    char *clause = find_last_clause(finding);
 
     if (refusal) {
-        snprintf(clause, room_from(finding, clause),
-                 "%.128s cannot be reinitialized now (%.300s)", node->name,
-                 refusal->text);
+        ovnha_remedy_refuse(remedy, step, "%s cannot be reinitialized now (%.300s)",
+                            node->name, refusal->text);
     }
 }
 
@@ -142,7 +125,7 @@ void ovnha_check_advice(const struct ovnha_overview *o, struct ovnha_findings *f
             check_accept_loss(o, &f->finding[i]);
         }
         if (o->cluster_known) {
-            check_reinit(o, &f->finding[i]);
+            check_reinit(o, &f->finding[i].remedy);
         }
     }
 }

@@ -4,9 +4,9 @@
 
 #include "cli/view/overview.h"
 
-/* Checks all advice that ends with `ovnha accept-loss` or `ovnha reinit NODE` with the
- * functions by which those commands decide.  Names a node that accepts the command, or
- * replaces the command by the reason for its refusal. */
+/* Checks the steps OVNHA_ACCEPT_LOSS and OVNHA_REINIT_NODE with the functions by which
+ * those commands decide.  Names a node that accepts the command, or replaces the step by
+ * the reason for its refusal. */
 void ovnha_check_advice(const struct ovnha_overview *o, struct ovnha_findings *f);
 
 #endif

@@ -21,6 +21,7 @@
 #include "cli/view/restore_mark.h"
 #include "cli/view/survival.h"
 #include "cli/view/waiting.h"
+#include "libovnha/base/shell_word.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -82,7 +83,8 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
         ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NO_CLUSTER, "",
                            "the cluster state is unknown: %s", o->cluster_trouble);
         if (!ovnha_by_ending_lockout(f, o, "this node")) {
-            ovnha_advise(f, "if Pacemaker is stopped on this node: pcs cluster start");
+            ovnha_advise(f, "if Pacemaker is stopped on this node");
+            ovnha_run(f, OVNHA_START_CLUSTER);
         }
     }
     if (o->helper_known) {
@@ -130,7 +132,8 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
                            "Pacemaker has not elected a DC");
         ovnha_by_waiting(
             f, &o->cluster, OVNHA_WAIT_LONG_S, "the election",
-            "repair the network (corosync-cfgtool -n), and start Pacemaker everywhere: pcs cluster start --all");
+            "repair the network (corosync-cfgtool -n), and start Pacemaker everywhere");
+        ovnha_run(f, OVNHA_START_CLUSTER, "--all");
     }
     ovnha_find_missing_device_vote(f, &o->cluster);
     ovnha_find_unusable_device_vote(f, o);
@@ -179,10 +182,9 @@ static void judge_unfenced(const struct ovnha_overview *o, struct ovnha_findings
                            "%s was not fenced and may still be running and accepting "
                            "writes (possible split brain)",
                            name);
-        ovnha_advise(f,
-                     "run on %s: ovnha status; if it is down, boot the host, then: pcs "
-                     "cluster start %s",
-                     name, name);
+        ovnha_advise(f, "run on %s: ovnha status; if it is down, boot the host, then",
+                     name);
+        ovnha_run(f, OVNHA_START_CLUSTER, name);
     }
 }
 
@@ -221,7 +223,8 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
                            : OVNHA_WARNING,
                        OVNHA_FINDING_ALL_BANNED, "",
                        "constraints ban every in-sync node from promotion");
-    ovnha_by_remedy(f, "remove at least one ban", OVNHA_DELETE_CONSTRAINT, constraint);
+    ovnha_advise(f, "remove at least one ban");
+    ovnha_by(f, OVNHA_DELETE_CONSTRAINT, constraint);
 }
 
 /* Whether the node's daemon has answered, or Pacemaker runs there. */
@@ -242,28 +245,37 @@ static bool has_failed_instance(const struct ovnha_overview_node *node)
     return node->heard != OVNHA_HEARD_ALL;
 }
 
+/* Adds the last step, which advice.h replaces if no node would accept the loss. */
+static void by_accepting_loss(struct ovnha_findings *f, const char *condition)
+{
+    ovnha_then(f, "%s", condition);
+    ovnha_run(f, OVNHA_ACCEPT_LOSS);
+}
+
 /* Returns false if nothing is known that keeps this running node from being promoted. */
 static bool advise_on_awaited(const struct ovnha_overview *o,
                               const struct ovnha_overview_node *node,
                               struct ovnha_findings *f)
 {
-    static const char otherwise[] = "to continue without its writes: ovnha accept-loss";
-
     if (node->banned[0]) {
-        ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, node->banned);
         ovnha_advise(f, "remove the ban of %s, which may have the latest writes",
                      node->name);
-    } else if (node->seen->standby) {
-        ovnha_advise(f, "end the standby: ovnha unstandby %s; %s", node->name, otherwise);
+        ovnha_by(f, OVNHA_DELETE_CONSTRAINT, node->banned);
+        return true;
+    }
+    if (node->seen->standby) {
+        ovnha_advise(f, "end the standby");
+        ovnha_run(f, OVNHA_END_STANDBY, node->name);
     } else if (has_failed_instance(node)) {
-        ovnha_by_waiting_since(
-            f, &o->cluster, ovnha_promotion_progress_at(o), OVNHA_WAIT_LONG_S,
-            "the recovery of the instance",
-            "fix its failure on %s (crm_mon -1 -rf), and run: crm_resource --cleanup --resource %s; %s",
-            node->name, o->resource, otherwise);
+        ovnha_by_waiting_since(f, &o->cluster, ovnha_promotion_progress_at(o),
+                               OVNHA_WAIT_LONG_S, "the recovery of the instance",
+                               "fix its failure on %s (crm_mon -1 -rf), and run",
+                               node->name);
+        ovnha_run(f, OVNHA_CLEAN_UP, o->resource);
     } else {
         return false;
     }
+    by_accepting_loss(f, "to continue without its writes");
     return true;
 }
 
@@ -275,15 +287,15 @@ static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findi
             return;
         }
     }
-    ovnha_advise(f, "all nodes that the promotion waits for are running; " CHECK_MOUNTS
-                    "; if they are: ovnha accept-loss");
+    ovnha_advise(f, "all nodes that the promotion waits for are running; " CHECK_MOUNTS);
+    by_accepting_loss(f, "if they are");
 }
 
 static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reason code,
                                 const struct ovnha_cli_failure *failure,
                                 struct ovnha_findings *f)
 {
-    char absent[OVNHA_FINDING_TEXT / 2] = "";
+    const char *absent[OVNHA_NODES_MAX + 1] = {};
     size_t n_absent = 0;
     const struct ovnha_members *listed = &o->cluster.record.in_sync;
     /* A node that has withdrawn or stopped awaits nobody, but needs the writes. */
@@ -294,26 +306,23 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
 
     for (size_t i = 0; i < (needs_listed ? listed->n : o->n_awaited); i++) {
         const char *name = needs_listed ? listed->member[i].node : o->awaited[i];
-        const size_t length = strlen(absent);
 
         if (!is_up(o, name)) {
-            snprintf(absent + length, sizeof absent - length, " %s", name);
-            n_absent++;
+            absent[n_absent++] = name;
         }
     }
     if (n_absent > 0) {
-        ovnha_advise(f,
-                     "pcs cluster start%s; " OVNHA_IF_UNREACHABLE "; if %s lost "
-                     "permanently: ovnha accept-loss",
-                     absent, n_absent > 1 ? "the nodes are" : "the node is");
+        ovnha_remedy_add_action(OVNHA_LAST_REMEDY(f), OVNHA_START_CLUSTER, absent);
+        ovnha_then(f, OVNHA_IF_UNREACHABLE);
+        by_accepting_loss(f, n_absent > 1 ? "if the nodes are lost permanently"
+                                          : "if the node is lost permanently");
     } else if (o->n_awaited > 0) {
         advise_on_running(o, f);
     } else if (code == OVNHA_REASON_SPLIT_BRAIN || code == OVNHA_REASON_HISTORY_SPLIT) {
-        ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
-                        "accept-loss");
+        by_accepting_loss(f, "to compare the nodes and choose the data to keep");
     } else if (ovnha_reason_command(code) == OVNHA_BY_ACCEPT_LOSS) {
-        ovnha_advise(f, CHECK_MOUNTS
-                     "; to compare the databases of all nodes: ovnha accept-loss");
+        ovnha_advise(f, CHECK_MOUNTS);
+        by_accepting_loss(f, "to compare the databases of all nodes");
     } else if (failure) {
         ovnha_by_recovery(f, &o->cluster, failure);
     } else if (!o->helper_known && o->guarded && find_running(o)) {
@@ -322,8 +331,8 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
     } else {
         ovnha_by_waiting_since(
             f, &o->cluster, ovnha_promotion_progress_at(o), OVNHA_WAIT_S, "the promotion",
-            "fix what 'ovnha doctor' and 'crm_mon -1 -Arf' show, and run: crm_resource --cleanup --resource %s",
-            o->resource);
+            "fix what 'ovnha doctor' and 'crm_mon -1 -Arf' show, and run");
+        ovnha_run(f, OVNHA_CLEAN_UP, o->resource);
     }
 }
 
@@ -403,7 +412,8 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_TARGET_ROLE, "",
                            "no node is promoted: target-role=%s is set for %s",
                            target_role, o->top);
-        ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
+        ovnha_advise(f, "to enable the resource");
+        ovnha_by(f, OVNHA_ENABLE, o->top);
     } else if (o->holder_untracked && (n == 0 || !o->holder_serves)) {
         ovnha_findings_add(
             f, OVNHA_CRITICAL, OVNHA_FINDING_NOBODY_PROMOTED, "",
@@ -432,22 +442,24 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
 static void by_manual_vip_move(const struct ovnha_overview *o, const char *promoted,
                                struct ovnha_findings *f)
 {
-    char stop[OVNHA_FINDING_TEXT / 2] = "", only[80] = "";
+    const char *vip = OVNHA_SHELL(o->vip);
 
     if (o->vip_node[0]) {
-        snprintf(stop, sizeof stop,
-                 "on %.64s: crm_resource --resource %.64s --force-stop; then ",
-                 o->vip_node, o->vip);
+        ovnha_advise(
+            f,
+            "to restore service now, run on %s: crm_resource --resource %s --force-stop; then on %s: crm_resource --resource %s --force-start; then",
+            o->vip_node, vip, promoted, vip);
+        ovnha_run(f, OVNHA_REFRESH, o->vip);
     } else {
+        ovnha_advise(
+            f,
+            "to restore service now, run on %s: crm_resource --resource %s --force-start; then",
+            promoted, vip);
         /* A refresh waits a minute for a node whose Pacemaker is stopped. */
-        snprintf(only, sizeof only, " --node %.64s", promoted);
+        ovnha_run(f, OVNHA_REFRESH, o->vip, "--node", promoted);
     }
-    ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
-    ovnha_advise(f,
-                 "to restore service now, run %.200son %.64s: crm_resource --resource "
-                 "%.64s --force-start; then: crm_resource --refresh --resource %.64s%s; "
-                 "or end maintenance mode",
-                 stop, promoted, o->vip, o->vip, only);
+    ovnha_then(f, "or end maintenance mode");
+    ovnha_by(f, OVNHA_SET_PROPERTY, "maintenance-mode", "false");
 }
 
 static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -512,7 +524,7 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
     } else if (record->in_sync.n == 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NONE_IN_SYNC, "",
                            "no node is in sync: none is known to have the latest data");
-        ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
+        by_accepting_loss(f, "to compare the databases of all nodes");
     } else if (record->in_sync.n == 1) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_ONE_IN_SYNC, "",
                            "only %s is in sync: no failover is possible",

@@ -238,10 +238,11 @@ static void find_mismatch(const struct ovnha_overview *o, const char *node,
                        db->name, node, db->mismatch);
     ovnha_advise(f, "check the mounts, then restart on the files in %s",
                  database_directory(o, node).text);
-    ovnha_by_pcs(f, "pcs resource restart %.128s%s%.128s", o->top, is_all ? "" : " ",
-                 is_all ? "" : node);
-    ovnha_by_crm(f, "crm_resource --restart --resource %.128s%s%.128s", o->top,
-                 is_all ? "" : " --node ", is_all ? "" : node);
+    if (is_all) {
+        ovnha_by(f, OVNHA_RESTART_RESOURCE, o->top);
+    } else {
+        ovnha_by(f, OVNHA_RESTART_INSTANCE, o->top, node);
+    }
 }
 
 static void advise_on_hung_disk(const char *node, struct ovnha_findings *f)
@@ -344,7 +345,7 @@ static void find_repair(const struct ovnha_overview *o,
                         const struct ovnha_overview_db *db, struct ovnha_findings *f)
 {
     const struct ovnha_overview_damage *damage = &db->damage;
-    char cleanup[OVNHA_NODE_SIZE] = "", what[OVNHA_FINDING_TEXT];
+    char what[OVNHA_FINDING_TEXT];
     bool crashed = false;
 
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
@@ -357,35 +358,33 @@ static void find_repair(const struct ovnha_overview *o,
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_REPAIRED, node->name,
                        "%s and has been repaired%s", what,
                        resynced ? " by a resync from the active node" : "");
-    if (crashed && o->in_bundle && node->seen->container[0]) {
-        snprintf(cleanup, sizeof cleanup,
-                 "; crm_resource --cleanup --force --resource %.64s --node %.64s",
-                 o->resource, node->seen->container);
-    } else if (crashed) {
-        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
-                 o->resource);
-    }
     if (damage->replaced) {
-        snprintf(
-            what, sizeof what,
+        ovnha_advise(
+            f,
             "the file that was put in place is kept; to use its contents, see 'ovnha kept'");
     } else if (ovnha_problem_is_fatal_record(damage->problem)) {
-        snprintf(what, sizeof what,
-                 "this is a defect of Open vSwitch, which a client that repeats the "
-                 "transaction triggers again");
+        ovnha_advise(
+            f,
+            "this is a defect of Open vSwitch, which a client that repeats the transaction triggers again");
     } else if (damage->preserved[0] && !damage->was_running) {
-        snprintf(what, sizeof what,
-                 "check the disk; writes that reached no replica may exist only in "
-                 "%.160s",
-                 damage->preserved);
+        ovnha_advise(
+            f, "check the disk; writes that reached no replica may exist only in %s",
+            damage->preserved);
     } else {
-        snprintf(what, sizeof what, "check the disk");
+        ovnha_advise(f, "check the disk");
     }
-    ovnha_advise(
-        f,
-        "%.280s; to clear this warning, run on %.64s: ovnha salvage --done %.200s%.100s",
-        what, node->name,
-        OVNHA_SHELL(damage->preserved[0] ? damage->preserved : damage->report), cleanup);
+    ovnha_then(f, "to clear this warning, run on %s", node->name);
+    ovnha_run(f, OVNHA_MARK_SALVAGED,
+              damage->preserved[0] ? damage->preserved : damage->report);
+    if (!crashed) {
+        return;
+    }
+    if (o->in_bundle && node->seen->container[0]) {
+        ovnha_run(f, OVNHA_CLEAN_UP_BUNDLED, o->resource, "--node",
+                  node->seen->container);
+    } else {
+        ovnha_run(f, OVNHA_CLEAN_UP, o->resource);
+    }
 }
 
 static void judge_damage(const struct ovnha_overview *o,
@@ -413,8 +412,9 @@ static void judge_damage(const struct ovnha_overview *o,
                      "do not restart the server, whose memory has the data",
                      node->name);
     } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
-        ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
-                        "accept-loss");
+        ovnha_advise(f, "start a node that has an intact file");
+        ovnha_then(f, "if there is none");
+        ovnha_run(f, OVNHA_ACCEPT_LOSS);
     } else {
         ovnha_advise(f, "the repair is automatic; if this lasts a minute: ovnha verify");
     }

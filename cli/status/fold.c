@@ -583,7 +583,7 @@ static void note_outage(const struct ovnha_overview *o, const struct ovnha_findi
     /* The transition waits for fencing, but not for a node's return.  outage.c may
      * have found a better step than that of a setting or a stopped instance. */
     if ((one->kind == F(ROLE_MOVES) && cause->kind != F(UNCLEAN)) ||
-        (one->pcs[0] && cause->kind == F(STOPPED)) ||
+        (ovnha_remedy_has_commands(&one->remedy) && cause->kind == F(STOPPED)) ||
         cause->kind == F(MAINTENANCE_MODE) || cause->kind == F(UNMANAGED)) {
         folding->remedy[root] = i;
     }

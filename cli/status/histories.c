@@ -22,7 +22,8 @@ static void find_held_node(const struct ovnha_overview_node *node,
                        node->history.is_foreign
                            ? "it has the databases of another cluster"
                            : "its history conflicts with the site's");
-    ovnha_advise(f, "to discard its history: ovnha reinit %s", node->name);
+    ovnha_advise(f, "to discard its history");
+    ovnha_run(f, OVNHA_REINIT_NODE, node->name);
 }
 
 static void find_rivals(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -44,8 +45,8 @@ static void find_rivals(const struct ovnha_overview *o, struct ovnha_findings *f
                        "no node is promoted: the databases of %s %s", sides,
                        are_foreign ? "belong to different clusters"
                                    : "have conflicting histories");
-    ovnha_advise(f, "run on the node whose history you want to keep (%s)%s", choices,
-                 OVNHA_BY_ACCEPTING_LOSS);
+    ovnha_advise(f, "run on the node whose history you want to keep (%s)", choices);
+    ovnha_run(f, OVNHA_ACCEPT_LOSS);
 }
 
 static void find_history_in_cib(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -53,27 +54,24 @@ static void find_history_in_cib(const struct ovnha_overview *o, struct ovnha_fin
     const struct ovnha_cib_history *cib = &o->histories.cib;
     const struct ovnha_overview_node *awaited = ovnha_overview_node(o, cib->awaited);
     const struct ovnha_overview_node *best = ovnha_find_best_of_history(o, 1);
-    char step[OVNHA_FINDING_TEXT / 2];
 
     ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_HISTORIES_DIFFER, "",
                        "no node is promoted: the CIB names another history than that of "
                        "%s, and %s may have it",
                        ovnha_history_nodes(o, 1).text, cib->awaited);
     if (!awaited || !awaited->seen->online) {
-        snprintf(step, sizeof step, "pcs cluster start %.128s; " OVNHA_IF_UNREACHABLE,
-                 cib->awaited);
+        ovnha_run(f, OVNHA_START_CLUSTER, cib->awaited);
+        ovnha_then(f, OVNHA_IF_UNREACHABLE);
     } else if (awaited->heard == OVNHA_HEARD_ALL) {
-        snprintf(step, sizeof step,
-                 "mount the volumes with the databases and /var/lib/ovnha on %.128s",
-                 cib->awaited);
+        ovnha_advise(f, "mount the volumes with the databases and /var/lib/ovnha on %s",
+                     cib->awaited);
     } else if (awaited->seen->standby) {
-        snprintf(step, sizeof step, "ovnha unstandby %.128s", cib->awaited);
+        ovnha_run(f, OVNHA_END_STANDBY, cib->awaited);
     } else {
-        snprintf(step, sizeof step, "let the resource start on %.128s (crm_mon -1 -rf)",
-                 cib->awaited);
+        ovnha_advise(f, "let the resource start on %s (crm_mon -1 -rf)", cib->awaited);
     }
-    ovnha_advise(f, "%s; to discard the CIB's history instead, run on %.128s%s", step,
-                 best->name, OVNHA_BY_ACCEPTING_LOSS);
+    ovnha_then(f, "to discard the CIB's history instead, run on %s", best->name);
+    ovnha_run(f, OVNHA_ACCEPT_LOSS);
 }
 
 void ovnha_find_other_histories(const struct ovnha_overview *o, struct ovnha_findings *f)

@@ -6,6 +6,7 @@
 
 #include "cli/view/judge.h"
 #include "cli/view/lockout.h"
+#include "libovnha/base/shell_word.h"
 
 /* This includes every kind of maintenance. */
 static bool is_unmanaged(const struct ovnha_cli_node *seen)
@@ -104,9 +105,9 @@ static bool by_barred_node(const struct ovnha_overview *o,
         if (is_unmanaged(node->seen)) {
             ovnha_by_managing(f, &o->cluster, node->seen);
         } else if (node->seen->standby) {
-            ovnha_by_remedy(f, "", OVNHA_END_STANDBY, node->name);
+            ovnha_by(f, OVNHA_END_STANDBY, node->name);
         } else {
-            ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, node->banned);
+            ovnha_by(f, OVNHA_DELETE_CONSTRAINT, node->banned);
         }
         ovnha_advise(f, "let Pacemaker restore the service with %s", node->name);
         return true;
@@ -148,11 +149,12 @@ bool ovnha_by_unknown_node(const struct ovnha_overview *o, struct ovnha_findings
         const char *name = o->node[i].name;
 
         if (confirmation_helps(o, &o->node[i])) {
-            ovnha_advise(f,
-                         "if %.128s is running: pcs cluster start %.128s; if not, verify "
-                         "that it is powered off, then: pcs stonith confirm %.128s (it "
-                         "%.100s)",
-                         name, name, name, o->node[i].may_run);
+            ovnha_advise(f, "if %s is running", name);
+            ovnha_run(f, OVNHA_START_CLUSTER, name);
+            ovnha_then(
+                f,
+                "if not, verify that it is powered off, then: pcs stonith confirm %s (it %.100s)",
+                OVNHA_SHELL(name), o->node[i].may_run);
             return true;
         }
     }
@@ -184,7 +186,7 @@ static bool find_step(const struct ovnha_overview *o, const struct ovnha_finding
                       struct ovnha_findings *f)
 {
     if (outage->kind == OVNHA_FINDING_VIP_DOWN) {
-        return !outage->pcs[0] && by_unclean_node(o, f);
+        return !ovnha_remedy_has_commands(&outage->remedy) && by_unclean_node(o, f);
     }
     if (!ovnha_finding_has(outage, OVNHA_AWAITS_PACEMAKER)) {
         return false;
@@ -203,11 +205,7 @@ void ovnha_advise_on_outages(const struct ovnha_overview *o, struct ovnha_findin
         struct ovnha_findings found = {.n = 1};
 
         if (outage->severity == OVNHA_CRITICAL && find_step(o, outage, &found)) {
-            const struct ovnha_finding *step = &found.finding[found.n - 1];
-
-            memcpy(outage->advice, step->advice, sizeof step->advice);
-            memcpy(outage->pcs, step->pcs, sizeof step->pcs);
-            memcpy(outage->crm, step->crm, sizeof step->crm);
+            outage->remedy = *OVNHA_LAST_REMEDY(&found);
         }
     }
 }

@@ -37,8 +37,8 @@ void ovnha_explain_overload(const struct ovnha_overview_node *node,
                      "the %s server on %s is overloaded by %lld clients; it keeps its "
                      "role while it serves them",
                      db->name, node->name, (long long)db->waiting_clients);
-            snprintf(
-                one->advice, sizeof one->advice,
+            ovnha_remedy_advise(
+                &one->remedy,
                 "do not switch over, because every client would load again; if this lasts a minute, use relays: see \"Large sites\" in doc/topologies.md");
             return;
         }

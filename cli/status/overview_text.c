@@ -174,13 +174,15 @@ static void print_labelled(const struct page *page, const char *name, const char
 static void print_step(const struct page *page, const char *name,
                        const struct ovnha_finding *finding)
 {
-    if (finding->advice[0] || finding->pcs[0]) {
+    const struct ovnha_remedy_text remedy = ovnha_remedy_render(&finding->remedy);
+
+    if (remedy.advice[0] || remedy.pcs[0]) {
         label(page, name);
-        fprintf(page->out, "%s%s%s\n", finding->advice,
-                finding->advice[0] && finding->pcs[0] ? ": " : "", finding->pcs);
+        fprintf(page->out, "%s%s%s\n", remedy.advice,
+                remedy.advice[0] && remedy.pcs[0] ? ": " : "", remedy.pcs);
     }
-    if (ovnha_finding_has_crm(finding)) {
-        print_labelled(page, "with crmsh", finding->crm);
+    if (remedy.crm_differs) {
+        print_labelled(page, "with crmsh", remedy.crm);
     }
 }
 
@@ -250,7 +252,7 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
 
     print_step(page, "next step", remedy);
     if (folding->remedy[root] != root &&
-        (!remedy->pcs[0] || strcmp(remedy->pcs, findings->finding[root].pcs) != 0)) {
+        !ovnha_remedy_same_commands(&remedy->remedy, &findings->finding[root].remedy)) {
         print_step(page, "afterwards", &findings->finding[root]);
     }
     print_place(page, &findings->finding[root]);

@@ -76,14 +76,12 @@ static void advise(struct ovnha_findings *findings,
             "'ovnha doctor' has the reason; correct the value, or omit it for the default: ovnha restart --set %s=VALUE",
             name);
     } else if (found && ovnha_cli_is_relay(found)) {
-        ovnha_advise(findings,
-                     "the node's log has the reason; correct the value: "
-                     "ovnha restart --resource %s --set NAME=VALUE",
-                     resource);
+        ovnha_advise(findings, "the node's log has the reason; correct the value");
+        ovnha_run(findings, OVNHA_RESTART_IN_TURN, "--resource", resource, "--set",
+                  "NAME=VALUE");
     } else {
         ovnha_advise(findings, "the node's log has the reason; correct the value");
-        ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", resource);
-        ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", resource);
+        ovnha_by_parameter(findings, resource, "NAME", "VALUE");
     }
 }
 

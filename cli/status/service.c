@@ -42,15 +42,17 @@ static void by_restoring_path(struct ovnha_findings *f, const struct ovnha_overv
     const char *standby = find_standby(o);
 
     if (successor) {
-        ovnha_advise(f,
-                     "%.64s had lost its path to the clients; check its connection to "
-                     "their network, or move the role now: ovnha switchover %.64s",
-                     node->name, successor);
+        ovnha_advise(
+            f,
+            "%.64s had lost its path to the clients; check its connection to their network, or move the role now",
+            node->name);
+        ovnha_run(f, OVNHA_SWITCH_OVER, successor);
     } else if (standby) {
-        ovnha_advise(f,
-                     "repair the connection of %.64s to the clients' network, or let the "
-                     "role return: ovnha unstandby %.64s",
-                     node->name, standby);
+        ovnha_advise(
+            f,
+            "repair the connection of %.64s to the clients' network, or let the role return",
+            node->name);
+        ovnha_run(f, OVNHA_END_STANDBY, standby);
     } else {
         ovnha_advise(f, "check the connection of %.64s to the clients' network",
                      node->name);
@@ -95,10 +97,9 @@ static void find_unserved(struct ovnha_findings *f, const struct ovnha_overview 
         ovnha_advise(f, "%.64s has lost the virtual IP; let Pacemaker restore it",
                      node->name);
     } else if (db->service.lacks_address) {
-        ovnha_advise(
-            f,
-            "the next monitor restores the virtual IP on %.64s; to do so now: crm_resource --refresh --resource %s",
-            node->name, o->vip[0] ? o->vip : "VIP");
+        ovnha_advise(f, "the next monitor restores the virtual IP on %.64s; to do so now",
+                     node->name);
+        ovnha_run(f, OVNHA_REFRESH, o->vip[0] ? o->vip : "VIP");
     } else if (db->service.is_overloaded) {
         ovnha_advise(f, "%s", OVNHA_SEE("Overloaded server"));
     } else if (db->service.is_relay) {
@@ -165,12 +166,10 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
         ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
     }
     if (node->gave_way_for_good) {
-        ovnha_advise(f,
-                     "it has failed twice in a row; check its %s, "
-                     "then: crm_resource --restart --resource %.128s --node %.64s",
+        ovnha_advise(f, "it has failed twice in a row; check its %s, then",
                      lacks_route ? "connection to the clients' network and its firewall"
-                                 : "firewall and any TLS files",
-                     o->top, node->name);
+                                 : "firewall and any TLS files");
+        ovnha_run(f, OVNHA_RESTART_INSTANCE, o->top, node->name);
     }
 }
 

@@ -75,6 +75,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/quorum_promotion.h \
 	cli/view/reinit_check.c \
 	cli/view/reinit_check.h \
+	cli/view/remedy.c \
+	cli/view/remedy.h \
 	cli/view/relay.c \
 	cli/view/relay.h \
 	cli/view/restore_mark.c \

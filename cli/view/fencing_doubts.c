@@ -117,15 +117,6 @@ static void by_cloning(struct ovnha_findings *f, const char *id)
     ovnha_by_crm(f, "crm configure clone %s-clone %s", id, id);
 }
 
-static void by_banning(struct ovnha_findings *f, const struct subject *s)
-{
-    const char *id = s->device->id;
-
-    ovnha_by_pcs(f, "pcs constraint location %s avoids %s", id, s->target);
-    ovnha_by_crm(f, "crm configure location %s-avoids-%s %s -inf: %s", id, s->target, id,
-                 s->target);
-}
-
 static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
                           const char *user)
 {
@@ -138,7 +129,7 @@ static void by_monitoring(struct ovnha_findings *f, const struct subject *s,
     } else if (is_shared(s)) {
         by_cloning(f, id);
     } else {
-        by_banning(f, s);
+        ovnha_by(f, OVNHA_AVOID_NODE, s->device->id, s->target);
     }
 }
 
@@ -180,8 +171,7 @@ static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
         ovnha_advise(f, "check that %s has the agent %s and reaches its addresses, then",
                      user, s->device->type);
     }
-    ovnha_by_pcs(f, "pcs stonith cleanup %s", id);
-    ovnha_by_crm(f, "crm resource cleanup %s", id);
+    ovnha_by(f, OVNHA_CLEAN_UP_DEVICE, id);
 }
 
 static bool has_recurring_monitor(const struct ovnha_cli_resource *device)
@@ -209,12 +199,10 @@ static void find_short_limit(struct ovnha_findings *f, const struct subject *s,
     DOUBT(f, s, "can take %lld s from %s, but its time limit is %lld s",
           times.whole / 1000, user, times.limit / 1000);
     if (!ovnha_by_speeding_up(f, s->device, &times)) {
-        const long long seconds = 2 * times.whole / 1000;
+        char limit[32];
 
-        ovnha_by_pcs(f, "pcs stonith update %s %s=%llds", s->device->id, times.limit_name,
-                     seconds);
-        ovnha_by_crm(f, "crm resource param %s set %s %llds", s->device->id,
-                     times.limit_name, seconds);
+        snprintf(limit, sizeof limit, "%llds", 2 * times.whole / 1000);
+        ovnha_by(f, OVNHA_SET_DEVICE_PARAMETER, s->device->id, times.limit_name, limit);
     }
 }
 
@@ -276,7 +264,7 @@ static void judge_placement(struct ovnha_findings *f, const struct subject *s)
     }
     if (!ovnha_is_device_banned(s->cluster, s->device, s->target)) {
         DOUBT(f, s, "can move to %s, where its monitor would prove nothing", s->target);
-        by_banning(f, s);
+        ovnha_by(f, OVNHA_AVOID_NODE, s->device->id, s->target);
     }
 }
 

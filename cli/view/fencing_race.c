@@ -122,13 +122,11 @@ static long long lead_ms(const struct ovnha_race *race)
 static void by_setting_step(struct ovnha_findings *f, const struct ovnha_race *race,
                             long long seconds)
 {
-    const char *a = race->target[0].delay->id, *b = race->target[1].delay->id;
+    char step[32];
 
-    ovnha_by_pcs(f, "pcs stonith update %s step=%lld && pcs stonith update %s step=%lld",
-                 a, seconds, b, seconds);
-    ovnha_by_crm(
-        f, "crm resource param %s set step %lld && crm resource param %s set step %lld",
-        a, seconds, b, seconds);
+    snprintf(step, sizeof step, "%lld", seconds);
+    ovnha_by(f, OVNHA_SET_DEVICE_PARAMETER, race->target[0].delay->id, "step", step);
+    ovnha_and_by(f, OVNHA_SET_DEVICE_PARAMETER, race->target[1].delay->id, "step", step);
 }
 
 static bool find_unequal_steps(struct ovnha_findings *f, const struct ovnha_race *race)
@@ -163,8 +161,7 @@ static void find_retries(struct ovnha_findings *f, const struct ovnha_race_targe
         "Pacemaker repeats %s, so a failover waits twice, and the turns of the "
         "nodes in the race to fence can coincide",
         id);
-    ovnha_by_pcs(f, "pcs stonith update %s pcmk_off_retries=1", id);
-    ovnha_by_crm(f, "crm resource param %s set pcmk_off_retries 1", id);
+    ovnha_by(f, OVNHA_SET_DEVICE_PARAMETER, id, "pcmk_off_retries", "1");
 }
 
 static void by_widening(struct ovnha_findings *f, const struct ovnha_race *race,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is found, and the commands of pcs and crmsh that mend it. */
+/* Collects findings. */
 #include "finding.h"
 
 #include <stdarg.h>
@@ -41,6 +41,22 @@ bool ovnha_findings_include(const struct ovnha_findings *findings,
     return false;
 }
 
+static bool is_same(const struct ovnha_finding *a, const struct ovnha_finding *b)
+{
+    return strcmp(a->text, b->text) == 0;
+}
+
+bool ovnha_findings_contain(const struct ovnha_findings *findings,
+                            const struct ovnha_finding *finding)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (is_same(&findings->finding[i], finding)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What has been found before gives way to it, and it has the worse severity then. */
 static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
 {
@@ -49,7 +65,7 @@ static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
 
-        if (strcmp(one->text, finding.text) != 0) {
+        if (!is_same(one, &finding)) {
             findings->finding[n++] = *one;
         } else if (one->severity > finding.severity) {
             finding.severity = one->severity;
@@ -90,51 +106,13 @@ void ovnha_findings_take(struct ovnha_findings *findings,
     }
 }
 
-/*
- * What to do about it.
- */
-
-/* Each with the name behind it, if it has one. */
-static const struct {
-    const char *pcs, *crm;
-} commands[] = {
-    [OVNHA_END_MAINTENANCE_MODE] = {"pcs property set maintenance-mode=false",
-                                    "crm configure property maintenance-mode=false"},
-    [OVNHA_END_MAINTENANCE] = {"pcs node unmaintenance ", "crm node ready "},
-    [OVNHA_END_STANDBY] = {"ovnha unstandby ", "ovnha unstandby "},
-    [OVNHA_MANAGE] = {"pcs resource manage ", "crm resource manage "},
-    [OVNHA_CLEAN_UP] = {"pcs resource cleanup ", "crm resource cleanup "},
-    [OVNHA_DELETE_CONSTRAINT] = {"pcs constraint delete ", "crm configure delete "},
-    [OVNHA_ENABLE] = {"pcs resource enable ", "crm resource start "},
-};
-
-void ovnha_by_remedy(struct ovnha_findings *findings, const char *when,
-                     enum ovnha_remedy remedy, const char *name)
-{
-    ovnha_advise(findings, "%s", when);
-    ovnha_by_pcs(findings, "%s%s", commands[remedy].pcs, name);
-    ovnha_by_crm(findings, "%s%s", commands[remedy].crm, name);
-}
-
-void ovnha_by_resource_meta(struct ovnha_findings *findings, const char *resource,
-                            const char *name, const char *value)
-{
-    ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", resource, name, value);
-    ovnha_by_crm(findings, "crm resource meta %s set %s %s", resource, name, value);
-}
-
-bool ovnha_finding_has_crm(const struct ovnha_finding *finding)
-{
-    return finding->crm[0] && strcmp(finding->crm, finding->pcs) != 0;
-}
-
 struct ovnha_next ovnha_finding_next(const struct ovnha_finding *finding)
 {
+    const struct ovnha_remedy_text remedy = ovnha_remedy_render(&finding->remedy);
     struct ovnha_next next;
-    const bool by_command = finding->pcs[0], has_crm = ovnha_finding_has_crm(finding);
 
-    snprintf(next.text, sizeof next.text, "%s%s%s%s%s", finding->advice,
-             by_command && finding->advice[0] ? ": " : "", finding->pcs,
-             by_command && has_crm ? ", or: " : "", has_crm ? finding->crm : "");
+    snprintf(next.text, sizeof next.text, "%s%s%s%s%s", remedy.advice,
+             remedy.advice[0] && remedy.pcs[0] ? ": " : "", remedy.pcs,
+             remedy.crm_differs ? ", or: " : "", remedy.crm_differs ? remedy.crm : "");
     return next;
 }

@@ -10,6 +10,7 @@
 #include <ovnha/facts.h>
 
 #include "finding_kinds.h"
+#include "remedy.h"
 
 /* What is found, and what to do about it: by `ovnha status`, by the checks before a move,
  * and by `ovnha doctor`. */
@@ -34,12 +35,10 @@ struct ovnha_cli_failure;
 struct ovnha_finding {
     enum ovnha_severity severity; /* FINE: worth a word */
     enum ovnha_finding_kind kind;
-    const char *code;                /* for output: of the kind, or of doctor's check */
-    char node[OVNHA_NODE_SIZE];      /* "": the cluster */
-    char text[OVNHA_FINDING_TEXT];   /* one sentence without a full stop */
-    char advice[OVNHA_FINDING_TEXT]; /* what to do, or when to type the command; or "" */
-    char pcs[OVNHA_FINDING_TEXT];    /* the command, or "" */
-    char crm[OVNHA_FINDING_TEXT];
+    const char *code;              /* for output: of the kind, or of doctor's check */
+    char node[OVNHA_NODE_SIZE];    /* "": the cluster */
+    char text[OVNHA_FINDING_TEXT]; /* one sentence without a full stop */
+    struct ovnha_remedy remedy;
 
     /* The subject, for cli/status/fold.h.  Both belong to the overview. */
     const char *db;                          /* "nb"; NULL: not about one database */
@@ -66,6 +65,10 @@ bool ovnha_finding_has(const struct ovnha_finding *finding,
 bool ovnha_findings_include(const struct ovnha_findings *findings,
                             enum ovnha_finding_kind kind);
 
+/* Findings are the same if they say the same. */
+bool ovnha_findings_contain(const struct ovnha_findings *findings,
+                            const struct ovnha_finding *finding);
+
 /* Those of `from` that are as severe as that. */
 void ovnha_findings_take(struct ovnha_findings *findings,
                          const struct ovnha_findings *from, enum ovnha_severity severity);
@@ -75,45 +78,40 @@ void ovnha_findings_take(struct ovnha_findings *findings,
     ovnha_findings_add(findings, severity, OVNHA_FINDING_NONE, "", __VA_ARGS__)
 
 /*
- * What to do about the last one.
+ * The remedy of the last finding (remedy.h).
  */
 
-enum ovnha_remedy {
-    OVNHA_END_MAINTENANCE_MODE, /* of the cluster */
-    OVNHA_END_MAINTENANCE,      /* node */
-    OVNHA_END_STANDBY,          /* node */
-    OVNHA_MANAGE,               /* resource */
-    OVNHA_CLEAN_UP,             /* resource */
-    OVNHA_DELETE_CONSTRAINT,    /* constraint */
-    OVNHA_ENABLE,               /* resource: without a target-role */
-};
+#define OVNHA_LAST_REMEDY(f) (&(f)->finding[(f)->n - 1].remedy)
+#define OVNHA_OPERANDS(...)  ((const char *const[]){__VA_ARGS__ __VA_OPT__(, ) nullptr})
 
-/* By hand; or by commands that mend nothing else: both are needed. */
-#define ovnha_advise(findings, ...) OVNHA_FINDING_SAY(findings, advice, __VA_ARGS__)
-#define ovnha_by_pcs(findings, ...) OVNHA_FINDING_SAY(findings, pcs, __VA_ARGS__)
-#define ovnha_by_crm(findings, ...) OVNHA_FINDING_SAY(findings, crm, __VA_ARGS__)
-/* A command that is the same for the users of pcs and of crmsh. */
-#define ovnha_by_command(findings, ...)                                                  \
-    (ovnha_by_pcs(findings, __VA_ARGS__), ovnha_by_crm(findings, __VA_ARGS__))
-#define OVNHA_FINDING_SAY(findings, field, ...)                                          \
-    (void)snprintf((findings)->finding[(findings)->n - 1].field, OVNHA_FINDING_TEXT,     \
-                   __VA_ARGS__)
+/* The advice: its first step, a further step, and the action that ends a step. */
+#define ovnha_advise(f, ...) ovnha_remedy_advise(OVNHA_LAST_REMEDY(f), __VA_ARGS__)
+#define ovnha_then(f, ...)   ovnha_remedy_add_step(OVNHA_LAST_REMEDY(f), __VA_ARGS__)
+#define ovnha_run(f, action, ...)                                                        \
+    ovnha_remedy_add_action(OVNHA_LAST_REMEDY(f), action, OVNHA_OPERANDS(__VA_ARGS__))
 
-/* `when`: "when the work is done", or "". */
-void ovnha_by_remedy(struct ovnha_findings *findings, const char *when,
-                     enum ovnha_remedy remedy, const char *name);
+/* The commands: the first one, and a further one.  The parameters in one remedy must
+ * belong to one resource. */
+#define ovnha_by(f, action, ...)                                                         \
+    ovnha_remedy_set_command(OVNHA_LAST_REMEDY(f), action, OVNHA_OPERANDS(__VA_ARGS__))
+#define ovnha_and_by(f, action, ...)                                                     \
+    ovnha_remedy_add_command(OVNHA_LAST_REMEDY(f), action, OVNHA_OPERANDS(__VA_ARGS__))
+#define ovnha_by_parameter(f, resource, name, value)                                     \
+    ovnha_and_by(f, OVNHA_SET_PARAMETER, resource, name, value)
 
-void ovnha_by_resource_meta(struct ovnha_findings *findings, const char *resource,
-                            const char *name, const char *value);
+/* Commands that have no action: for pcs, for crmsh, or for both. */
+#define ovnha_by_pcs(f, ...)                                                             \
+    ovnha_remedy_set_verbatim(OVNHA_LAST_REMEDY(f), OVNHA_PCS, __VA_ARGS__)
+#define ovnha_by_crm(f, ...)                                                             \
+    ovnha_remedy_set_verbatim(OVNHA_LAST_REMEDY(f), OVNHA_CRMSH, __VA_ARGS__)
+#define ovnha_by_command(f, ...)                                                         \
+    ovnha_remedy_set_verbatim(OVNHA_LAST_REMEDY(f), OVNHA_BOTH_TOOLS, __VA_ARGS__)
 
-/* All of that on one line: "when the work is done: PCS, or: CRM"; "" for nothing. */
+/* The remedy on one line: "when the work is done: PCS, or: CRM"; "" if there is none. */
 struct ovnha_next {
-    char text[3 * OVNHA_FINDING_TEXT + 8];
+    char text[3 * OVNHA_REMEDY_TEXT + 8];
 };
 
 struct ovnha_next ovnha_finding_next(const struct ovnha_finding *finding);
-
-/* Whether crmsh needs another command than the one in `pcs`. */
-bool ovnha_finding_has_crm(const struct ovnha_finding *finding);
 
 #endif

@@ -13,6 +13,7 @@
 #include "waiting.h"
 #include "cli/base/stamp.h"
 #include "cli/base/text_codes.h"
+#include "libovnha/base/shell_word.h"
 
 /* Why `node` stays writable without quorum, or NULL if it does not. */
 static const char *why_writable(const struct ovnha_cli_cluster *cluster,
@@ -55,10 +56,10 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
         f, OVNHA_CRITICAL, OVNHA_FINDING_NO_QUORUM, "",
         "there is no quorum: too few nodes are reachable, so this node serves no "
         "database");
-    ovnha_advise(f,
-                 "repair the network%s, or start the other nodes: pcs cluster start "
-                 "--all; if they are lost permanently, " OVNHA_SEE("No quorum"),
+    ovnha_advise(f, "repair the network%s, or start the other nodes",
                  ovnha_has_quorum_device(cluster) ? " or the quorum device" : "");
+    ovnha_run(f, OVNHA_START_CLUSTER, "--all");
+    ovnha_then(f, "if they are lost permanently, " OVNHA_SEE("No quorum"));
 }
 
 /* Pacemaker exits on a node that has no sbd when the property is set. */
@@ -145,8 +146,9 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SEVERAL_PROMOTED, "",
                        "split brain: %zu nodes are promoted", n);
-    ovnha_advise(f, "on the node that clients must not use: pcs cluster stop --force; "
-                    "then repair fencing; " OVNHA_SEE("Split brain"));
+    ovnha_advise(f, "on the node that clients must not use");
+    ovnha_run(f, OVNHA_STOP_CLUSTER, "--force");
+    ovnha_then(f, "then repair fencing; " OVNHA_SEE("Split brain"));
     return true;
 }
 
@@ -206,11 +208,10 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
                            "%s is %s, and fencing has failed %u time%s", name,
                            node->online ? "unclean" : "unreachable",
                            node->failed_fencings, node->failed_fencings == 1 ? "" : "s");
-        ovnha_advise(f,
-                     "repair the fencing device (pcs stonith history), then: pcs stonith "
-                     "fence %s; or power the node off, verify that it is off, then: pcs "
-                     "stonith confirm %s",
-                     name, name);
+        ovnha_advise(f, "repair the fencing device (pcs stonith history), then");
+        ovnha_run(f, OVNHA_FENCE_NODE, name);
+        ovnha_then(f, "or power the node off, verify that it is off, then");
+        ovnha_run(f, OVNHA_CONFIRM_OFF, name);
         return;
     }
     ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name, "%s is %s and %s", name,
@@ -224,13 +225,12 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_by_managing(f, cluster, node);
         ovnha_advise(f, "let Pacemaker fence it");
     } else if (cluster->quorate && fenced) {
-        ovnha_by_waiting(
-            f, cluster, OVNHA_WAIT_LONG_S, "fencing (pcs stonith history)",
-            "power %s off, verify that it is off, and run: pcs stonith confirm %s", name,
-            name);
+        ovnha_by_waiting(f, cluster, OVNHA_WAIT_LONG_S, "fencing (pcs stonith history)",
+                         "power %s off, verify that it is off, and run", name);
+        ovnha_run(f, OVNHA_CONFIRM_OFF, name);
     } else if (cluster->quorate) {
-        ovnha_advise(f, "verify that %s is powered off, then: pcs stonith confirm %s",
-                     name, name);
+        ovnha_advise(f, "verify that %s is powered off, then", name);
+        ovnha_run(f, OVNHA_CONFIRM_OFF, name);
     }
 }
 
@@ -264,45 +264,39 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
             name);
         ovnha_advise(
             f, "start Pacemaker there, which is harmless if it is starting already");
-        ovnha_by_pcs(f, "pcs cluster start %s", name);
-        ovnha_by_crm(f, "crm cluster start %s", name);
+        ovnha_by(f, OVNHA_START_CLUSTER, name);
     } else if (!node->online && blocks_restart(cluster, node)) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name,
                            "%s is offline, but not known to be off: if the active node "
                            "restarts or loses quorum, it will wait for %s",
                            name, name);
-        ovnha_advise(f,
-                     "pcs cluster start %s; or verify that it is powered off, and then "
-                     "run now: pcs stonith confirm %s",
-                     name, name);
+        ovnha_run(f, OVNHA_START_CLUSTER, name);
+        ovnha_then(f, "or verify that it is powered off, and then run now");
+        ovnha_run(f, OVNHA_CONFIRM_OFF, name);
     } else if (!node->online) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
                            name);
-        ovnha_advise(f,
-                     "pcs cluster start %s; " OVNHA_IF_UNREACHABLE
-                     "; if the node is lost "
-                     "permanently: pcs cluster node remove %s --skip-offline --force",
-                     name, name);
+        ovnha_run(f, OVNHA_START_CLUSTER, name);
+        ovnha_then(f, OVNHA_IF_UNREACHABLE "; if the node is lost permanently");
+        ovnha_run(f, OVNHA_REMOVE_NODE, name);
         if ((node->maintenance || cluster->maintenance_mode || !cluster->db->managed) &&
             node->role == OVNHA_CLI_PROMOTED) {
-            ovnha_advise(f, "%sbefore you end its maintenance: pcs cluster start %s",
+            ovnha_advise(f, "%sbefore you end its maintenance",
                          ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF
                              ? ""
-                             : "fencing could lose its last writes, so ",
-                         name);
+                             : "fencing could lose its last writes, so ");
+            ovnha_run(f, OVNHA_START_CLUSTER, name);
         }
     } else if (node->standby_onfail) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name,
                            "%s is in standby because of a failed action", name);
-        ovnha_advise(
-            f,
-            "fix the failure that crm_mon -1 shows, then: crm_resource --cleanup "
-            "--node %s",
-            name);
+        ovnha_advise(f, "fix the failure that crm_mon -1 shows, then");
+        ovnha_run(f, OVNHA_CLEAN_UP_NODE, name);
     } else if (node->standby) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name, "%s is in standby",
                            name);
-        ovnha_by_remedy(f, "to return the node to service", OVNHA_END_STANDBY, name);
+        ovnha_advise(f, "to return the node to service");
+        ovnha_by(f, OVNHA_END_STANDBY, name);
     } else {
         return false;
     }
@@ -312,12 +306,13 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
 void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *resource,
                       bool in_bundle, const char *guest)
 {
-    const bool has_guest = guest && guest[0];
-
-    ovnha_by_remedy(f, when, OVNHA_CLEAN_UP, resource);
-    if (in_bundle) {
-        ovnha_by_command(f, "crm_resource --cleanup --force --resource %s%s%s", resource,
-                         has_guest ? " --node " : "", has_guest ? guest : "");
+    ovnha_advise(f, "%s", when);
+    if (!in_bundle) {
+        ovnha_by(f, OVNHA_CLEAN_UP, resource);
+    } else if (guest && guest[0]) {
+        ovnha_by(f, OVNHA_CLEAN_UP_BUNDLED, resource, "--node", guest);
+    } else {
+        ovnha_by(f, OVNHA_CLEAN_UP_BUNDLED, resource);
     }
 }
 
@@ -382,7 +377,7 @@ void ovnha_by_vip_elsewhere(struct ovnha_findings *f,
 
         if (strcmp(failure->resource, vip) == 0 && strcmp(failure->node, node) == 0 &&
             strcmp(failure->task, "stop") == 0) {
-            ovnha_by_remedy(f, "", OVNHA_CLEAN_UP, vip);
+            ovnha_by(f, OVNHA_CLEAN_UP, vip);
             ovnha_advise(f, "%s failed to stop on %s (%.300s): fix the cause, then", vip,
                          node, failure->reason);
             return;
@@ -404,8 +399,8 @@ void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *
                        "%s is blocked%s%s: a stop failed, and the node was not fenced, "
                        "so Pacemaker cannot recover the resource",
                        resource, node[0] ? " on " : "", node);
-    ovnha_by_remedy(f, "terminate the resource's remaining processes, then",
-                    OVNHA_CLEAN_UP, resource);
+    ovnha_advise(f, "terminate the resource's remaining processes, then");
+    ovnha_by(f, OVNHA_CLEAN_UP, resource);
 }
 
 /* A resource default is overridden for this resource only.  The instance may take the
@@ -414,13 +409,9 @@ static void override_default(struct ovnha_findings *f,
                              const struct ovnha_cli_resource *db, const char *name,
                              const char *value)
 {
-    const char *top = ovnha_cli_top_of(db);
-
     ovnha_advise(f, "%s is set in rsc_defaults; to override it", name);
-    ovnha_by_pcs(f, "pcs resource meta %s %s=%s && pcs resource meta %s %s=%s", top, name,
-                 value, db->id, name, value);
-    ovnha_by_crm(f, "crm resource meta %s set %s %s && crm resource meta %s set %s %s",
-                 top, name, value, db->id, name, value);
+    ovnha_by(f, OVNHA_SET_META, ovnha_cli_top_of(db), name, value);
+    ovnha_and_by(f, OVNHA_SET_META, db->id, name, value);
 }
 
 /* `manage` takes back `unmanage`, and nothing else. */
@@ -435,14 +426,14 @@ static void by_management(struct ovnha_findings *f,
     if ((own || ovnha_cli_pairs_get(&db->top_meta, "maintenance")) &&
         ovnha_cli_is_true(ovnha_cli_meta(db, "maintenance"))) {
         ovnha_advise(f, "when maintenance is complete");
-        ovnha_by_resource_meta(f, name, "maintenance", "false");
+        ovnha_by(f, OVNHA_SET_META, name, "maintenance", "false");
     } else if (!own && ovnha_cli_is_true(
                            ovnha_cli_pairs_get(&cluster->rsc_defaults, "maintenance"))) {
         override_default(f, db, "maintenance", "false");
     } else if (managed && *managed && !ovnha_cli_is_true(managed)) {
         override_default(f, db, "is-managed", "true");
     } else {
-        ovnha_by_remedy(f, "", OVNHA_MANAGE, ovnha_cli_top_of(db));
+        ovnha_by(f, OVNHA_MANAGE, ovnha_cli_top_of(db));
     }
 }
 
@@ -457,12 +448,13 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
             f, severity, OVNHA_FINDING_MAINTENANCE_MODE, "",
             "the cluster is in maintenance mode: automatic recovery and failover are "
             "disabled");
-        ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE_MODE,
-                        "");
+        ovnha_advise(f, "when maintenance is complete");
+        ovnha_by(f, OVNHA_SET_PROPERTY, "maintenance-mode", "false");
     } else if (node && node->online && node->maintenance) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_MAINTENANCE, name,
                            "%s is in maintenance mode", name);
-        ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE, name);
+        ovnha_advise(f, "when maintenance is complete");
+        ovnha_by(f, OVNHA_END_MAINTENANCE, name);
     } else if (node && node->online && node->blocked) {
         ovnha_find_blocked(f, name, cluster->db->id);
     } else if (node ? node->online && !node->managed : !cluster->db->managed) {
@@ -481,9 +473,9 @@ void ovnha_by_managing(struct ovnha_findings *f, const struct ovnha_cli_cluster 
                        const struct ovnha_cli_node *node)
 {
     if (cluster->maintenance_mode) {
-        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
+        ovnha_by(f, OVNHA_SET_PROPERTY, "maintenance-mode", "false");
     } else if (node && node->maintenance) {
-        ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE, node->name);
+        ovnha_by(f, OVNHA_END_MAINTENANCE, node->name);
     } else {
         by_management(f, cluster);
     }
@@ -602,10 +594,10 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     if (!reason[0]) {
         ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
     } else if (!ovnha_reason_has_remedy(code)) {
-        ovnha_by_waiting_since(
-            f, cluster, since, OVNHA_WAIT_LONG_S, "the resync",
-            "fix what 'ovnha doctor' finds on %s; if it finds nothing and another node is active: ovnha reinit %s",
-            node, node);
+        ovnha_by_waiting_since(f, cluster, since, OVNHA_WAIT_LONG_S, "the resync",
+                               "fix what 'ovnha doctor' finds on %s", node);
+        ovnha_then(f, "if it finds nothing and another node is active");
+        ovnha_run(f, OVNHA_REINIT_NODE, node);
     }
     return true;
 }
@@ -624,11 +616,11 @@ bool ovnha_by_confirming_loss(struct ovnha_findings *f,
         const struct ovnha_cli_node *lost = ovnha_cli_cluster_node(cluster, name);
 
         if (lost && !lost->online) {
-            ovnha_advise(f,
-                         "no replica can get in sync until %s returns or is known to be "
-                         "off: start that node; or verify that it is powered off, then: "
-                         "pcs stonith confirm %s",
-                         name, name);
+            ovnha_advise(
+                f,
+                "no replica can get in sync until %s returns or is known to be off: start that node; or verify that it is powered off, then",
+                name);
+            ovnha_run(f, OVNHA_CONFIRM_OFF, name);
             return true;
         }
     }
@@ -688,7 +680,7 @@ bool ovnha_is_left_behind(const char *constraint)
 static void by_constraint(struct ovnha_findings *f, const char *constraint)
 {
     if (ovnha_is_left_behind(constraint)) {
-        ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, constraint);
+        ovnha_by(f, OVNHA_DELETE_CONSTRAINT, constraint);
     }
 }
 
@@ -723,12 +715,12 @@ void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severit
         f, severity,
         "constraint %s makes %s prefer %s: the active role would move back to that node",
         location->id, resource, location->node);
-    ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, location->id);
+    ovnha_by(f, OVNHA_DELETE_CONSTRAINT, location->id);
     if (!ovnha_is_left_behind(location->id)) {
         ovnha_advise(f,
                      "to move the role only for maintenance, run 'ovnha standby %s'; "
                      "otherwise remove the preference",
-                     location->node);
+                     OVNHA_SHELL(location->node));
     }
 }
 

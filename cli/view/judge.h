@@ -20,9 +20,6 @@
 #define OVNHA_IF_UNREACHABLE                                                             \
     "if a host is unreachable, first boot it or repair its network"
 
-/* The end of all advice to accept a loss, which cli/status/advice.h then checks. */
-#define OVNHA_BY_ACCEPTING_LOSS ": ovnha accept-loss"
-
 #define OVNHA_RESTORE_VOTES                                                              \
     "start any missing node or quorum device; check the votes with: corosync-quorumtool -s"
 

@@ -41,18 +41,20 @@ static void by_lifting(struct ovnha_findings *f, const struct ovnha_cli_holder *
                          holder->value);
             break;
         }
-        ovnha_by_remedy(
-            f, ovnha_is_left_behind(id) ? "" : "change the constraint, or delete it",
-            OVNHA_DELETE_CONSTRAINT, id);
+        if (!ovnha_is_left_behind(id)) {
+            ovnha_advise(f, "change the constraint, or delete it");
+        }
+        ovnha_by(f, OVNHA_DELETE_CONSTRAINT, id);
         break;
     case OVNHA_HOLDER_META:
-        ovnha_by_resource_meta(f, id, name, holder->value);
+        ovnha_by(f, OVNHA_SET_META, id, name, holder->value);
         break;
     case OVNHA_HOLDER_LOCK:
-        ovnha_by_command(f, "crm_resource --refresh --resource %s --node %s", id, name);
+        ovnha_by(f, OVNHA_REFRESH, id, "--node", name);
         break;
     case OVNHA_HOLDER_FAILURE:
-        ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, id);
+        ovnha_advise(f, "fix the cause, then");
+        ovnha_by(f, OVNHA_CLEAN_UP, id);
         break;
     case OVNHA_HOLDER_UNKNOWN:
         ovnha_advise(f,

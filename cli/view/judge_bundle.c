@@ -111,13 +111,13 @@ static void say_no_proxy(struct ovnha_findings *findings,
         ovnha_findings_add(findings, severity, OVNHA_FINDING_NO_PROXY, "",
                            "%s is disabled: the instances in the containers %s",
                            ovnha_cli_top_of(proxy), effect);
-        ovnha_by_remedy(findings, "", OVNHA_ENABLE, ovnha_cli_top_of(proxy));
+        ovnha_by(findings, OVNHA_ENABLE, ovnha_cli_top_of(proxy));
     } else {
         ovnha_findings_add(findings, severity, OVNHA_FINDING_NO_PROXY, node->name,
                            "%s is not running on %s: the instance in the container %s",
                            proxy->id, node->name, effect);
-        ovnha_by_remedy(findings, "find the cause with crm_mon -1 -rf; after a failure",
-                        OVNHA_CLEAN_UP, proxy->id);
+        ovnha_advise(findings, "find the cause with crm_mon -1 -rf; after a failure");
+        ovnha_by(findings, OVNHA_CLEAN_UP, proxy->id);
     }
 }
 

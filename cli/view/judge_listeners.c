@@ -6,23 +6,6 @@
 #include <string.h>
 
 #include "listeners.h"
-#include "libovnha/base/shell_word.h"
-
-void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
-                        const char *name, const char *value)
-{
-    struct ovnha_finding *last = &findings->finding[findings->n - 1];
-
-    if (!last->pcs[0]) {
-        ovnha_by_pcs(findings, "pcs resource update %s", resource);
-    }
-    const size_t pcs = strlen(last->pcs), crm = strlen(last->crm);
-    const char *word = value[0] ? OVNHA_SHELL(value) : "";
-
-    snprintf(last->pcs + pcs, sizeof last->pcs - pcs, " %s=%s", name, word);
-    snprintf(last->crm + crm, sizeof last->crm - crm, "%scrm resource param %s set %s %s",
-             crm ? "; " : "", resource, name, word);
-}
 
 void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
                              const char *master_ip, const char *vip_resource,
@@ -374,9 +357,10 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
                                "read-only",
                                node->db[i].name, node->name);
             findings->finding[findings->n - 1].db = node->db[i].name;
-            ovnha_advise(findings,
-                         "the next monitor replaces the listener; if this warning "
-                         "lasts a minute: ovnha switchover");
+            ovnha_advise(
+                findings,
+                "the next monitor replaces the listener; if this warning lasts a minute");
+            ovnha_run(findings, OVNHA_SWITCH_OVER);
         }
     }
 }

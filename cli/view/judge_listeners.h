@@ -11,10 +11,6 @@
 void ovnha_find_listener_mismatches(struct ovnha_findings *findings,
                                     const struct ovnha_overview *overview);
 
-/* Adds a parameter of `resource` to those that the commands of the last finding set. */
-void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
-                        const char *name, const char *value);
-
 /* The remedy if master_ip and the address of the virtual IP's resource differ. */
 void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
                              const char *master_ip, const char *vip_resource,

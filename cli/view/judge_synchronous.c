@@ -130,8 +130,10 @@ static void find_blocked_by_replica(struct ovnha_findings *f,
                        is_removal ? "be removed from the in-sync set"
                                   : "confirm a write");
     if (!o->cluster_known) {
-        ovnha_advise(f, "only with Pacemaker can a replica be excluded; if it is stopped "
-                        "on this node: pcs cluster start");
+        ovnha_advise(
+            f,
+            "only with Pacemaker can a replica be excluded; if it is stopped on this node");
+        ovnha_run(f, OVNHA_START_CLUSTER);
     } else if (is_removal) {
         ovnha_advise(
             f,

@@ -113,6 +113,6 @@ void ovnha_print_lockout(FILE *out, const struct ovnha_overview *o)
     struct ovnha_findings found = {.n = 1};
 
     if (ovnha_by_ending_lockout(&found, o, "this node")) {
-        fprintf(out, "ovnha: %s\n", found.finding[0].advice);
+        fprintf(out, "ovnha: %s\n", ovnha_remedy_render(&found.finding[0].remedy).advice);
     }
 }

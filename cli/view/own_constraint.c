@@ -277,15 +277,15 @@ void ovnha_find_own_constraint(struct ovnha_findings *f, enum ovnha_severity sev
                            own->command, own->id,
                            own->state == OVNHA_OWN_EXPIRED ? "expired" : "expires",
                            own->expires);
-        ovnha_by_remedy(f, "the next switchover, standby or restart removes it; or now",
-                        OVNHA_DELETE_CONSTRAINT, own->id);
+        ovnha_advise(f, "the next switchover, standby or restart removes it; or now");
+        ovnha_by(f, OVNHA_DELETE_CONSTRAINT, own->id);
         return;
     case OVNHA_OWN_PERMANENT:
         ovnha_findings_add(f, severity, KIND, "",
                            "constraint %s never expires, although ovnha reserves that ID "
                            "for the temporary constraint of a %s",
                            own->id, own->command);
-        ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, own->id);
+        ovnha_by(f, OVNHA_DELETE_CONSTRAINT, own->id);
         return;
     }
 }

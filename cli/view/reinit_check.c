@@ -22,7 +22,8 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
 
     if (node->role == OVNHA_CLI_PROMOTED) {
         ovnha_say(f, OVNHA_CRITICAL, "%s is the active node", node->name);
-        ovnha_advise(f, "move the active role first: ovnha switchover");
+        ovnha_advise(f, "move the active role first");
+        ovnha_run(f, OVNHA_SWITCH_OVER);
     } else if (!active || !active->online || active->unclean || active->failed ||
                active->pending_op[0] || active->score[0] == '-') {
         ovnha_say(
@@ -106,7 +107,8 @@ void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
                 f, OVNHA_CRITICAL,
                 "%s may have the only intact %s database: on the active node %s, %s",
                 node->name, db, active, problem);
-            ovnha_advise(f, "wait until that file is repaired, or: ovnha switchover");
+            ovnha_advise(f, "wait until that file is repaired, or");
+            ovnha_run(f, OVNHA_SWITCH_OVER);
         }
     }
 }

@@ -68,10 +68,10 @@ static void report(struct ovnha_findings *findings, json_t *mark, const char *re
                        unrestored ? "is not" : "has not finished");
     ovnha_advise(
         findings,
-        "on %.64s, which has the files and must be active (ovnha switchover %.64s), "
+        "on %.64s, which has the files and must be active (ovnha switchover %.70s), "
         "finish it: ovnha restore "
         "--yes %.235s, or roll back: ovnha restore --yes %.200s",
-        node, node, OVNHA_SHELL(ovnha_json_string_or_empty(mark, "source")),
+        node, OVNHA_SHELL(node), OVNHA_SHELL(ovnha_json_string_or_empty(mark, "source")),
         OVNHA_SHELL(ovnha_json_string_or_empty(mark, "rollback")));
 }
 

@@ -571,13 +571,10 @@ static void find_unfinished(struct ovnha_findings *findings,
     if (can_reverse && strlen(command) + strlen(reversal) > COMMAND_MAX) {
         (void)format_bare_command(&rollout, command);
     }
-    char *advice = findings->finding[findings->n - 1].advice;
-
     ovnha_advise(findings, "wait for that command, or complete the change: %.560s",
                  command);
     if (can_reverse) {
-        snprintf(advice + strlen(advice), OVNHA_FINDING_TEXT - strlen(advice),
-                 "; to go back: %.560s", reversal);
+        ovnha_then(findings, "to go back: %.560s", reversal);
     }
 }
 
@@ -627,7 +624,8 @@ static void find_replaced(struct ovnha_findings *findings,
     ovnha_findings_add(
         findings, matters ? OVNHA_WARNING : OVNHA_FINE, OVNHA_FINDING_PROGRAM_REPLACED,
         "", "%s on %s still runs replaced programs: %s", resource->id, nodes, programs);
-    ovnha_advise(findings, "when all nodes have the new packages: ovnha restart");
+    ovnha_advise(findings, "when all nodes have the new packages");
+    ovnha_run(findings, OVNHA_RESTART_IN_TURN);
 }
 
 void ovnha_find_replaced_programs(struct ovnha_findings *findings,

@@ -167,8 +167,8 @@ static void by_restoring_voters(struct ovnha_findings *f,
             return;
         }
     }
-    ovnha_advise(f, "start the missing database nodes; if one is lost permanently: pcs "
-                    "cluster node remove NODE --skip-offline --force");
+    ovnha_advise(f, "start the missing database nodes; if one is lost permanently");
+    ovnha_run(f, OVNHA_REMOVE_NODE, "NODE");
 }
 
 /* A node that has stopped cleanly is no voter, but Corosync still expects its vote. */
@@ -221,8 +221,7 @@ static void by_restoring_fencing(struct ovnha_findings *f,
 
     switch (lost->fencing_gap.kind) {
     case OVNHA_GAP_DISABLED:
-        ovnha_by_pcs(f, "pcs stonith enable %s", device);
-        ovnha_by_crm(f, "crm resource start %s", device);
+        ovnha_by(f, OVNHA_ENABLE_DEVICE, device);
         break;
     case OVNHA_GAP_BANNED:
         ovnha_advise(
@@ -232,8 +231,7 @@ static void by_restoring_fencing(struct ovnha_findings *f,
         break;
     case OVNHA_GAP_FAILED:
         ovnha_advise(f, "check the device's address and credentials, then");
-        ovnha_by_pcs(f, "pcs stonith cleanup %s", device);
-        ovnha_by_crm(f, "crm resource cleanup %s", device);
+        ovnha_by(f, OVNHA_CLEAN_UP_DEVICE, device);
         break;
     case OVNHA_GAP_HEURISTIC:
         ovnha_advise(f, "disable it until it shares a fencing level with a real device");
@@ -254,10 +252,9 @@ static void by_restoring_fencing(struct ovnha_findings *f,
         break;
     case OVNHA_GAP_NO_SBD:
         /* sbd starts only with Corosync, and Pacemaker does not exit without it. */
-        ovnha_advise(f,
-                     "ovnha standby %s; on that node: systemctl reboot --force; once it "
-                     "has joined: ovnha unstandby %s",
-                     lost->name, lost->name);
+        ovnha_run(f, OVNHA_BEGIN_STANDBY, lost->name);
+        ovnha_then(f, "on that node: systemctl reboot --force; once it has joined");
+        ovnha_run(f, OVNHA_END_STANDBY, lost->name);
         break;
     case OVNHA_GAP_NONE:
         break;

@@ -320,7 +320,7 @@ static void test_holds(void **state)
                 found.n = 0;
                 ovnha_find_hold(&found, OVNHA_WARNING, &cluster.node[k]);
                 snprintf(text, sizeof text, "%s | %s", found.finding[0].text,
-                         found.finding[0].pcs);
+                         ovnha_remedy_render(&found.finding[0].remedy).pcs);
             }
         }
         if (strcmp(text, holds[i].stranded) != 0) {

@@ -214,7 +214,8 @@ static void test_doctor_finds_each_mistake(void **state)
         replace(cib, mistakes[i].from, mistakes[i].to);
         parse(NO_STATUS);
         assert_string_equal(examine(), mistakes[i].expected);
-        assert_contains(findings.finding[findings.n - 1].pcs, mistakes[i].pcs);
+        assert_contains(ovnha_remedy_render(&findings.finding[findings.n - 1].remedy).pcs,
+                        mistakes[i].pcs);
     }
 }
 
@@ -226,7 +227,8 @@ static void test_unguarded_bundle_gets_one_warning(void **state)
     assert_string_equal(examine(), "warning bundle-guard; ");
     ovnha_overview_judge(all, &findings);
     assert_int_equal(findings.worst, OVNHA_WARNING);
-    assert_contains(find("unguarded-bundle")->advice, "doc/migration.md");
+    assert_contains(ovnha_remedy_render(&find("unguarded-bundle")->remedy).advice,
+                    "doc/migration.md");
 
     replace(cib, "name=\"manage_northd\" value=\"yes\"", "name=\"guard\" value=\"no\"");
     parse(mon);
@@ -272,14 +274,15 @@ static void test_container_failure_is_reported(void **state)
     assert_contains(find("recorded-failure")->text,
                     "start of ovndb-bundle-podman-0 on node1");
     assert_string_equal(
-        find("recorded-failure")->pcs,
+        ovnha_remedy_render(&find("recorded-failure")->remedy).pcs,
         "crm_resource --cleanup --force --resource ovndb-bundle-podman-0");
     assert_false(ovnha_cli_is_connection_failure(&all->service_failure[0]));
 
     replace(mon, "podman-0_start", "0_start");
     parse(mon);
     ovnha_overview_judge(all, &findings);
-    assert_contains(find("recorded-failure")->advice, "can restart the container");
+    assert_contains(ovnha_remedy_render(&find("recorded-failure")->remedy).advice,
+                    "can restart the container");
 }
 
 static void fail_start(const char *reason)
@@ -303,14 +306,14 @@ static void test_cleanup_names_the_guest(void **state)
     (void)state;
     load_guarded();
     fail_start("no proxy");
-    assert_string_equal(find("failed-action")->pcs, command);
+    assert_string_equal(ovnha_remedy_render(&find("failed-action")->remedy).pcs, command);
 
     struct ovnha_cli_node host =
         *ovnha_cli_cluster_node(&all->cluster, find("failed-action")->node);
 
     host.failcount = 1;
     assert_true(ovnha_find_failures(&findings, OVNHA_WARNING, &all->cluster, &host));
-    assert_string_equal(find("failcount")->pcs, command);
+    assert_string_equal(ovnha_remedy_render(&find("failcount")->remedy).pcs, command);
 }
 
 static void test_failed_start_gets_the_mount_command(void **state)
@@ -319,13 +322,13 @@ static void test_failed_start_gets_the_mount_command(void **state)
     load_guarded();
     replace(cib, "target-dir=\"/var/lib/ovnha\"", "target-dir=\"/srv\"");
     fail_start("a guarded bundle needs the host's /var/lib/ovnha");
-    assert_contains(find("failed-action")->pcs,
+    assert_contains(ovnha_remedy_render(&find("failed-action")->remedy).pcs,
                     "source-dir=/var/lib/ovnha target-dir=/var/lib/ovnha options=rw");
 
     replace(cib, "target-dir=\"/srv\"", "target-dir=\"/var/lib/ovnha\"");
     parse(mon);
     ovnha_overview_judge(all, &findings);
-    assert_contains(find("failed-action")->pcs, "--cleanup");
+    assert_contains(ovnha_remedy_render(&find("failed-action")->remedy).pcs, "--cleanup");
 }
 
 static void test_disabled_proxy_is_one_finding(void **state)
@@ -336,7 +339,8 @@ static void test_disabled_proxy_is_one_finding(void **state)
     replace(mon, PROXY_ON("node1") PROXY_ON("node2") PROXY_ON("node3"), "");
     parse(mon);
     ovnha_overview_judge(all, &findings);
-    assert_string_equal(find("no-proxy")->pcs, "pcs resource enable proxy-clone");
+    assert_string_equal(ovnha_remedy_render(&find("no-proxy")->remedy).pcs,
+                        "pcs resource enable proxy-clone");
     assert_int_equal(find("no-proxy")->severity, OVNHA_CRITICAL);
     for (size_t i = 0; i < findings.n; i++) {
         assert_true(strcmp(findings.finding[i].code, "no-proxy") != 0 ||
@@ -370,12 +374,15 @@ static void test_daemon_reports_what_is_missing(void **state)
     json_decref(report);
     ovnha_overview_judge(all, &findings);
     assert_string_equal(
-        find("missing-capability")->pcs,
+        ovnha_remedy_render(&find("missing-capability")->remedy).pcs,
         "pcs resource bundle update ovndb-bundle container "
         "options='--log-driver=journald --stop-signal=9 --cap-add=NET_RAW'");
-    assert_contains(find("missing-capability")->advice, "restart all containers");
-    assert_contains(find("missing-mount")->advice, "restart all containers");
-    assert_contains(find("missing-mount")->pcs, "target-dir=/var/run/ovn ");
+    assert_contains(ovnha_remedy_render(&find("missing-capability")->remedy).advice,
+                    "restart all containers");
+    assert_contains(ovnha_remedy_render(&find("missing-mount")->remedy).advice,
+                    "restart all containers");
+    assert_contains(ovnha_remedy_render(&find("missing-mount")->remedy).pcs,
+                    "target-dir=/var/run/ovn ");
     assert_string_equal(examine(),
                         "warning bundle-capabilities; warning bundle-capabilities; ");
 }

@@ -224,7 +224,8 @@ static void expect_address(struct address one, const char *lines, bool warns)
     if (warns) {
         assert_int_equal(findings.worst, OVNHA_CRITICAL); /* it is the only one */
         assert_int_equal(findings.finding[0].kind, OVNHA_FINDING_RELAY_ADDRESS_DOWN);
-        assert_non_null(strstr(findings.finding[0].advice, "why float is stopped"));
+        assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).advice,
+                               "why float is stopped"));
     }
     ovnha_overview_free(overview);
     free(text);

@@ -319,10 +319,13 @@ static void test_replicas_that_have_lost_their_path(void **state)
 
 static const char *advise_on_clients(void)
 {
+    static struct ovnha_remedy_text remedy;
+
     memset(&findings, 0, sizeof findings);
     ovnha_find_unserved_clients(&findings, &overview);
     assert_true(findings.n > 0);
-    return findings.finding[0].advice;
+    remedy = ovnha_remedy_render(&findings.finding[0].remedy);
+    return remedy.advice;
 }
 
 static void test_an_active_node_that_has_lost_its_path(void **state)

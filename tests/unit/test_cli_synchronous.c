@@ -176,8 +176,10 @@ static void test_findings(void **state)
             const struct ovnha_finding *one = &findings.finding[n];
 
             if (strcmp(one->code, "synchronous-ignored") == 0) {
-                assert_ptr_equal(strstr(one->advice, "wait up to 60 s for the restart"),
-                                 one->advice);
+                const struct ovnha_next next = ovnha_finding_next(one);
+
+                assert_ptr_equal(strstr(next.text, "wait up to 60 s for the restart"),
+                                 next.text);
             }
         }
     }
@@ -203,7 +205,8 @@ static void test_an_unmanaged_instance_awaits_no_restart(void **state)
         while (findings.finding[n].kind != OVNHA_FINDING_SYNCHRONOUS_IGNORED) {
             n++;
         }
-        assert_string_equal(findings.finding[n].pcs, commands[i]);
+        assert_string_equal(ovnha_remedy_render(&findings.finding[n].remedy).pcs,
+                            commands[i]);
     }
 }
 
@@ -463,7 +466,7 @@ static void test_doctor(void **state)
     assert_string_equal(examine(patient, 2, 3000),
                         "critical synchronous-fencing; warning synchronous-probes; info "
                         "synchronous-probes; ");
-    assert_string_equal(findings.finding[findings.n - 2].pcs,
+    assert_string_equal(ovnha_remedy_render(&findings.finding[findings.n - 2].remedy).pcs,
                         "pcs resource update ovndb inactive_probe_interval=120000");
 
     static const struct ovnha_overview_node self;
@@ -479,10 +482,13 @@ static void test_doctor(void **state)
 
 static const char *probe_advice(const char *parameters, int n_nodes)
 {
+    static struct ovnha_remedy_text remedy;
+
     (void)examine(parameters, n_nodes, 3000);
     for (size_t i = 0; i < findings.n; i++) {
         if (strstr(findings.finding[i].text, "their own inactivity probes")) {
-            return findings.finding[i].advice;
+            remedy = ovnha_remedy_render(&findings.finding[i].remedy);
+            return remedy.advice;
         }
     }
     return "";

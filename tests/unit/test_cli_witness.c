@@ -145,14 +145,17 @@ static void expect(const struct site *site)
         }
         snprintf(text + used, sizeof text - used, "%s %s; ",
                  ovnha_severities[one->severity].doctor, one->code);
-        assert_true(strlen(one->crm) < sizeof one->crm - 1);
+        assert_true(strlen(ovnha_remedy_render(&one->remedy).crm) <
+                    OVNHA_REMEDY_TEXT - 1);
         last = one;
     }
     if (strcmp(text, site->expected) != 0) {
         fail_msg("with %s: '%s', not '%s'", site->edits[1], text, site->expected);
     }
-    if (last && site->command && !strstr(last->pcs, site->command)) {
-        fail_msg("no '%s' in '%s'", site->command, last->pcs);
+    if (last && site->command &&
+        !strstr(ovnha_remedy_render(&last->remedy).pcs, site->command)) {
+        fail_msg("no '%s' in '%s'", site->command,
+                 ovnha_remedy_render(&last->remedy).pcs);
     }
 }
 
@@ -219,10 +222,10 @@ static void test_token_changes_in_a_stopped_cluster(void **state)
     (void)state;
     memset(&findings, 0, sizeof findings);
     ovnha_check_token(&facts, &findings);
-    assert_string_equal(findings.finding[0].pcs,
+    assert_string_equal(ovnha_remedy_render(&findings.finding[0].remedy).pcs,
                         "pcs cluster stop --all && pcs cluster config update totem "
                         "token=3000; pcs cluster start --all");
-    assert_string_equal(findings.finding[0].crm,
+    assert_string_equal(ovnha_remedy_render(&findings.finding[0].remedy).crm,
                         "crm corosync set totem.token 3000 && crm corosync push && "
                         "crm cluster restart --all");
 }
@@ -238,8 +241,10 @@ static void test_a_shorter_token_shortens_the_timeout_of_the_device(void **state
     (void)state;
     memset(&findings, 0, sizeof findings);
     ovnha_check_token(&facts, &findings);
-    assert_non_null(strstr(findings.finding[0].pcs, "device update timeout=1250"));
-    assert_non_null(strstr(findings.finding[0].crm, "quorum.device.timeout 1250"));
+    assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).pcs,
+                           "device update timeout=1250"));
+    assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).crm,
+                           "quorum.device.timeout 1250"));
 }
 
 static void test_sound_timers(void **state)

@@ -369,8 +369,10 @@ static void expect(const char *name, const char *expected)
                  ovnha_severities[findings.finding[i].severity].doctor,
                  findings.finding[i].code);
         assert_true(findings.finding[i].text[0]);
-        assert_true(findings.finding[i].pcs[0] || findings.finding[i].advice[0]);
-        assert_int_equal(!findings.finding[i].pcs[0], !findings.finding[i].crm[0]);
+        assert_true(ovnha_remedy_render(&findings.finding[i].remedy).pcs[0] ||
+                    ovnha_remedy_render(&findings.finding[i].remedy).advice[0]);
+        assert_int_equal(!ovnha_remedy_render(&findings.finding[i].remedy).pcs[0],
+                         !ovnha_remedy_render(&findings.finding[i].remedy).crm[0]);
     }
     if (strcmp(text, expected) != 0) {
         fail_msg("%s: '%s', not '%s'", name, text, expected);
@@ -395,8 +397,12 @@ static void test_configurations(void **state)
         examine(changed, NULL);
         expect(c->name, c->expected);
         if (findings.n > 0) {
-            has(c->name, findings.finding[findings.n - 1].pcs, c->pcs);
-            has(c->name, findings.finding[findings.n - 1].crm, c->crm);
+            has(c->name,
+                ovnha_remedy_render(&findings.finding[findings.n - 1].remedy).pcs,
+                c->pcs);
+            has(c->name,
+                ovnha_remedy_render(&findings.finding[findings.n - 1].remedy).crm,
+                c->crm);
         }
         ovnha_cli_cluster_free(&cluster);
     }
@@ -462,11 +468,13 @@ static void test_members(void **state)
     replace(changed, good, CRM_CONFIG, property);
     examine_running(mon, changed, NULL);
     expect("one has left the cluster", "warning members; ");
-    has("members", findings.finding[0].advice, "without node9: ovnha accept-loss");
+    has("members", ovnha_remedy_render(&findings.finding[0].remedy).advice,
+        "without node9: ovnha accept-loss");
     cluster.node[0].role = OVNHA_CLI_PROMOTED;
     memset(&findings, 0, sizeof findings);
     ovnha_check_members(&(struct ovnha_doctor_facts){.cluster = &cluster}, &findings);
-    has("members", findings.finding[0].advice, "remove it from corosync.conf");
+    has("members", ovnha_remedy_render(&findings.finding[0].remedy).advice,
+        "remove it from corosync.conf");
     ovnha_cli_cluster_free(&cluster);
     examine(changed, NULL);
     expect("a file does not say who is there", "");
@@ -485,7 +493,8 @@ static void test_a_failed_stop(void **state)
             "blocked=\"true\" managed=\"false\"");
     examine_running(mon, good, NULL);
     expect("a failed stop", "critical maintenance; ");
-    has("a failed stop", findings.finding[0].pcs, "pcs resource cleanup ovndb");
+    has("a failed stop", ovnha_remedy_render(&findings.finding[0].remedy).pcs,
+        "pcs resource cleanup ovndb");
     ovnha_cli_cluster_free(&cluster);
     free(plain);
 }
@@ -562,25 +571,28 @@ static void test_this_node(void **state)
     host = well;
     host.port[0].reached = false;
     expect_of("firewall", &host, "critical reachability; ");
-    assert_non_null(strstr(findings.finding[0].advice, "TCP port 6643"));
+    assert_non_null(
+        strstr(ovnha_remedy_render(&findings.finding[0].remedy).advice, "TCP port 6643"));
     host.port[0].replicas = false;
     expect_of("the virtual IP is stopped", &host, "warning reachability; ");
-    assert_non_null(strstr(findings.finding[0].advice, "(resource vip) is stopped"));
+    assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).advice,
+                           "(resource vip) is stopped"));
     char *running = pacemaker_text("plain", "crm_mon");
 
     examine_running(running, good, &host);
     expect("firewall, clients", "warning reachability; ");
-    assert_non_null(strstr(findings.finding[0].advice, "firewall"));
+    assert_non_null(
+        strstr(ovnha_remedy_render(&findings.finding[0].remedy).advice, "firewall"));
     ovnha_cli_cluster_free(&cluster);
     strcpy(host.port[0].why, "No route to host");
     examine_running(running, good, &host);
-    has("no route", findings.finding[0].advice,
+    has("no route", ovnha_remedy_render(&findings.finding[0].remedy).advice,
         "check this node's connection to the clients' network, then");
     ovnha_cli_cluster_free(&cluster);
     strcpy(host.port[0].why, "Network is unreachable");
     host.port[0].replicas = true;
     examine_running(running, good, &host);
-    has("no network", findings.finding[0].advice,
+    has("no network", ovnha_remedy_render(&findings.finding[0].remedy).advice,
         "check this node's connection to the other nodes, then");
     ovnha_cli_cluster_free(&cluster);
     free(running);
@@ -650,7 +662,7 @@ static void test_address_agent(void **state)
         memset(&findings, 0, sizeof findings);
         ovnha_check_address_agent(&facts, &findings);
         assert_int_equal(findings.n, cases[i].command != NULL);
-        assert_string_equal(findings.finding[0].pcs,
+        assert_string_equal(ovnha_remedy_render(&findings.finding[0].remedy).pcs,
                             cases[i].command ? cases[i].command : "");
         ovnha_cli_cluster_free(&cluster);
     }
@@ -705,11 +717,12 @@ static void test_sizes(void **state)
     make_good();
     host.database_bytes = 1000000000; /* 180 s on a busy node */
     expect_of("large databases", &host, "critical timeouts; critical timeouts; warning probes; ");
-    assert_non_null(strstr(findings.finding[0].pcs, "op start timeout=200s"));
+    assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).pcs,
+                           "op start timeout=200s"));
     replace(changed, good, OPS_END, "");
     examine(changed, &host);
-    assert_non_null(
-        strstr(findings.finding[0].crm, "crm configure op_defaults timeout=200s"));
+    assert_non_null(strstr(ovnha_remedy_render(&findings.finding[0].remedy).crm,
+                           "crm configure op_defaults timeout=200s"));
     ovnha_cli_cluster_free(&cluster);
     host.database_bytes = 200000000;
     expect_of("not so large ones", &host, "critical timeouts; warning probes; ");
@@ -811,14 +824,15 @@ static void test_relays_are_recommended(void **state)
     expect_of_southbound(-1, 500, "");
     expect_of_southbound(200, 5, "info relays; ");
     expect_of_southbound(20, 82, "info relays; ");
-    has("relays", findings.finding[0].advice, "add relays");
+    has("relays", ovnha_remedy_render(&findings.finding[0].remedy).advice, "add relays");
 
     replace(changed, good, RESOURCES_END,
             "<primitive id=\"cache\" class=\"ocf\" provider=\"ovnha\" "
             "type=\"ovn-relay\"/>" RESOURCES_END);
     ovnha_text_copy(good, sizeof good, changed);
     expect_of_southbound(200, 82, "info relays; ");
-    has("relays", findings.finding[0].advice, "connect the chassis to the relay cache");
+    has("relays", ovnha_remedy_render(&findings.finding[0].remedy).advice,
+        "connect the chassis to the relay cache");
     memset(&all, 0, sizeof all);
 }
 

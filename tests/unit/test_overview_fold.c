@@ -307,7 +307,8 @@ static void test_pacemaker_fences_only_with_a_managed_resource(void **state)
     overview.cluster.db = &db;
     overview.cluster.n_resources = 0;
     shown();
-    assert_string_equal(findings.finding[0].pcs, "pcs node unmaintenance node1");
+    assert_string_equal(ovnha_remedy_render(&findings.finding[0].remedy).pcs,
+                        "pcs node unmaintenance node1");
 }
 
 static void test_failed_actions(void **state)

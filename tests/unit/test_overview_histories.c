@@ -17,7 +17,7 @@
 #define NOBODY_SERVES                                                                    \
     "node1 unpromoted; node1 follows; node1 no-score; node2 no-score; node3 no-score"
 
-#define SITE  "\"id\":\"6a0d2ab2\",\"origin\":\"first-start\",\"written-at\":1795279000000"
+#define SITE "\"id\":\"6a0d2ab2\",\"origin\":\"first-start\",\"written-at\":1795279000000"
 #define OTHER "\"id\":\"0badc0de\",\"origin\":\"accept-loss\",\"chosen-at\":1700000000000"
 
 static struct ovnha_overview o;
@@ -367,6 +367,65 @@ static void test_reinit_is_not_advised_while_it_is_refused(void **state)
     omits("ovnha reinit");
 }
 
+/* node3 is out of sync, and its next step is to reinitialize it. */
+static void begin_with_odd_name(const char *changes)
+{
+    begin(changes);
+    COPY(node("node3")->name, "db;3");
+    judge();
+}
+
+static void test_a_name_is_one_word_of_a_command(void **state)
+{
+    (void)state;
+    begin_with_odd_name("in-sync node1 node2");
+    shows("another node is active: ovnha reinit 'db;3'\n");
+}
+
+static void test_a_refusal_replaces_the_whole_step(void **state)
+{
+    (void)state;
+    begin_with_odd_name("in-sync node1 node2; maintenance-mode");
+    shows("finds on db;3; db;3 cannot be reinitialized now (the cluster is in");
+    omits("ovnha reinit");
+}
+
+static void test_a_quoted_text_is_not_taken_for_a_command(void **state)
+{
+    static const char *const troubles[] = {
+        "replace /etc/a: ovnha reinit b; then wait",
+        "replace /etc/a: ovnha accept-loss; then wait",
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof troubles / sizeof troubles[0]; i++) {
+        char step[128];
+
+        begin("maintenance-mode");
+        for (size_t k = 0; k < o.n_nodes; k++) {
+            COPY(o.node[k].loss_objection, "another node is active");
+        }
+        COPY(node("node3")->gave_way, "ssl:192.0.2.10:6641: handshake failed");
+        snprintf(node("node3")->tls_trouble, OVNHA_ERR_SIZE, "%s", troubles[i]);
+        node("node3")->has_unfit_tls = true;
+        judge();
+        snprintf(step, sizeof step, "next step    on node3, %s\n", troubles[i]);
+        shows(step);
+    }
+}
+
+static void test_a_full_remedy_is_cut_off(void **state)
+{
+    (void)state;
+    findings = (struct ovnha_findings){};
+    ovnha_say(&findings, OVNHA_WARNING, "a problem");
+    ovnha_advise(&findings, "%*s", (int)(4 * OVNHA_REMEDY_TEXT), "");
+    ovnha_run(&findings, OVNHA_RESTART_INSTANCE, "ovndb", "node1");
+    ovnha_then(&findings, "more");
+    assert_int_equal(strlen(ovnha_finding_next(&findings.finding[0]).text),
+                     OVNHA_REMEDY_TEXT - 1);
+}
+
 /*
  * Deadlines.
  */
@@ -438,6 +497,10 @@ int main(void)
         cmocka_unit_test(test_accept_loss_is_advised_where_the_daemon_accepts),
         cmocka_unit_test(test_accept_loss_is_not_advised_beside_a_better_copy),
         cmocka_unit_test(test_reinit_is_not_advised_while_it_is_refused),
+        cmocka_unit_test(test_a_name_is_one_word_of_a_command),
+        cmocka_unit_test(test_a_refusal_replaces_the_whole_step),
+        cmocka_unit_test(test_a_quoted_text_is_not_taken_for_a_command),
+        cmocka_unit_test(test_a_full_remedy_is_cut_off),
         cmocka_unit_test(test_activity_does_not_restart_a_deadline),
         cmocka_unit_test(test_only_a_new_step_is_progress),
     };

@@ -529,7 +529,8 @@ static void test_an_overload_names_the_clients(void **state)
     ovnha_overview_judge(o, findings);
     assert_int_equal(findings->worst, OVNHA_WARNING);
     assert_non_null(strstr(findings->finding[0].text, "is overloaded by 200 clients"));
-    assert_non_null(strstr(findings->finding[0].advice, "use relays"));
+    assert_non_null(
+        strstr(ovnha_remedy_render(&findings->finding[0].remedy).advice, "use relays"));
 
     sb->progress_age_ms = 60000;
     ovnha_overview_judge(o, findings);

@@ -380,7 +380,7 @@ static void test_all_shows_every_finding(void **state)
     print_all();
     for (size_t i = 0; i < findings->n; i++) {
         assert_has(printed, findings->finding[i].text);
-        assert_has(printed, findings->finding[i].advice);
+        assert_has(printed, ovnha_remedy_render(&findings->finding[i].remedy).advice);
 
         char place[sizeof PLACE("") + 64];
 

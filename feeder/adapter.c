@@ -177,10 +177,10 @@ static void handle_relay_message(struct feeder_adapter *adapter)
  * Messages of the session.
  */
 
-static void take_schema(struct feeder_adapter *adapter, struct feeder_reader *reader)
+static void take_schema(struct feeder_adapter *adapter, struct json_pull *reader)
 {
-    feeder_reader_require(reader, feeder_reader_find(reader, "result"));
-    const struct feeder_text text = feeder_reader_value(reader);
+    json_pull_require(reader, json_pull_find(reader, "result"));
+    const struct json_text text = json_pull_text(reader);
     json_t *schema = json_loadb(text.bytes, text.length, 0, NULL);
 
     if (!json_is_object(schema) ||
@@ -196,31 +196,29 @@ static void take_schema(struct feeder_adapter *adapter, struct feeder_reader *re
     json_decref(schema);
 }
 
-static void take_monitor_reply(struct feeder_adapter *adapter,
-                               struct feeder_reader *reader)
+static void take_monitor_reply(struct feeder_adapter *adapter, struct json_pull *reader)
 {
-    feeder_reader_require(reader, adapter->updates.request && adapter->has_schema &&
-                                      feeder_reader_find(reader, "result"));
+    json_pull_require(reader, adapter->updates.request && adapter->has_schema &&
+                                  json_pull_find(reader, "result"));
     feeder_ledger_update(&adapter->ledger, reader);
     adapter->updates.is_due = adapter->is_current = true;
     request_differences(adapter);
 }
 
-static void take_update(struct feeder_adapter *adapter, struct feeder_reader *reader)
+static void take_update(struct feeder_adapter *adapter, struct json_pull *reader)
 {
     size_t n = 0;
 
-    feeder_reader_require(reader, adapter->is_current &&
-                                      feeder_reader_find(reader, "params") &&
-                                      feeder_reader_element(reader, &n));
-    feeder_reader_value(reader);
-    feeder_reader_require(reader, feeder_reader_element(reader, &n));
+    json_pull_require(reader, adapter->is_current && json_pull_find(reader, "params") &&
+                                  json_pull_element(reader, &n));
+    json_pull_text(reader);
+    json_pull_require(reader, json_pull_element(reader, &n));
     feeder_ledger_update(&adapter->ledger, reader);
     adapter->updates.is_due = true;
 }
 
 static void take_reply(struct feeder_adapter *adapter, const char *id,
-                       struct feeder_reader *reader)
+                       struct json_pull *reader)
 {
     if (strcmp(id, AS_JSON(SCHEMA_ID)) == 0) {
         take_schema(adapter, reader);
@@ -232,7 +230,7 @@ static void take_reply(struct feeder_adapter *adapter, const char *id,
             adapter->problem = "the active server has refused a monitor; see its log";
         }
     } else if (json_object_del(adapter->transactions, id) == 0) {
-        const struct feeder_text text = feeder_reader_value(reader);
+        const struct json_text text = json_pull_text(reader);
 
         gate_buffer_append(&adapter->replies, text.bytes, text.length);
     }
@@ -246,10 +244,10 @@ static void spool_message(struct feeder_adapter *adapter)
     gate_buffer_consume(message, message->length);
 }
 
-static struct feeder_reader read_session_message(struct feeder_adapter *adapter)
+static struct json_pull read_session_message(struct feeder_adapter *adapter)
 {
     if (feeder_store_size(&adapter->spool) == 0) {
-        return feeder_reader_of_text(feeder_text_of(&adapter->session.message));
+        return json_pull_of_text(feeder_text_of(&adapter->session.message));
     }
     spool_message(adapter);
     return feeder_store_read(&adapter->spool);
@@ -259,7 +257,7 @@ static void handle_session_message(struct feeder_adapter *adapter)
 {
     const struct gate_token *members = adapter->session.framer.members;
     const struct gate_token *method = &members[GATE_METHOD];
-    struct feeder_reader reader = read_session_message(adapter);
+    struct json_pull reader = read_session_message(adapter);
     char id[GATE_TOKEN_SIZE + 1];
 
     format_id(members, id);
@@ -273,7 +271,7 @@ static void handle_session_message(struct feeder_adapter *adapter)
     if (reader.error) {
         adapter->problem = "a temporary file in /var/tmp cannot be read";
     }
-    feeder_reader_free(&reader);
+    json_pull_free(&reader);
     feeder_store_free(&adapter->spool);
 }
 

@@ -42,8 +42,6 @@ feeder_libfeeder_a_SOURCES = \
 	feeder/probe.h \
 	feeder/question.c \
 	feeder/question.h \
-	feeder/reader.c \
-	feeder/reader.h \
 	feeder/reply.c \
 	feeder/reply.h \
 	feeder/resume.c \

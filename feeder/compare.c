@@ -147,8 +147,8 @@ static bool mark_list(struct feeder_rows *rows, const char *table, const json_t 
 {
     const size_t entry = has_hashes ? FEEDER_HASH_ENTRY_SIZE : DATUM_UUID_SIZE;
     struct feeder_row_id id = {
-        .table = feeder_schema_table(rows->schema,
-                                     (struct feeder_text){table, strlen(table)})};
+        .table =
+            feeder_schema_table(rows->schema, (struct json_text){table, strlen(table)})};
     size_t size;
     uint8_t *list = feeder_bytes_from_json(json, &size);
     const bool valid = list && size % entry == 0 && id.table;

@@ -12,7 +12,7 @@
 static const uint8_t format[FEEDER_KEY_SIZE] = "ovnha digest 1";
 
 static struct feeder_mac add(const struct feeder_digest *digest, struct feeder_mac mac,
-                             struct feeder_text text)
+                             struct json_text text)
 {
     return feeder_mac_add(&digest->key, mac, text.bytes, text.length);
 }
@@ -30,7 +30,7 @@ void feeder_digest_init(struct feeder_digest *digest, const json_t *schema)
 
     aes128_set_encrypt_key(&digest->key, format);
     digest->sum =
-        add(digest, (struct feeder_mac){0}, (struct feeder_text){text, strlen(text)});
+        add(digest, (struct feeder_mac){0}, (struct json_text){text, strlen(text)});
     free(text);
 }
 
@@ -43,12 +43,12 @@ static struct feeder_mac term_of_row(const struct feeder_digest *digest,
 }
 
 static void toggle_value(struct feeder_digest *digest, struct feeder_mac row,
-                         const struct feeder_column *column, struct feeder_text value)
+                         const struct feeder_column *column, struct json_text value)
 {
     const struct feeder_mac prefix = add(digest, row, column->name);
     struct feeder_elements elements = feeder_elements_of(value);
 
-    for (struct feeder_text element; feeder_elements_next(&elements, &element);) {
+    for (struct json_text element; feeder_elements_next(&elements, &element);) {
         toggle_term(digest, add(digest, prefix, element));
     }
 }
@@ -81,8 +81,8 @@ bool feeder_digest_needs_old(const struct feeder_values *difference)
 }
 
 static void modify_value(struct feeder_digest *digest, struct feeder_mac row,
-                         const struct feeder_column *column, struct feeder_text old,
-                         struct feeder_text change)
+                         const struct feeder_column *column, struct json_text old,
+                         struct json_text change)
 {
     struct gate_buffer map = {0};
 

@@ -88,7 +88,7 @@ void feeder_fetch_select(struct feeder_fetch *fetch)
 
 /* Returns false if `text` is invalid. */
 static bool compare_row(struct feeder_fetch *fetch, struct feeder_row *row,
-                        struct feeder_text text)
+                        struct json_text text)
 {
     feeder_row_hash_begin(&fetch->hash, feeder_rows_table(fetch->rows, row));
     const bool is_valid = feeder_row_hash_add(&fetch->hash, text, false);
@@ -102,18 +102,18 @@ static bool compare_row(struct feeder_fetch *fetch, struct feeder_row *row,
 
 static void read_row(struct feeder_fetch *fetch, struct feeder_row *row)
 {
-    const struct feeder_text text = feeder_reader_value(&fetch->reader);
+    const struct json_text text = json_pull_text(&fetch->reader);
 
-    feeder_reader_require(&fetch->reader, compare_row(fetch, row, text));
-    row->text = feeder_reader_extent(&fetch->reader, text);
+    json_pull_require(&fetch->reader, compare_row(fetch, row, text));
+    row->text = json_pull_extent(&fetch->reader, text);
     fetch->n_received++;
 }
 
 /* "new" has all columns, even if only one has changed. */
 static bool read_row_update(struct feeder_fetch *fetch)
 {
-    struct feeder_reader *reader = &fetch->reader;
-    struct feeder_text name;
+    struct json_pull *reader = &fetch->reader;
+    struct json_text name;
 
     if (!feeder_tables_next(&fetch->tables, reader, fetch->rows->schema)) {
         return false;
@@ -121,11 +121,11 @@ static bool read_row_update(struct feeder_fetch *fetch)
     struct feeder_row *row = feeder_rows_get(fetch->rows, &fetch->tables.id);
 
     note_absent(row);
-    for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
-        if (feeder_text_is(name, "new")) {
+    for (size_t n = 0; json_pull_raw_member(reader, &n, &name);) {
+        if (json_text_is(name, "new")) {
             read_row(fetch, row);
         } else {
-            feeder_reader_value(reader);
+            json_pull_text(reader);
         }
     }
     return true;
@@ -133,48 +133,45 @@ static bool read_row_update(struct feeder_fetch *fetch)
 
 static bool read_result(struct feeder_fetch *fetch)
 {
-    struct feeder_reader *reader = &fetch->reader;
-    struct feeder_text name;
+    struct json_pull *reader = &fetch->reader;
+    struct json_text name;
     size_t n_members = 1;
 
-    if (!feeder_reader_element(reader, &fetch->n_results)) {
-        feeder_reader_require(reader, fetch->n_results == fetch->n_batch);
+    if (!json_pull_element(reader, &fetch->n_results)) {
+        json_pull_require(reader, fetch->n_results == fetch->n_batch);
         return false;
     }
-    if (!feeder_reader_require(reader, fetch->n_results <= fetch->n_batch &&
-                                           feeder_reader_find(reader, "rows"))) {
+    if (!json_pull_require(reader, fetch->n_results <= fetch->n_batch &&
+                                       json_pull_find(reader, "rows"))) {
         return false;
     }
     struct feeder_row *row = &fetch->rows->row[fetch->batch[fetch->n_results - 1]];
 
     note_absent(row);
-    for (size_t n = 0; feeder_reader_element(reader, &n);) {
+    for (size_t n = 0; json_pull_element(reader, &n);) {
         read_row(fetch, row);
     }
-    return feeder_reader_require(reader,
-                                 !feeder_reader_member(reader, &n_members, &name));
+    return json_pull_require(reader, !json_pull_raw_member(reader, &n_members, &name));
 }
 
 void feeder_fetch_begin(struct feeder_fetch *fetch, enum feeder_source source, int spool,
-                        struct feeder_extent extent)
+                        struct json_extent extent)
 {
-    struct feeder_reader *reader = &fetch->reader;
+    struct json_pull *reader = &fetch->reader;
     size_t n = 0;
 
-    feeder_reader_free(reader);
-    *reader =
-        feeder_reader_of_file(spool, extent.offset + (off_t)extent.length, READ_AHEAD);
-    feeder_reader_seek(reader, extent.offset);
+    json_pull_free(reader);
+    *reader = json_pull_of_file(spool, extent.offset + (off_t)extent.length, READ_AHEAD);
+    json_pull_seek(reader, extent.offset);
     fetch->source = source;
     fetch->tables = (struct feeder_tables){0};
     fetch->n_results = 0;
-    feeder_reader_require(
-        reader,
-        feeder_reader_find(reader, source == FEEDER_UPDATE ? "params" : "result"));
+    json_pull_require(
+        reader, json_pull_find(reader, source == FEEDER_UPDATE ? "params" : "result"));
     if (source == FEEDER_UPDATE) {
-        feeder_reader_require(reader, feeder_reader_element(reader, &n));
-        feeder_reader_value(reader);
-        feeder_reader_require(reader, feeder_reader_element(reader, &n));
+        json_pull_require(reader, json_pull_element(reader, &n));
+        json_pull_text(reader);
+        json_pull_require(reader, json_pull_element(reader, &n));
     }
 }
 
@@ -193,22 +190,22 @@ static bool will_dangle(void *rows, const struct feeder_row_id *id)
 
 bool feeder_fetch_finish(struct feeder_fetch *fetch, int spool, off_t size)
 {
-    feeder_reader_free(&fetch->reader);
-    fetch->reader = feeder_reader_of_file(spool, size, 0);
+    json_pull_free(&fetch->reader);
+    fetch->reader = json_pull_of_file(spool, size, 0);
     fetch->hash.dangles = will_dangle;
     fetch->hash.aux = fetch->rows;
     for (size_t i = 0; i < fetch->rows->n; i++) {
         struct feeder_row *row = &fetch->rows->row[i];
 
         if (row->found.has_weak_refs && row->text.length > 0) {
-            (void)compare_row(fetch, row, feeder_reader_load(&fetch->reader, row->text));
+            (void)compare_row(fetch, row, json_pull_load(&fetch->reader, row->text));
         }
     }
-    return !fetch->reader.failed;
+    return !fetch->reader.result;
 }
 
 void feeder_fetch_free(struct feeder_fetch *fetch)
 {
-    feeder_reader_free(&fetch->reader);
+    json_pull_free(&fetch->reader);
     feeder_row_hash_free(&fetch->hash);
 }

@@ -33,7 +33,7 @@ struct feeder_fetch {
 
     /* The message that is being read. */
     enum feeder_source source;
-    struct feeder_reader reader;
+    struct json_pull reader;
     struct feeder_tables tables;
     size_t n_results;
 };
@@ -48,7 +48,7 @@ bool feeder_fetch_wants_more(struct feeder_fetch *fetch);
 
 /* Begins to read the message at `extent` of the file `spool`. */
 void feeder_fetch_begin(struct feeder_fetch *fetch, enum feeder_source source, int spool,
-                        struct feeder_extent extent);
+                        struct json_extent extent);
 
 /* Reads one row.  Returns false at the end; the reader has then failed if the message is
  * invalid or reports an error. */

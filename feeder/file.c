@@ -18,9 +18,14 @@ static void fail_damaged(struct feeder_file *file, off_t offset, const char *cau
                    file->path, (intmax_t)offset, cause);
 }
 
-void feeder_file_reject(struct feeder_file *file, const struct feeder_reader *reader,
+void feeder_file_reject(struct feeder_file *file, const struct json_pull *reader,
                         off_t offset)
 {
+    if (reader->error == ENOMEM) {
+        file->result = ovnha_fail(&file->err, OVNHA_ERR_SYSTEM,
+                                  "out of memory for a row of %s", file->path);
+        return;
+    }
     fail_damaged(file, offset,
                  reader->error ? strerror(reader->error) : "invalid contents");
 }
@@ -61,7 +66,7 @@ static bool begin_record(struct feeder_file *file)
         check_end(file, status);
         return false;
     }
-    feeder_reader_seek(&file->reader, file->record.body);
+    json_pull_seek(&file->reader, file->record.body);
     file->tables = (struct feeder_tables){0};
     file->is_in_record = true;
     return true;
@@ -78,7 +83,7 @@ static void end_record(struct feeder_file *file)
 static void read_schema(struct feeder_file *file, json_t *active,
                         const uint8_t key[FEEDER_KEY_SIZE])
 {
-    const struct feeder_text text = feeder_reader_value(&file->reader);
+    const struct json_text text = json_pull_text(&file->reader);
     json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_RECORD, NULL);
 
     if (feeder_schema_init(&file->schema, json, active ? active : json, key)) {
@@ -113,15 +118,15 @@ void feeder_file_close(struct feeder_file *file)
     if (file->log.fd >= 0) {
         close(file->log.fd);
     }
-    feeder_reader_free(&file->reader);
+    json_pull_free(&file->reader);
     feeder_schema_free(&file->schema);
 }
 
 /* A server replaces a torn record, so nothing that was read before is kept. */
 void feeder_file_select(struct feeder_file *file, struct feeder_prefix from, off_t end)
 {
-    feeder_reader_free(&file->reader);
-    file->reader = feeder_reader_of_file(file->log.fd, end, READ_AHEAD);
+    json_pull_free(&file->reader);
+    file->reader = json_pull_of_file(file->log.fd, end, READ_AHEAD);
     file->log.size = end;
     file->log.buffer_offset = 0;
     file->log.buffer_length = 0;
@@ -131,17 +136,17 @@ void feeder_file_select(struct feeder_file *file, struct feeder_prefix from, off
 
 static void read_row(struct feeder_file *file)
 {
-    const struct feeder_text text = feeder_reader_value(&file->reader);
+    const struct json_text text = json_pull_text(&file->reader);
 
-    file->row = feeder_reader_extent(&file->reader, text);
-    if (feeder_text_is(text, "null")) {
+    file->row = json_pull_extent(&file->reader, text);
+    if (json_text_is(text, "null")) {
         file->row.length = 0;
     }
 }
 
 enum feeder_file_item feeder_file_next(struct feeder_file *file)
 {
-    struct feeder_reader *reader = &file->reader;
+    struct json_pull *reader = &file->reader;
 
     if (file->result != OVNHA_OK || (!file->is_in_record && !begin_record(file))) {
         return FEEDER_FILE_END;
@@ -151,7 +156,7 @@ enum feeder_file_item feeder_file_next(struct feeder_file *file)
     if (has_row) {
         read_row(file);
     }
-    if (!feeder_reader_require(reader, feeder_reader_tell(reader) <= file->record.end)) {
+    if (!json_pull_require(reader, json_pull_tell(reader) <= file->record.end)) {
         feeder_file_reject(file, reader, file->record.offset);
         return FEEDER_FILE_END;
     }

@@ -30,14 +30,14 @@ struct feeder_file {
     /* After FEEDER_FILE_ROW: the row's ID, and its text or an empty one for a deletion.
      * After FEEDER_FILE_RECORD: `tables.is_diff`. */
     struct feeder_tables tables;
-    struct feeder_extent row;
+    struct json_extent row;
 
     enum ovnha_result result;
     struct ovnha_err err;
 
     struct ovnha_db_record record;
     bool is_in_record;
-    struct feeder_reader reader;
+    struct json_pull reader;
     struct ovnha_db_log log;
 };
 
@@ -62,7 +62,7 @@ void feeder_file_skip(struct feeder_file *file, off_t offset);
 void feeder_file_select(struct feeder_file *file, struct feeder_prefix from, off_t end);
 
 /* Records that the text at `offset` is invalid, or that `reader` could not read it. */
-void feeder_file_reject(struct feeder_file *file, const struct feeder_reader *reader,
+void feeder_file_reject(struct feeder_file *file, const struct json_pull *reader,
                         off_t offset);
 
 /* Whether the path still leads to this file. */

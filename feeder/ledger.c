@@ -20,7 +20,7 @@
 
 static void require(struct feeder_ledger *ledger, bool is_valid)
 {
-    if (ledger->store.reader.failed) {
+    if (ledger->store.reader.result) {
         ledger->problem = "a temporary file in /var/tmp cannot be read";
     } else if (!is_valid) {
         ledger->problem = "the active server sent an error or invalid rows; see its log";
@@ -38,7 +38,7 @@ static const struct feeder_patch *patch_at(const struct feeder_ledger *ledger,
 }
 
 /* Appends a text that has just been loaded. */
-static void put(struct feeder_ledger *ledger, struct feeder_text text,
+static void put(struct feeder_ledger *ledger, struct json_text text,
                 struct gate_buffer *output)
 {
     gate_buffer_append(output, text.bytes, text.length);
@@ -46,8 +46,8 @@ static void put(struct feeder_ledger *ledger, struct feeder_text text,
 }
 
 /* The text is valid until the next load, or the next call on the store. */
-static struct feeder_text load(struct feeder_ledger *ledger, const struct feeder_row *row,
-                               struct feeder_extent version)
+static struct json_text load(struct feeder_ledger *ledger, const struct feeder_row *row,
+                             struct json_extent version)
 {
     const struct feeder_table *table = feeder_rows_table(&ledger->rows, row);
     struct gate_buffer texts = {0}; /* the newest first */
@@ -58,17 +58,17 @@ static struct feeder_text load(struct feeder_ledger *ledger, const struct feeder
         put(ledger, feeder_store_load(&ledger->store, patch->difference), &texts);
         version.offset = patch->older;
     }
-    const struct feeder_text whole = feeder_store_load(&ledger->store, version);
+    const struct json_text whole = feeder_store_load(&ledger->store, version);
 
     if (n == 0) {
         return whole;
     }
-    struct feeder_reader reader = feeder_reader_of_text(feeder_text_of(&texts));
+    struct json_pull reader = json_pull_of_text(feeder_text_of(&texts));
     struct feeder_values old = feeder_values_of(table, whole);
     struct feeder_values *differences = gate_alloc(n * sizeof *differences);
 
     for (size_t i = n; i > 0; i--) {
-        differences[i - 1] = feeder_values_of(table, feeder_reader_value(&reader));
+        differences[i - 1] = feeder_values_of(table, json_pull_text(&reader));
     }
     gate_buffer_consume(&ledger->patched, ledger->patched.length);
     feeder_values_apply(&old, differences, n, &ledger->patched);
@@ -82,9 +82,9 @@ static struct feeder_text load(struct feeder_ledger *ledger, const struct feeder
 }
 
 /* Returns the version that `difference` makes of the row. */
-static struct feeder_extent add_version(struct feeder_ledger *ledger,
-                                        const struct feeder_row *row,
-                                        struct feeder_extent difference)
+static struct json_extent add_version(struct feeder_ledger *ledger,
+                                      const struct feeder_row *row,
+                                      struct json_extent difference)
 {
     const struct feeder_patch *older = patch_at(ledger, row->text.offset);
     const size_t cost = (older ? older->cost : 0) + difference.length + PATCH_BYTES;
@@ -93,7 +93,7 @@ static struct feeder_extent add_version(struct feeder_ledger *ledger,
                                    ledger->n_patches + 1, sizeof *ledger->patches);
     ledger->patches[ledger->n_patches++] =
         (struct feeder_patch){row->text.offset, difference, cost};
-    struct feeder_extent version = {-(off_t)ledger->n_patches, row->text.length};
+    struct json_extent version = {-(off_t)ledger->n_patches, row->text.length};
 
     if (version.length < LARGE_ROW_BYTES || cost > version.length) {
         version = feeder_store_append(&ledger->store, load(ledger, row, version));
@@ -123,7 +123,7 @@ bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_d
  */
 
 static void set_version(struct feeder_ledger *ledger, struct feeder_row *row,
-                        struct feeder_extent version, struct feeder_extent difference)
+                        struct json_extent version, struct json_extent difference)
 {
     if (row->history) {
         ledger->changes[row->history - 1].difference.length = 0;
@@ -151,29 +151,29 @@ static void toggle_in_digest(struct feeder_ledger *ledger, const struct feeder_r
 }
 
 void feeder_ledger_put(struct feeder_ledger *ledger, const struct feeder_row_id *id,
-                       struct feeder_text text)
+                       struct json_text text)
 {
     struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
 
     toggle_in_digest(ledger, row);
     set_version(ledger, row, feeder_store_append(&ledger->store, text),
-                (struct feeder_extent){0});
+                (struct json_extent){0});
     toggle_in_digest(ledger, row);
 }
 
 /* A missing row has no valid text. */
 static void modify(struct feeder_ledger *ledger, const struct feeder_row_id *id,
-                   struct feeder_text text)
+                   struct json_text text)
 {
     struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
-    const struct feeder_extent stored = feeder_store_append(&ledger->store, text);
+    const struct json_extent stored = feeder_store_append(&ledger->store, text);
     struct feeder_values difference = feeder_values_of(id->table, text);
 
     if (ledger->has_digest) {
         struct feeder_values old =
             feeder_digest_needs_old(&difference)
                 ? load_values(ledger, row)
-                : feeder_values_of(id->table, (struct feeder_text){"{}", 2});
+                : feeder_values_of(id->table, (struct json_text){"{}", 2});
 
         feeder_digest_modify(&ledger->digest, row->uuid, &old, &difference);
         require(ledger, feeder_values_free(&old));
@@ -184,20 +184,19 @@ static void modify(struct feeder_ledger *ledger, const struct feeder_row_id *id,
 
 /* "new" has all columns, even if only one has changed. */
 static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id *id,
-                       struct feeder_reader *reader)
+                       struct json_pull *reader)
 {
-    struct feeder_text name;
+    struct json_text name;
     bool is_deleted = true;
 
-    for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
-        const bool is_whole =
-            feeder_text_is(name, "new") || feeder_text_is(name, "insert");
-        const bool is_difference = feeder_text_is(name, "modify");
+    for (size_t n = 0; json_pull_raw_member(reader, &n, &name);) {
+        const bool is_whole = json_text_is(name, "new") || json_text_is(name, "insert");
+        const bool is_difference = json_text_is(name, "modify");
 
-        feeder_reader_require(reader, is_whole || is_difference ||
-                                          feeder_text_is(name, "old") ||
-                                          feeder_text_is(name, "delete"));
-        const struct feeder_text text = feeder_reader_value(reader);
+        json_pull_require(reader, is_whole || is_difference ||
+                                      json_text_is(name, "old") ||
+                                      json_text_is(name, "delete"));
+        const struct json_text text = json_pull_text(reader);
 
         if (is_whole || is_difference) {
             (is_whole ? feeder_ledger_put : modify)(ledger, id, text);
@@ -205,18 +204,18 @@ static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id 
         }
     }
     if (is_deleted) {
-        feeder_ledger_put(ledger, id, (struct feeder_text){"", 0});
+        feeder_ledger_put(ledger, id, (struct json_text){"", 0});
     }
 }
 
-void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
+void feeder_ledger_update(struct feeder_ledger *ledger, struct json_pull *reader)
 {
     struct feeder_tables tables = {0};
 
     while (feeder_tables_next(&tables, reader, &ledger->schema)) {
         update_row(ledger, &tables.id, reader);
     }
-    require(ledger, !reader->failed);
+    require(ledger, !reader->result);
 }
 
 /*
@@ -242,7 +241,7 @@ static void hash_row(struct feeder_ledger *ledger, size_t i)
     ledger->hash.aux = ledger;
     feeder_row_hash_begin(&ledger->hash, feeder_rows_table(&ledger->rows, &row));
     if (row.is_present) {
-        const struct feeder_text text = load(ledger, &row, row.text);
+        const struct json_text text = load(ledger, &row, row.text);
 
         require(ledger, feeder_row_hash_add(&ledger->hash, text, false));
         row.hash = feeder_row_hash_end(&ledger->hash, row.uuid);
@@ -399,7 +398,7 @@ struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
     const struct feeder_rows copy = copy_rows(ledger);
 
     for (size_t i = 0; i < copy.n; i++) {
-        copy.row[i].text = (struct feeder_extent){0};
+        copy.row[i].text = (struct json_extent){0};
     }
     return copy;
 }

@@ -14,7 +14,7 @@
  * `patches[-offset - 1]`, and its length is that of the row's last whole text. */
 struct feeder_patch {
     off_t older; /* the offset of the version that it changes */
-    struct feeder_extent difference;
+    struct json_extent difference;
     size_t cost; /* of it and the older patches, in bytes */
 };
 
@@ -22,8 +22,8 @@ struct feeder_patch {
 struct feeder_change {
     uint32_t row; /* its index */
     uint16_t table;
-    struct feeder_extent old;        /* the relay's version; empty if it has none */
-    struct feeder_extent difference; /* if that is the only change, or else empty */
+    struct json_extent old;        /* the relay's version; empty if it has none */
+    struct json_extent difference; /* if that is the only change, or else empty */
 };
 
 /* All zeros is a ledger without a schema.  Must not be copied. */
@@ -53,11 +53,11 @@ struct feeder_ledger {
 bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_digest);
 
 /* Reads <table-updates> or <table-updates2>. */
-void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader);
+void feeder_ledger_update(struct feeder_ledger *ledger, struct json_pull *reader);
 
 /* Inserts or replaces a row.  An empty text deletes it. */
 void feeder_ledger_put(struct feeder_ledger *ledger, const struct feeder_row_id *id,
-                       struct feeder_text text);
+                       struct json_text text);
 
 /* Hashes the changes, and sorts them by table.  No more may be made until
  * feeder_ledger_forget_changes(). */

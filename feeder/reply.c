@@ -54,21 +54,20 @@ static void put_defaults(const struct feeder_reply *reply,
 static void put_columns(struct feeder_reply *reply, const struct feeder_row *row)
 {
     const struct feeder_table *table = feeder_rows_table(reply->rows, row);
-    struct feeder_reader reader =
-        feeder_reader_of_text(feeder_reader_load(&reply->spool, row->text));
-    struct feeder_text name;
+    struct json_pull reader = json_pull_of_text(json_pull_load(&reply->spool, row->text));
+    struct json_text name;
     size_t n_written = 0;
 
-    for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
+    for (size_t n = 0; json_pull_raw_member(&reader, &n, &name);) {
         const struct feeder_column *column = feeder_table_column(table, name);
-        const struct feeder_text value = feeder_reader_value(&reader);
+        const struct json_text value = json_pull_text(&reader);
 
         if (column) {
             put_key(reply, &n_written, column->name.bytes);
             gate_buffer_append(reply->output, value.bytes, value.length);
         }
     }
-    feeder_reader_require(&reply->spool, !reader.failed);
+    json_pull_require(&reply->spool, !reader.result);
     if (row->has_new_values) {
         put_defaults(reply, table, &n_written);
     }
@@ -124,7 +123,7 @@ bool feeder_reply_step(struct feeder_reply *reply)
 
         if (row->table == reply->table && is_sent(reply, row)) {
             put_row(reply, row);
-            return !reply->spool.failed;
+            return !reply->spool.result;
         }
     }
     put(reply, reply->n_rows > 0 ? "}" : "");

@@ -19,7 +19,7 @@ const struct feeder_table *feeder_reply_plan(const struct feeder_rows *rows,
 struct feeder_reply {
     const struct feeder_rows *rows;
     struct gate_buffer *output;
-    struct feeder_reader spool;
+    struct json_pull spool;
     bool sends_equal_rows;
     bool sends_dangling; /* a ledger needs those references, for later differences */
 

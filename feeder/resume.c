@@ -217,7 +217,7 @@ static void read_some(struct feeder_resume *resume)
     resume->is_reading = feeder_fetch_step(fetch);
     if (fetch->reader.error) {
         fail_with_spool(resume, fetch->reader.error);
-    } else if (fetch->reader.failed) {
+    } else if (fetch->reader.result) {
         ovnha_fail(&resume->err, OVNHA_ERR_PROTOCOL,
                    "the active server sent an error or invalid rows; see its log");
         fail(resume, FEEDER_TRANSIENT);
@@ -278,7 +278,7 @@ void feeder_resume_receive(struct feeder_resume *resume, const struct gate_token
         begin_reading(resume, FEEDER_SELECT_REPLY);
     }
     resume->message =
-        (struct feeder_extent){resume->message.offset + (off_t)resume->message.length, 0};
+        (struct json_extent){resume->message.offset + (off_t)resume->message.length, 0};
 }
 
 /*
@@ -305,7 +305,7 @@ void feeder_resume_apply(struct feeder_resume *resume)
     resume->reply = (struct feeder_reply){
         .rows = &resume->rows,
         .output = resume->config.to_replica,
-        .spool = feeder_reader_of_file(fileno(resume->spool), resume->message.offset, 0),
+        .spool = json_pull_of_file(fileno(resume->spool), resume->message.offset, 0),
         .sends_equal_rows = resume->summary.method == FEEDER_BY_SENDING_ALL,
         .sends_dangling = resume->config.ledger != NULL,
     };
@@ -322,7 +322,7 @@ static bool reply_some(struct feeder_resume *resume)
     if (feeder_reply_step(&resume->reply)) {
         return true;
     }
-    if (resume->reply.spool.failed) {
+    if (resume->reply.spool.result) {
         fail_with_spool(resume,
                         resume->reply.spool.error ? resume->reply.spool.error : EIO);
     } else if (resume->config.ledger) {
@@ -493,7 +493,7 @@ void feeder_resume_free(struct feeder_resume *resume)
     if (resume->spool) {
         fclose(resume->spool);
     }
-    feeder_reader_free(&resume->reply.spool);
+    json_pull_free(&resume->reply.spool);
     feeder_fetch_free(&resume->fetch);
     feeder_compare_free(&resume->compare);
     feeder_scan_free(&resume->scan);

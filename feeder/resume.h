@@ -76,8 +76,8 @@ struct feeder_resume {
     bool has_monitor; /* the server has accepted it, and it has not been canceled */
     bool is_reading;  /* a message; no other may be passed meanwhile */
 
-    FILE *spool;                  /* the active server's messages */
-    struct feeder_extent message; /* the last one in `spool` */
+    FILE *spool;                /* the active server's messages */
+    struct json_extent message; /* the last one in `spool` */
 };
 
 struct feeder_resume *feeder_resume_new(const struct feeder_config *config,

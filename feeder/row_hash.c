@@ -25,7 +25,7 @@ struct feeder_element {
  * Atoms.
  */
 
-bool feeder_uuid_parse(struct feeder_text text, uint8_t uuid[DATUM_UUID_SIZE])
+static bool parse_uuid(struct json_text text, uint8_t uuid[DATUM_UUID_SIZE])
 {
     char copy[DATUM_UUID_TEXT_SIZE] = "";
 
@@ -36,39 +36,37 @@ bool feeder_uuid_parse(struct feeder_text text, uint8_t uuid[DATUM_UUID_SIZE])
 }
 
 /* Steps into [TAG, ...], up to the second value. */
-static bool open_tagged(struct feeder_reader *reader, const char *tag)
+static bool open_tagged(struct json_pull *reader, const char *tag)
 {
     size_t n = 0;
 
-    return feeder_reader_require(reader,
-                                 feeder_reader_element(reader, &n) &&
-                                     feeder_text_is(feeder_reader_value(reader), tag) &&
-                                     feeder_reader_element(reader, &n));
+    return json_pull_require(reader, json_pull_element(reader, &n) &&
+                                         json_text_is(json_pull_text(reader), tag) &&
+                                         json_pull_element(reader, &n));
 }
 
-static bool close_array(struct feeder_reader *reader)
+static bool close_array(struct json_pull *reader)
 {
     size_t n = 1;
 
-    return feeder_reader_require(reader, !feeder_reader_element(reader, &n));
+    return json_pull_require(reader, !json_pull_element(reader, &n));
 }
 
 /* Reads ["uuid", "..."]. */
-static bool feeder_uuid_read(struct feeder_reader *reader, uint8_t uuid[DATUM_UUID_SIZE])
+static bool feeder_uuid_read(struct json_pull *reader, uint8_t uuid[DATUM_UUID_SIZE])
 {
     open_tagged(reader, "\"uuid\"");
-    const struct feeder_text text = feeder_reader_value(reader);
+    const struct json_text text = json_pull_text(reader);
 
-    return feeder_reader_require(
-               reader,
-               text.length > 2 && text.bytes[0] == '"' &&
-                   feeder_uuid_parse(
-                       (struct feeder_text){text.bytes + 1, text.length - 2}, uuid)) &&
+    return json_pull_require(
+               reader, text.length > 2 && text.bytes[0] == '"' &&
+                           parse_uuid((struct json_text){text.bytes + 1, text.length - 2},
+                                      uuid)) &&
            close_array(reader);
 }
 
 /* Every other escape is the only spelling that a JSON library uses for its character. */
-static bool has_optional_escape(struct feeder_text text)
+static bool has_optional_escape(struct json_text text)
 {
     const char *at = text.bytes, *end = at + text.length;
 
@@ -81,7 +79,7 @@ static bool has_optional_escape(struct feeder_text text)
 }
 
 /* The caller frees the result, which is NULL for invalid JSON. */
-static char *respell(struct feeder_text text)
+static char *respell(struct json_text text)
 {
     json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_ROW, NULL);
     char *normal = json_dumps(json, JSON_ENCODE_ANY | JSON_COMPACT);
@@ -91,7 +89,7 @@ static char *respell(struct feeder_text text)
 }
 
 static struct feeder_mac add_integer(const struct aes128_ctx *key, struct feeder_mac mac,
-                                     struct feeder_text text)
+                                     struct json_text text)
 {
     size_t digits = 0;
 
@@ -109,7 +107,7 @@ static struct feeder_mac add_integer(const struct aes128_ctx *key, struct feeder
 
 /* ovsdb-server prints 15 digits, so a replica never has more of a real than that. */
 static struct feeder_mac add_real(const struct aes128_ctx *key, struct feeder_mac mac,
-                                  struct feeder_text text)
+                                  struct json_text text)
 {
     char number[64];
 
@@ -120,18 +118,18 @@ static struct feeder_mac add_real(const struct aes128_ctx *key, struct feeder_ma
 
 /* Also stores a UUID in `uuid`. */
 static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_mac mac,
-                                  enum datum_atom type, struct feeder_reader *reader,
+                                  enum datum_atom type, struct json_pull *reader,
                                   uint8_t uuid[DATUM_UUID_SIZE])
 {
     if (type == DATUM_UUID) {
         feeder_uuid_read(reader, uuid);
         return feeder_mac_add(key, mac, uuid, DATUM_UUID_SIZE);
     }
-    const int first = feeder_reader_peek(reader);
+    const int first = json_pull_peek(reader);
 
-    feeder_reader_require(reader, first != '[' && first != '{' &&
-                                      (first == '"') == (type == DATUM_STRING));
-    const struct feeder_text text = feeder_reader_value(reader);
+    json_pull_require(reader, first != '[' && first != '{' &&
+                                  (first == '"') == (type == DATUM_STRING));
+    const struct json_text text = json_pull_text(reader);
 
     return type == DATUM_INTEGER ? add_integer(key, mac, text)
            : type == DATUM_REAL  ? add_real(key, mac, text)
@@ -149,8 +147,8 @@ static bool dangles(struct feeder_row_hash *hash, const struct feeder_row_id *ta
 }
 
 /* Returns false if the element does not count. */
-static bool read_element(struct feeder_row_hash *hash, size_t i,
-                         struct feeder_reader *reader, struct feeder_element *element)
+static bool read_element(struct feeder_row_hash *hash, size_t i, struct json_pull *reader,
+                         struct feeder_element *element)
 {
     const struct feeder_column *column = &hash->table->columns[i];
     const struct aes128_ctx *key = &hash->schema->key;
@@ -158,14 +156,13 @@ static bool read_element(struct feeder_row_hash *hash, size_t i,
     struct feeder_row_id by_value = {.table = column->value_target};
     size_t n = 0;
 
-    feeder_reader_require(reader,
-                          !column->type.value || feeder_reader_element(reader, &n));
+    json_pull_require(reader, !column->type.value || json_pull_element(reader, &n));
     const struct feeder_mac of_key =
         add_atom(key, column->mac, column->type.key, reader, by_key.uuid);
     struct feeder_mac term = of_key;
 
     if (column->type.value) {
-        feeder_reader_require(reader, feeder_reader_element(reader, &n));
+        json_pull_require(reader, json_pull_element(reader, &n));
         term = add_atom(key, of_key, column->type.value, reader, by_value.uuid);
         close_array(reader);
     }
@@ -189,15 +186,14 @@ static bool is_default_element(struct feeder_row_hash *hash, size_t i,
     if (!datum_has_default_element(&column->type)) {
         return false;
     }
-    struct feeder_reader reader = feeder_reader_of_text(
-        (struct feeder_text){column->default_text, strlen(column->default_text)});
+    struct json_pull reader = json_pull_of_text(
+        (struct json_text){column->default_text, strlen(column->default_text)});
 
     return column->type.value ||
            (read_element(hash, i, &reader, &other) && other.term == element->term);
 }
 
-static void add_element(struct feeder_row_hash *hash, size_t i,
-                        struct feeder_reader *reader)
+static void add_element(struct feeder_row_hash *hash, size_t i, struct json_pull *reader)
 {
     struct feeder_element element;
 
@@ -216,15 +212,16 @@ static void add_element(struct feeder_row_hash *hash, size_t i,
 }
 
 /* `reader` must read from memory. */
-static bool is_set(const struct feeder_reader *reader)
+static bool is_set(const struct json_pull *reader)
 {
-    struct feeder_reader ahead = *reader;
+    struct json_pull ahead = *reader;
+    size_t n = 0;
 
-    return open_tagged(&ahead, "\"set\"");
+    return json_pull_peek(&ahead) == '[' && json_pull_element(&ahead, &n) &&
+           json_text_is(json_pull_text(&ahead), "\"set\"");
 }
 
-static void add_value(struct feeder_row_hash *hash, size_t i,
-                      struct feeder_reader *reader)
+static void add_value(struct feeder_row_hash *hash, size_t i, struct json_pull *reader)
 {
     const bool is_map = hash->table->columns[i].type.value != DATUM_NONE;
 
@@ -233,15 +230,15 @@ static void add_value(struct feeder_row_hash *hash, size_t i,
         return;
     }
     open_tagged(reader, is_map ? "\"map\"" : "\"set\"");
-    for (size_t n = 0; feeder_reader_element(reader, &n);) {
+    for (size_t n = 0; json_pull_element(reader, &n);) {
         add_element(hash, i, reader);
     }
     close_array(reader);
 }
 
 /* The difference for a column of at most one element is its new value. */
-static void add_column(struct feeder_row_hash *hash, size_t i,
-                       struct feeder_reader *reader, bool is_diff)
+static void add_column(struct feeder_row_hash *hash, size_t i, struct json_pull *reader,
+                       bool is_diff)
 {
     const bool needs_older = is_diff && hash->table->columns[i].type.max > 1;
 
@@ -259,8 +256,8 @@ static void add_default(struct feeder_row_hash *hash, size_t i)
     const struct feeder_column *column = &hash->table->columns[i];
 
     if (column->type.min > 0) {
-        struct feeder_reader reader = feeder_reader_of_text(
-            (struct feeder_text){column->default_text, strlen(column->default_text)});
+        struct json_pull reader = json_pull_of_text(
+            (struct json_text){column->default_text, strlen(column->default_text)});
 
         add_value(hash, i, &reader);
     }
@@ -291,30 +288,29 @@ void feeder_row_hash_begin(struct feeder_row_hash *hash, const struct feeder_tab
     memset(hash->columns, UNSEEN, table->n_columns);
 }
 
-bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
-                         bool is_diff)
+bool feeder_row_hash_add(struct feeder_row_hash *hash, struct json_text row, bool is_diff)
 {
     char *normal = has_optional_escape(row) ? respell(row) : NULL;
-    struct feeder_reader reader = feeder_reader_of_text(
-        normal ? (struct feeder_text){normal, strlen(normal)} : row);
-    struct feeder_text name;
+    struct json_pull reader =
+        json_pull_of_text(normal ? (struct json_text){normal, strlen(normal)} : row);
+    struct json_text name;
     uint64_t seen = 0;
 
-    for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
+    for (size_t n = 0; json_pull_raw_member(&reader, &n, &name);) {
         const struct feeder_column *column = feeder_table_column(hash->table, name);
         const size_t i = column ? (size_t)(column - hash->table->columns) : 0;
 
-        feeder_reader_require_new(&reader, &seen, column ? i : SIZE_MAX);
+        feeder_require_new(&reader, &seen, column ? i : SIZE_MAX);
         if (column && !column->is_ephemeral && hash->columns[i] != KNOWN) {
             add_column(hash, i, &reader, is_diff);
         } else {
-            feeder_reader_require(&reader, column || feeder_text_is(name, "_uuid") ||
-                                               feeder_text_is(name, "_version"));
-            feeder_reader_value(&reader);
+            json_pull_require(&reader, column || json_text_is(name, "_uuid") ||
+                                           json_text_is(name, "_version"));
+            json_pull_text(&reader);
         }
     }
     free(normal);
-    return !reader.failed;
+    return !reader.result;
 }
 
 static int by_key_then_oldest(const void *a_, const void *b_)

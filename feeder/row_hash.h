@@ -37,7 +37,7 @@ void feeder_row_hash_begin(struct feeder_row_hash *hash,
 
 /* Adds the row as one record or message has it, the newest first.  `is_diff` is as for
  * "_is_diff" in ovsdb(5).  Returns false if the text is invalid. */
-bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
+bool feeder_row_hash_add(struct feeder_row_hash *hash, struct json_text row,
                          bool is_diff);
 
 /* Afterwards, `new_sum` is 0 if the new columns have their default values. */
@@ -45,8 +45,5 @@ uint64_t feeder_row_hash_end(struct feeder_row_hash *hash,
                              const uint8_t uuid[DATUM_UUID_SIZE]);
 
 void feeder_row_hash_free(struct feeder_row_hash *hash);
-
-/* Parses a UUID without quotes. */
-bool feeder_uuid_parse(struct feeder_text text, uint8_t uuid[DATUM_UUID_SIZE]);
 
 #endif

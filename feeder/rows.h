@@ -26,8 +26,8 @@ struct feeder_row {
     uint8_t uuid[DATUM_UUID_SIZE];
     uint64_t hash;
     union {
-        struct feeder_extent text; /* in the spool, or in the ledger */
-        off_t inserted_at;         /* while the file is read: the offset of that record */
+        struct json_extent text; /* in the spool, or in the ledger */
+        off_t inserted_at;       /* while the file is read: the offset of that record */
     };
     uint32_t spread;  /* a hash of the UUID, which selects the bucket */
     uint32_t history; /* used while the file is read, and by the ledger */

@@ -52,9 +52,8 @@ void feeder_scan_init(struct feeder_scan *scan, struct feeder_file *file,
         .file = file,
         .rows = rows,
         .only = only,
-        .inserts =
-            feeder_reader_of_file(file->log.fd, file->log.size, INSERTS_READ_AHEAD),
-        .changes = feeder_reader_of_file(file->log.fd, file->log.size, 0),
+        .inserts = json_pull_of_file(file->log.fd, file->log.size, INSERTS_READ_AHEAD),
+        .changes = json_pull_of_file(file->log.fd, file->log.size, 0),
         .hash = {.schema = &file->schema, .dangles = dangles, .aux = scan},
     };
 }
@@ -133,11 +132,11 @@ static bool add_history(struct feeder_scan *scan, struct feeder_row copy)
     feeder_row_hash_begin(&scan->hash, feeder_rows_table(scan->rows, row));
     for (uint32_t i = row->history; i; i = scan->versions[i - 1].older) {
         const struct feeder_version *version = &scan->versions[i - 1];
-        struct feeder_reader *reader = version->older ? &scan->changes : &scan->inserts;
-        const struct feeder_extent extent = {(off_t)version->offset, version->length};
+        struct json_pull *reader = version->older ? &scan->changes : &scan->inserts;
+        const struct json_extent extent = {(off_t)version->offset, version->length};
 
         scan->version_at = extent.offset;
-        if (!feeder_row_hash_add(&scan->hash, feeder_reader_load(reader, extent),
+        if (!feeder_row_hash_add(&scan->hash, json_pull_load(reader, extent),
                                  version->is_diff)) {
             feeder_file_reject(scan->file, reader, extent.offset);
             return false;
@@ -181,7 +180,7 @@ void feeder_scan_free(struct feeder_scan *scan)
 {
     free(scan->versions);
     scan->versions = NULL;
-    feeder_reader_free(&scan->inserts);
-    feeder_reader_free(&scan->changes);
+    json_pull_free(&scan->inserts);
+    json_pull_free(&scan->changes);
     feeder_row_hash_free(&scan->hash);
 }

@@ -31,7 +31,7 @@ struct feeder_scan {
     size_t next;        /* the row to hash */
     off_t version_at;   /* of the version that is being hashed */
     bool marks_targets; /* of the dangling references that it meets */
-    struct feeder_reader inserts, changes;
+    struct json_pull inserts, changes;
     struct feeder_row_hash hash;
 };
 

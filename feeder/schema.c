@@ -108,8 +108,7 @@ static const struct feeder_table *mark_weak_target(struct feeder_schema *schema,
                                                    const char *name)
 {
     const struct feeder_table *table =
-        name ? feeder_schema_table(schema, (struct feeder_text){name, strlen(name)})
-             : NULL;
+        name ? feeder_schema_table(schema, (struct json_text){name, strlen(name)}) : NULL;
 
     if (table) {
         schema->tables[table - schema->tables].is_weak_target = true;
@@ -162,13 +161,13 @@ void feeder_schema_free(struct feeder_schema *schema)
     *schema = (struct feeder_schema){0};
 }
 
-static bool is_equal(struct feeder_text a, struct feeder_text b)
+static bool is_equal(struct json_text a, struct json_text b)
 {
     return a.length == b.length && memcmp(a.bytes, b.bytes, a.length) == 0;
 }
 
 const struct feeder_table *feeder_schema_table(const struct feeder_schema *schema,
-                                               struct feeder_text name)
+                                               struct json_text name)
 {
     for (size_t i = 0; i < schema->n_tables; i++) {
         if (is_equal(schema->tables[i].name, name)) {
@@ -179,7 +178,7 @@ const struct feeder_table *feeder_schema_table(const struct feeder_schema *schem
 }
 
 const struct feeder_column *feeder_table_column(const struct feeder_table *table,
-                                                struct feeder_text name)
+                                                struct json_text name)
 {
     for (size_t i = 0; i < table->n_columns; i++) {
         if (is_equal(table->columns[i].name, name)) {

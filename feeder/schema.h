@@ -5,13 +5,13 @@
 #include <jansson.h>
 
 #include "libovnha/ovsdb/datum.h"
+#include "libovnha/ovsdb/json_pull.h"
 #include "mac.h"
-#include "reader.h"
 
 /* The tables and columns of a database file, prepared for hashing with one key. */
 
 struct feeder_column {
-    struct feeder_text name;
+    struct json_text name;
     struct datum_type type;
     struct feeder_mac mac; /* of the name */
     /* The tables that its keys and values refer to weakly, or NULL. */
@@ -22,7 +22,7 @@ struct feeder_column {
 };
 
 struct feeder_table {
-    struct feeder_text name;
+    struct json_text name;
     struct feeder_mac mac; /* of the name */
     struct feeder_column *columns;
     size_t n_columns;
@@ -49,8 +49,19 @@ void feeder_schema_free(struct feeder_schema *schema);
 
 /* These return NULL for an unknown name. */
 const struct feeder_table *feeder_schema_table(const struct feeder_schema *schema,
-                                               struct feeder_text name);
+                                               struct json_text name);
 const struct feeder_column *feeder_table_column(const struct feeder_table *table,
-                                                struct feeder_text name);
+                                                struct json_text name);
+
+/* Refuses a second member with one name.  A server never writes one, and would load only
+ * the last.  `i` is the index of the table or column; OVN's schemas have fewer than 64.
+ */
+static inline bool feeder_require_new(struct json_pull *reader, uint64_t *seen, size_t i)
+{
+    const uint64_t before = *seen;
+
+    *seen |= i < 64 ? (uint64_t)1 << i : 0;
+    return json_pull_require(reader, i >= 64 || *seen != before);
+}
 
 #endif

@@ -16,7 +16,7 @@
 static bool open_file(struct feeder_store *store)
 {
     if (!store->file && ovnha_spool_open(&store->file, NULL) == OVNHA_OK) {
-        store->reader = feeder_reader_of_file(fileno(store->file), 0, READ_AHEAD);
+        store->reader = json_pull_of_file(fileno(store->file), 0, READ_AHEAD);
     }
     return store->file != NULL;
 }
@@ -57,10 +57,9 @@ size_t feeder_store_size(const struct feeder_store *store)
     return (size_t)store->reader.end + store->tail.length;
 }
 
-struct feeder_extent feeder_store_append(struct feeder_store *store,
-                                         struct feeder_text text)
+struct json_extent feeder_store_append(struct feeder_store *store, struct json_text text)
 {
-    const struct feeder_extent extent = {(off_t)feeder_store_size(store), text.length};
+    const struct json_extent extent = {(off_t)feeder_store_size(store), text.length};
 
     gate_buffer_append(&store->tail, text.bytes, text.length);
     if (store->tail.length >= TAIL_LIMIT) {
@@ -69,38 +68,37 @@ struct feeder_extent feeder_store_append(struct feeder_store *store,
     return extent;
 }
 
-struct feeder_text feeder_store_load(struct feeder_store *store,
-                                     struct feeder_extent extent)
+struct json_text feeder_store_load(struct feeder_store *store, struct json_extent extent)
 {
     if (extent.length == 0) {
-        return (struct feeder_text){"", 0};
+        return (struct json_text){"", 0};
     }
     if (extent.offset < store->reader.end) {
-        return feeder_reader_load(&store->reader, extent);
+        return json_pull_load(&store->reader, extent);
     }
-    return (struct feeder_text){gate_buffer_data(&store->tail) +
-                                    (extent.offset - store->reader.end),
-                                extent.length};
+    return (struct json_text){gate_buffer_data(&store->tail) +
+                                  (extent.offset - store->reader.end),
+                              extent.length};
 }
 
-struct feeder_reader feeder_store_read(struct feeder_store *store)
+struct json_pull feeder_store_read(struct feeder_store *store)
 {
     write_tail(store);
     if (store->tail.length == 0) {
-        return feeder_reader_of_file(store->reader.fd, store->reader.end, TAIL_LIMIT);
+        return json_pull_of_file(store->reader.fd, store->reader.end, TAIL_LIMIT);
     }
-    const struct feeder_text written =
-        feeder_store_load(store, (struct feeder_extent){0, (size_t)store->reader.end});
-    const bool has_failed = store->reader.failed;
+    const struct json_text written =
+        feeder_store_load(store, (struct json_extent){0, (size_t)store->reader.end});
+    const bool has_failed = store->reader.result != OVNHA_OK;
     struct gate_buffer all = {0};
 
     gate_buffer_append(&all, written.bytes, written.length);
     gate_buffer_move(&all, &store->tail);
-    feeder_reader_free(&store->reader);
+    json_pull_free(&store->reader);
     store->tail = all;
-    struct feeder_reader reader = feeder_reader_of_text(feeder_text_of(&all));
+    struct json_pull reader = json_pull_of_text(feeder_text_of(&all));
 
-    feeder_reader_require(&reader, !has_failed);
+    json_pull_require(&reader, !has_failed);
     return reader;
 }
 
@@ -109,7 +107,7 @@ void feeder_store_free(struct feeder_store *store)
     if (store->file) {
         fclose(store->file);
     }
-    feeder_reader_free(&store->reader);
+    json_pull_free(&store->reader);
     gate_buffer_consume(&store->tail, store->tail.length);
     *store = (struct feeder_store){0};
 }

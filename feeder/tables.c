@@ -4,61 +4,37 @@
 
 #include <string.h>
 
-#include <ovnha/text.h>
-
-#include "row_hash.h"
-
-#define NAME_SIZE 256
-
-/* Like feeder_reader_member(), but a name with escapes is decoded into `plain`. */
-static bool next_member(struct feeder_reader *reader, size_t *n, struct feeder_text *name,
-                        char plain[NAME_SIZE])
-{
-    const bool found = feeder_reader_member(reader, n, name);
-    json_t *json =
-        found && memchr(name->bytes, '\\', name->length)
-            ? json_loadb(name->bytes - 1, name->length + 2, JSON_DECODE_ANY, NULL)
-            : NULL;
-
-    if (json && ovnha_text_copy(plain, NAME_SIZE, json_string_value(json))) {
-        *name = (struct feeder_text){plain, strlen(plain)};
-    }
-    json_decref(json);
-    return found;
-}
-
-static bool next_table(struct feeder_tables *tables, struct feeder_reader *reader,
+static bool next_table(struct feeder_tables *tables, struct json_pull *reader,
                        const struct feeder_schema *schema)
 {
-    struct feeder_text name;
-    char plain[NAME_SIZE];
+    char name[JSON_PULL_KEY_SIZE];
 
-    while (next_member(reader, &tables->n_tables, &name, plain)) {
-        if (name.length == 0 || name.bytes[0] != '_') {
-            tables->id.table = feeder_schema_table(schema, name);
+    while (json_pull_member(reader, &tables->n_tables, name)) {
+        if (name[0] != '_') {
+            tables->id.table =
+                feeder_schema_table(schema, (struct json_text){name, strlen(name)});
             tables->n_rows = 0;
-            return feeder_reader_require(reader, tables->id.table != NULL) &&
-                   feeder_reader_require_new(reader, &tables->seen,
-                                             (size_t)(tables->id.table - schema->tables));
+            return json_pull_require(reader, tables->id.table != NULL) &&
+                   feeder_require_new(reader, &tables->seen,
+                                      (size_t)(tables->id.table - schema->tables));
         }
-        const bool is_flag = feeder_text_is(name, "_is_diff");
-        const bool is_true = feeder_text_is(feeder_reader_value(reader), "true");
+        const bool is_flag = strcmp(name, "_is_diff") == 0;
+        const bool is_true = json_text_is(json_pull_text(reader), "true");
 
         tables->is_diff = is_flag ? is_true : tables->is_diff;
     }
     return false;
 }
 
-bool feeder_tables_next(struct feeder_tables *tables, struct feeder_reader *reader,
+bool feeder_tables_next(struct feeder_tables *tables, struct json_pull *reader,
                         const struct feeder_schema *schema)
 {
-    struct feeder_text uuid;
-    char plain[NAME_SIZE];
+    char uuid[JSON_PULL_KEY_SIZE];
 
-    while (!tables->id.table || !next_member(reader, &tables->n_rows, &uuid, plain)) {
+    while (!tables->id.table || !json_pull_member(reader, &tables->n_rows, uuid)) {
         if (!next_table(tables, reader, schema)) {
             return false;
         }
     }
-    return feeder_reader_require(reader, feeder_uuid_parse(uuid, tables->id.uuid));
+    return json_pull_require(reader, datum_uuid_parse(uuid, tables->id.uuid));
 }

@@ -49,7 +49,7 @@ static void format_id(const struct feeder_ledger *ledger, char text[DATUM_UUID_T
 
 static const struct feeder_table *marker_table(const struct feeder_ledger *ledger)
 {
-    static const struct feeder_text name = {MARKER_TABLE, sizeof MARKER_TABLE - 1};
+    static const struct json_text name = {MARKER_TABLE, sizeof MARKER_TABLE - 1};
 
     return feeder_schema_table(&ledger->schema, name);
 }
@@ -75,11 +75,11 @@ static void set_marker(struct feeder_updates *updates, bool is_wanted)
         !datum_uuid_parse(MARKER_UUID, id.uuid)) {
         return;
     }
-    feeder_ledger_put(ledger, &id, (struct feeder_text){"", 0});
+    feeder_ledger_put(ledger, &id, (struct json_text){"", 0});
     if (is_wanted) {
         format_digest(ledger, digest);
         snprintf(text, sizeof text, "{\"table\":\"ovnha-%s\"}", digest);
-        feeder_ledger_put(ledger, &id, (struct feeder_text){text, strlen(text)});
+        feeder_ledger_put(ledger, &id, (struct json_text){text, strlen(text)});
     }
     updates->is_marked = is_wanted;
 }

@@ -15,55 +15,55 @@
  * Elements.
  */
 
-struct feeder_elements feeder_elements_of(struct feeder_text value)
+struct feeder_elements feeder_elements_of(struct json_text value)
 {
-    struct feeder_reader reader = feeder_reader_of_text(value);
+    struct json_pull reader = json_pull_of_text(value);
     size_t n = 0;
 
-    if (feeder_reader_element(&reader, &n)) {
-        const struct feeder_text tag = feeder_reader_value(&reader);
+    if (json_pull_peek(&reader) == '[' && json_pull_element(&reader, &n)) {
+        const struct json_text tag = json_pull_text(&reader);
 
-        if (feeder_text_is(tag, "\"set\"") || feeder_text_is(tag, "\"map\"")) {
-            feeder_reader_require(&reader, feeder_reader_element(&reader, &n));
+        if (json_text_is(tag, "\"set\"") || json_text_is(tag, "\"map\"")) {
+            json_pull_require(&reader, json_pull_element(&reader, &n));
             return (struct feeder_elements){.reader = reader};
         }
     }
-    return (struct feeder_elements){.reader = feeder_reader_of_text(value),
+    return (struct feeder_elements){.reader = json_pull_of_text(value),
                                     .is_single = true};
 }
 
-bool feeder_elements_next(struct feeder_elements *elements, struct feeder_text *element)
+bool feeder_elements_next(struct feeder_elements *elements, struct json_text *element)
 {
     if (elements->is_single ? elements->n++ > 0
-                            : !feeder_reader_element(&elements->reader, &elements->n)) {
+                            : !json_pull_element(&elements->reader, &elements->n)) {
         return false;
     }
-    *element = feeder_reader_value(&elements->reader);
-    return !elements->reader.failed;
+    *element = json_pull_text(&elements->reader);
+    return !elements->reader.result;
 }
 
 struct entry {
-    struct feeder_text key, element;
+    struct json_text key, element;
     bool is_removed;
 };
 
-static struct feeder_text key_of_pair(struct feeder_text element)
+static struct json_text key_of_pair(struct json_text element)
 {
-    struct feeder_reader pair = feeder_reader_of_text(element);
+    struct json_pull pair = json_pull_of_text(element);
     size_t n = 0;
 
-    feeder_reader_element(&pair, &n);
-    return feeder_reader_value(&pair);
+    json_pull_element(&pair, &n);
+    return json_pull_text(&pair);
 }
 
 static inline struct entry entry_of(const struct feeder_column *column,
-                                    struct feeder_text element)
+                                    struct json_text element)
 {
     return (struct entry){.key = column->type.value ? key_of_pair(element) : element,
                           .element = element};
 }
 
-static int compare_texts(struct feeder_text a, struct feeder_text b)
+static int compare_texts(struct json_text a, struct json_text b)
 {
     if (a.length != b.length) {
         return a.length < b.length ? -1 : 1;
@@ -92,7 +92,7 @@ static struct entry *sort_elements(const struct feeder_column *column,
 {
     size_t capacity = 0;
     struct entry *entries = gate_reserve(NULL, &capacity, 1, sizeof *entries);
-    struct feeder_text element;
+    struct json_text element;
 
     for (*n = 0; feeder_elements_next(elements, &element); ++*n) {
         entries = gate_reserve(entries, &capacity, *n + 1, sizeof *entries);
@@ -102,8 +102,7 @@ static struct entry *sort_elements(const struct feeder_column *column,
     return entries;
 }
 
-static void put_elements(struct gate_buffer *output, bool *has_any,
-                         struct feeder_text text)
+static void put_elements(struct gate_buffer *output, bool *has_any, struct json_text text)
 {
     if (text.length > 0) {
         gate_buffer_append(output, ",", *has_any);
@@ -129,14 +128,14 @@ static void put_entries(struct gate_buffer *output, bool *has_any, struct entry 
 }
 
 /* Returns a position in `text` after which none of the keys begins. */
-static const char *find_last_key(struct feeder_text text, const struct entry *entries,
+static const char *find_last_key(struct json_text text, const struct entry *entries,
                                  size_t n)
 {
     const char *const end = text.bytes + text.length;
     const char *last = n > SEARCHED_KEYS_MAX ? end : text.bytes;
 
     for (size_t i = 0; i < n; i++) {
-        const struct feeder_text key = entries[i].key;
+        const struct json_text key = entries[i].key;
         const char *found;
 
         while (last < end && (found = memmem(last + 1, (size_t)(end - last - 1),
@@ -147,19 +146,19 @@ static const char *find_last_key(struct feeder_text text, const struct entry *en
     return last;
 }
 
-int feeder_elements_toggle(const struct feeder_column *column, struct feeder_text a,
-                           struct feeder_text b, struct gate_buffer *output)
+int feeder_elements_toggle(const struct feeder_column *column, struct json_text a,
+                           struct json_text b, struct gate_buffer *output)
 {
     struct feeder_elements of_a = feeder_elements_of(a), of_b = feeder_elements_of(b);
     size_t n;
     struct entry *entries = sort_elements(column, &of_b, &n);
     const char *const last_key = find_last_key(a, entries, n);
     const bool can_skip = !of_a.is_single && memcmp(a.bytes + a.length - 2, "]]", 2) == 0;
-    struct feeder_text kept = {0}; /* consecutive elements of `a` */
+    struct json_text kept = {0}; /* consecutive elements of `a` */
     bool has_any = false;
 
     gate_buffer_append_text(output, column->type.value ? "[\"map\",[" : "[\"set\",[");
-    for (struct feeder_text element; feeder_elements_next(&of_a, &element);) {
+    for (struct json_text element; feeder_elements_next(&of_a, &element);) {
         const struct entry wanted = entry_of(column, element);
         struct entry *found = bsearch(&wanted, entries, n, sizeof wanted, by_key);
 
@@ -186,7 +185,7 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
     put_entries(output, &has_any, entries, n);
     gate_buffer_append_text(output, "]]");
     free(entries);
-    return of_a.reader.failed || of_b.reader.failed ? -1 : has_any;
+    return of_a.reader.result || of_b.reader.result ? -1 : has_any;
 }
 
 /*
@@ -194,23 +193,23 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
  */
 
 struct feeder_values feeder_values_of(const struct feeder_table *table,
-                                      struct feeder_text row)
+                                      struct json_text row)
 {
     struct feeder_values values = {
         .table = table, .given = gate_alloc(table->n_columns * sizeof *values.given)};
-    struct feeder_reader reader = feeder_reader_of_text(row);
-    struct feeder_text name;
+    struct json_pull reader = json_pull_of_text(row);
+    struct json_text name;
 
-    for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
+    for (size_t n = 0; json_pull_raw_member(&reader, &n, &name);) {
         const struct feeder_column *column = feeder_table_column(table, name);
-        const struct feeder_text value = feeder_reader_value(&reader);
+        const struct json_text value = json_pull_text(&reader);
 
         if (column) {
             values.given[column - table->columns] = value;
         }
-        feeder_reader_require(&reader, column || feeder_text_is(name, "_version"));
+        json_pull_require(&reader, column || json_text_is(name, "_version"));
     }
-    values.failed = reader.failed;
+    values.failed = reader.result != OVNHA_OK;
     return values;
 }
 
@@ -220,12 +219,12 @@ bool feeder_values_free(struct feeder_values *values)
     return !values->failed;
 }
 
-struct feeder_text feeder_values_get(const struct feeder_values *values, size_t i)
+struct json_text feeder_values_get(const struct feeder_values *values, size_t i)
 {
     const char *fallback = values->table->columns[i].default_text;
 
     return values->given[i].length > 0 ? values->given[i]
-                                       : (struct feeder_text){fallback, strlen(fallback)};
+                                       : (struct json_text){fallback, strlen(fallback)};
 }
 
 static void put_name(struct gate_buffer *output, size_t *n,
@@ -249,10 +248,10 @@ static void toggle_all(struct feeder_values *old, size_t i,
         if (differences[k].given[i].length > 0) {
             struct feeder_elements elements = feeder_elements_of(differences[k].given[i]);
 
-            for (struct feeder_text element; feeder_elements_next(&elements, &element);) {
+            for (struct json_text element; feeder_elements_next(&elements, &element);) {
                 put_elements(&all, &has_any, element);
             }
-            old->failed |= elements.reader.failed;
+            old->failed |= elements.reader.result != OVNHA_OK;
         }
     }
     gate_buffer_append_text(&all, "]]");
@@ -270,12 +269,12 @@ void feeder_values_apply(struct feeder_values *old,
     gate_buffer_append_text(output, "{");
     for (size_t i = 0, n = 0; i < old->table->n_columns; i++) {
         const struct feeder_column *column = &old->table->columns[i];
-        struct feeder_text change = {0};
+        struct json_text change = {0};
 
         for (size_t k = n_differences; k > 0 && change.length == 0; k--) {
             change = differences[k - 1].given[i];
         }
-        const struct feeder_text value = change.length > 0 ? change : old->given[i];
+        const struct json_text value = change.length > 0 ? change : old->given[i];
 
         if (value.length > 0) {
             put_name(output, &n, column);
@@ -296,8 +295,8 @@ void feeder_values_subtract(struct feeder_values *old, const struct feeder_value
     gate_buffer_append_text(output, "{");
     for (size_t i = 0, n = 0; i < old->table->n_columns; i++) {
         const struct feeder_column *column = &old->table->columns[i];
-        const struct feeder_text a = feeder_values_get(old, i);
-        const struct feeder_text b = feeder_values_get(new, i);
+        const struct json_text a = feeder_values_get(old, i);
+        const struct json_text b = feeder_values_get(new, i);
         struct gate_buffer change = {0};
         int differs = compare_texts(a, b) != 0;
 

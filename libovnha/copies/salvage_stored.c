@@ -10,27 +10,22 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "../ovsdb/json_pull.h"
 #include "libovnha/base/atomic_file.h"
+#include "libovnha/base/cleanup.h"
 #include "../base/json_member.h"
 
 #define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
+
+constexpr size_t READ_AHEAD = 32768;
 
 static void stored_path(const struct ovnha_aside_store *store,
                         const struct ovnha_aside_entry *entry, char path[PATH_SIZE])
 {
     snprintf(path, PATH_SIZE, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
-}
-
-static enum ovnha_result read_file(void *aux, char *bytes, size_t size, size_t *got,
-                                   struct ovnha_err *err)
-{
-    *got = fread(bytes, 1, size, aux);
-    return ferror(aux) ? ovnha_fail_errno(err, errno,
-                                          "cannot read the stored list of lost changes")
-                       : OVNHA_OK;
 }
 
 static void read_list(struct salvage *s, struct json_pull *pull)
@@ -73,18 +68,18 @@ static bool take_bounds(struct salvage *s, json_t *head)
 void salvage_read_stored(struct salvage *s)
 {
     char path[PATH_SIZE], key[JSON_PULL_KEY_SIZE];
-    struct json_pull pull;
-    struct ovnha_err err;
+    struct stat status;
 
     stored_path(s->request->store, s->request->entry, path);
-    FILE *file = fopen(path, "re");
+    OVNHA_AUTO_CLOSE const int fd = open(path, O_RDONLY | O_CLOEXEC);
 
-    if (!file) {
+    if (fd < 0 || fstat(fd, &status) != 0) {
         return;
     }
-    json_t *head = json_object();
+    JSON_PULL_AUTO_FREE struct json_pull pull =
+        json_pull_of_file(fd, status.st_size, READ_AHEAD);
+    json_auto_t *head = json_object();
 
-    json_pull_init(&pull, read_file, file, &err);
     for (size_t n = 0; json_pull_member(&pull, &n, key);) {
         if (json_pull_peek(&pull) == '[') {
             read_list(s, &pull);
@@ -92,16 +87,14 @@ void salvage_read_stored(struct salvage *s)
             json_object_set_new(head, key, json_pull_value(&pull));
         }
     }
-    if (json_pull_finish(&pull) == OVNHA_OK) {
+    if (pull.result == OVNHA_OK) {
         s->stored_format = !json_object_get(head, "format") ? 1
                            : take_bounds(s, head)           ? SALVAGE_LOST_FORMAT
                                                             : 0;
     }
-    json_decref(head);
-    fclose(file);
 }
 
-/* Reads only the first members, which the results of earlier versions can lack. */
+/* Reads only the first members, which a stored result can lack. */
 static bool has_flag(const struct ovnha_aside_store *store,
                      const struct ovnha_aside_entry *entry, const char *name)
 {

@@ -2,27 +2,41 @@
 /* Walks through a large JSON text, one value at a time. */
 #include "json_pull.h"
 
+#include <errno.h>
+#include <stdckdint.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
+#include <unistd.h>
 
 #include "../base/no_memory.h"
 #include "json_nesting.h"
 
-void json_pull_init(struct json_pull *pull, json_pull_read_fn *read, void *aux,
-                    struct ovnha_err *err)
+constexpr size_t STREAM_READ_AHEAD = 32768;
+
+static const struct json_text nothing = {"", 0};
+
+struct json_pull json_pull_of_file(int fd, off_t end, size_t read_ahead)
 {
-    memset(pull, 0, offsetof(struct json_pull, buffer));
-    pull->read = read;
-    pull->aux = aux;
-    pull->err = err;
+    return (struct json_pull){
+        .fd = fd, .end = end, .read_ahead = read_ahead, .window = ""};
 }
 
-enum ovnha_result json_pull_finish(struct json_pull *pull)
+struct json_pull json_pull_of_stream(json_pull_read_fn *read, void *aux,
+                                     struct ovnha_err *err)
 {
-    free(pull->text.bytes);
-    pull->text.bytes = NULL;
-    return pull->result;
+    struct json_pull pull = json_pull_of_file(-1, INT64_MAX, STREAM_READ_AHEAD);
+
+    pull.read = read;
+    pull.aux = aux;
+    pull.err = err;
+    return pull;
+}
+
+void json_pull_free(struct json_pull *pull)
+{
+    free(pull->memory);
+    *pull = json_pull_of_text(nothing);
 }
 
 bool json_pull_invalid(struct json_pull *pull, const char *what)
@@ -34,110 +48,273 @@ bool json_pull_invalid(struct json_pull *pull, const char *what)
     return false;
 }
 
-/* Whether there is an unread byte. */
-static bool fill(struct json_pull *pull)
+/*
+ * The window.
+ */
+
+static bool fail_without_memory(struct json_pull *pull)
 {
-    if (!pull->result && pull->head == pull->used) {
-        pull->head = pull->used = 0;
-        pull->result = pull->read(pull->aux, pull->buffer, sizeof pull->buffer,
-                                  &pull->used, pull->err);
-    }
-    return !pull->result && pull->head < pull->used;
+    pull->error = ENOMEM;
+    pull->result = ovnha_fail_memory(pull->err);
+    return false;
 }
 
-int json_pull_peek(struct json_pull *pull)
+/* Moves the unread bytes to the start of the window, with room for `size` more. */
+static bool make_room(struct json_pull *pull, size_t size)
 {
-    for (; fill(pull); pull->head++) {
-        if (!is_json_space(pull->buffer[pull->head])) {
-            return (unsigned char)pull->buffer[pull->head];
+    size_t needed, capacity;
+
+    pull->start += (off_t)pull->head;
+    pull->length -= pull->head;
+    if (pull->head > 0) {
+        memmove(pull->memory, pull->memory + pull->head, pull->length);
+    }
+    pull->head = 0;
+    if (size <= pull->capacity - pull->length) {
+        return true;
+    }
+    if (ckd_add(&needed, pull->length, size) ||
+        ckd_add(&capacity, needed, pull->capacity / 2)) {
+        return fail_without_memory(pull);
+    }
+    char *larger = realloc(pull->memory, capacity);
+
+    if (!larger) {
+        return fail_without_memory(pull);
+    }
+    pull->window = pull->memory = larger;
+    pull->capacity = capacity;
+    return true;
+}
+
+/* Adds at least `size` bytes to the window.  Returns false if there are fewer, which is
+ * a failure only if a file ends before `end`. */
+static bool fill(struct json_pull *pull, size_t size)
+{
+    const off_t offset = pull->start + (off_t)pull->length;
+    const uint64_t left = offset < pull->end ? (uint64_t)(pull->end - offset) : 0;
+    const size_t wanted = size > pull->read_ahead ? size : pull->read_ahead;
+    const size_t possible = wanted < left ? wanted : (size_t)left;
+
+    if (pull->result || left < size) {
+        return false;
+    }
+    if (!make_room(pull, possible)) {
+        return false;
+    }
+    char *const room = pull->memory + pull->length;
+
+    if (pull->read) {
+        size_t got = 0;
+
+        pull->result = pull->read(pull->aux, room, possible, &got, pull->err);
+        pull->length += got;
+        return !pull->result && got >= size;
+    }
+    const ssize_t got = pread(pull->fd, room, possible, offset);
+
+    if (got < 0) {
+        pull->error = errno;
+        pull->result = ovnha_fail_errno(pull->err, errno, "cannot read JSON");
+        return false;
+    }
+    pull->length += (size_t)got;
+    return (size_t)got >= size || json_pull_invalid(pull, "unexpected end of input");
+}
+
+static struct json_text advance(struct json_pull *pull, size_t length)
+{
+    if (pull->result) {
+        return nothing;
+    }
+    pull->head += length;
+    return (struct json_text){pull->window + pull->head - length, length};
+}
+
+void json_pull_seek(struct json_pull *pull, off_t offset)
+{
+    if (offset < pull->start || offset > pull->start + (off_t)pull->length) {
+        pull->start = offset;
+        pull->length = 0;
+    }
+    pull->head = (size_t)(offset - pull->start);
+}
+
+off_t json_pull_tell(const struct json_pull *pull)
+{
+    return pull->start + (off_t)pull->head;
+}
+
+struct json_extent json_pull_extent(const struct json_pull *pull, struct json_text text)
+{
+    return (struct json_extent){json_pull_tell(pull) - (off_t)text.length, text.length};
+}
+
+struct json_text json_pull_load(struct json_pull *pull, struct json_extent extent)
+{
+    json_pull_seek(pull, extent.offset);
+    const size_t there = pull->length - pull->head;
+
+    if (there < extent.length && !fill(pull, extent.length - there)) {
+        json_pull_invalid(pull, "unexpected end of input");
+    }
+    return advance(pull, extent.length);
+}
+
+static int skip_space(struct json_pull *pull)
+{
+    while (!pull->result && (pull->head < pull->length || fill(pull, 1))) {
+        if (!is_json_space(pull->window[pull->head])) {
+            return (unsigned char)pull->window[pull->head];
         }
+        pull->head++;
     }
     return -1;
 }
 
-static bool accept(struct json_pull *pull, char c)
+/* Runs three times for each element of a set, and servers write no white space. */
+static inline int peek(struct json_pull *pull)
 {
-    const bool found = json_pull_peek(pull) == c;
-
-    pull->head += found;
-    return found;
+    return !pull->result && pull->head < pull->length && pull->window[pull->head] > ' '
+               ? pull->window[pull->head]
+               : skip_space(pull);
 }
 
-static bool expect(struct json_pull *pull, char c)
+int json_pull_peek(struct json_pull *pull)
 {
-    char what[16];
+    return peek(pull);
+}
 
-    if (accept(pull, c)) {
-        return true;
+/*
+ * Values.
+ */
+
+/* The search for the end of a value, which can continue after a read. */
+struct search {
+    size_t length, depth;
+    bool in_string;
+};
+
+/* Returns the quote that ends a string, which has begun before `from`, or null. */
+static const char *find_quote(const char *from, const char *end)
+{
+    for (const char *quote; (quote = memchr(from, '"', (size_t)(end - from)));) {
+        const char *escapes = quote;
+
+        while (escapes[-1] == '\\') {
+            escapes--;
+        }
+        if ((quote - escapes) % 2 == 0) {
+            return quote;
+        }
+        from = quote + 1;
     }
-    snprintf(what, sizeof what, "'%c' expected", c);
-    return json_pull_invalid(pull, what);
+    return nullptr;
 }
 
-/* Each of these advances to the end of the value or buffer; true at the value's end. */
-static bool scan_nested(struct json_pull *pull, struct json_nesting *state)
+/* Returns whether the string, array or object has ended. */
+static inline bool search_composite(struct search *search, const char *bytes, size_t size)
 {
-    struct json_nesting nesting = *state;
-    size_t i = pull->head;
-    bool ended = false;
+    const char *at = bytes + search->length, *end = bytes + size;
+    size_t depth = search->depth;
+    bool in_string = search->in_string;
 
-    while (i < pull->used && !ended) {
-        json_nesting_step(&nesting, pull->buffer[i++]);
-        ended = nesting.depth == 0 && !nesting.in_string;
+    do {
+        if (in_string) {
+            const char *quote = find_quote(at, end);
+
+            in_string = !quote;
+            at = quote ? quote + 1 : end;
+        } else {
+            const char c = *at++;
+
+            in_string = c == '"';
+            depth += c == '[' || c == '{';
+            depth -= c == ']' || c == '}';
+        }
+    } while (at < end && (depth > 0 || in_string));
+    *search = (struct search){(size_t)(at - bytes), depth, in_string};
+    return depth == 0 && !in_string;
+}
+
+/* Drops what has been searched, except for the last byte that is no backslash and all
+ * after it.  find_quote() looks back that far. */
+static void drop_searched(struct json_pull *pull, struct search *search)
+{
+    size_t n = search->length - 1;
+
+    while (n > 0 && pull->window[pull->head + n] == '\\') {
+        n--;
     }
-    pull->head = i;
-    *state = nesting;
-    return ended;
+    pull->head += n;
+    search->length -= n;
 }
 
-static bool scan_literal(struct json_pull *pull)
+static size_t measure_composite(struct json_pull *pull, bool keeps_text)
 {
-    for (; pull->head < pull->used; pull->head++) {
-        const char c = pull->buffer[pull->head];
+    struct search search = {0};
 
-        if (c == ',' || c == ']' || c == '}' || is_json_space(c)) {
-            return true;
+    while (!search_composite(&search, pull->window + pull->head,
+                             pull->length - pull->head)) {
+        if (!keeps_text) {
+            drop_searched(pull, &search);
+        }
+        if (!fill(pull, 1)) {
+            json_pull_invalid(pull, "unexpected end of input");
+            break;
         }
     }
-    return false;
+    return search.length;
 }
 
-/* Passes over the next value, and copies it to `text` if `keep`. */
-static bool scan(struct json_pull *pull, bool keep)
+static bool is_in_word(char c)
 {
-    const int first = json_pull_peek(pull);
-    const bool nested = first == '{' || first == '[' || first == '"';
-    struct json_nesting nesting = {0};
-    bool ended = false;
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || c == '-' || c == '+' ||
+           c == '.' || c == 'E';
+}
 
-    if (first <= 0 || (!nested && !strchr("-0123456789tfn", first))) {
-        return json_pull_invalid(pull, "value expected");
-    }
-    pull->text.size = 0;
-    while (!ended && fill(pull)) {
-        const size_t start = pull->head;
+static size_t measure_word(struct json_pull *pull)
+{
+    size_t length = 1;
 
-        ended = nested ? scan_nested(pull, &nesting) : scan_literal(pull);
-        if (keep) {
-            datum_buffer_put(&pull->text, pull->buffer + start, pull->head - start);
-        }
-        if (pull->text.out_of_memory) {
-            pull->result = ovnha_fail_memory(pull->err);
-        }
+    while ((pull->head + length < pull->length || fill(pull, 1)) &&
+           is_in_word(pull->window[pull->head + length])) {
+        length++;
     }
-    return ended ? !pull->result : json_pull_invalid(pull, "unexpected end of input");
+    return length;
+}
+
+/* Returns the length of the next value, which is then in the window.  Without
+ * `keeps_text`, that is only its last part. */
+static inline size_t measure(struct json_pull *pull, bool keeps_text)
+{
+    const int first = peek(pull);
+
+    if (first == '"' || first == '[' || first == '{') {
+        return measure_composite(pull, keeps_text);
+    }
+    if (first > 0 && strchr("-0123456789tfn", first)) {
+        return measure_word(pull);
+    }
+    json_pull_invalid(pull, "value expected");
+    return 0;
+}
+
+struct json_text json_pull_text(struct json_pull *pull)
+{
+    return advance(pull, measure(pull, true));
 }
 
 bool json_pull_skip(struct json_pull *pull)
 {
-    return scan(pull, false);
+    advance(pull, measure(pull, false));
+    return !pull->result;
 }
 
-static json_t *parse(struct json_pull *pull)
+static json_t *parse(struct json_pull *pull, struct json_text text)
 {
     json_error_t error;
-    json_t *value =
-        json_loadb(pull->text.bytes, pull->text.size, JSON_DECODE_ANY, &error);
+    json_t *value = json_loadb(text.bytes, text.length, JSON_DECODE_ANY, &error);
 
     if (!value) {
         json_pull_invalid(pull, error.text);
@@ -147,15 +324,18 @@ static json_t *parse(struct json_pull *pull)
 
 json_t *json_pull_value(struct json_pull *pull)
 {
-    return scan(pull, true) ? parse(pull) : NULL;
+    return parse(pull, json_pull_text(pull));
 }
 
 json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part)
 {
+    const struct json_text text = json_pull_text(pull);
     json_error_t error = {0};
-    json_t *value = scan(pull, true) ? ovnha_db_json_parse(pull->text.bytes,
-                                                           pull->text.size, part, &error)
-                                     : NULL;
+
+    if (pull->result) {
+        return nullptr;
+    }
+    json_t *value = ovnha_db_json_parse(text.bytes, text.length, part, &error);
 
     if (!value) {
         json_pull_invalid(pull, error.text);
@@ -163,12 +343,70 @@ json_t *json_pull_part(struct json_pull *pull, enum ovnha_db_part part)
     return value;
 }
 
-/* Whether the string in `text` is printable ASCII without escapes, as names and UUIDs
- * are.  There is one key per row, so these bypass the parser. */
-static bool is_plain(const struct json_pull *pull)
+/*
+ * Arrays and objects.
+ */
+
+static inline bool take(struct json_pull *pull, char c)
 {
-    for (size_t i = 0; i < pull->text.size; i++) {
-        const unsigned char c = (unsigned char)pull->text.bytes[i];
+    const bool found = peek(pull) == c;
+
+    pull->head += found;
+    return found;
+}
+
+static inline bool step(struct json_pull *pull, size_t *n, char open, char close)
+{
+    if (*n == 0 && !take(pull, open)) {
+        return json_pull_invalid(pull, open == '[' ? "'[' expected" : "'{' expected");
+    }
+    if (take(pull, close)) {
+        return false;
+    }
+    if (*n > 0 && !take(pull, ',')) {
+        return json_pull_invalid(pull, "',' expected");
+    }
+    ++*n;
+    return !pull->result;
+}
+
+bool json_pull_element(struct json_pull *pull, size_t *n)
+{
+    return step(pull, n, '[', ']');
+}
+
+/* The key must stay in the window while the colon after it is read. */
+bool json_pull_raw_member(struct json_pull *pull, size_t *n, struct json_text *key)
+{
+    if (!step(pull, n, '{', '}')) {
+        return false;
+    }
+    if (peek(pull) != '"') {
+        return json_pull_invalid(pull, "member name expected");
+    }
+    const size_t length = measure_composite(pull, true);
+
+    for (size_t i = length; pull->head + i < pull->length || fill(pull, 1); i++) {
+        const char c = pull->window[pull->head + i];
+
+        if (c == ':') {
+            *key = (struct json_text){pull->window + pull->head + 1, length - 2};
+            pull->head += i + 1;
+            return true;
+        }
+        if (!is_json_space(c)) {
+            break;
+        }
+    }
+    return json_pull_invalid(pull, "':' expected");
+}
+
+/* Whether `key` is printable ASCII without escapes, as names and UUIDs are.  There is one
+ * key per row, so these bypass jansson. */
+static bool is_plain(struct json_text key)
+{
+    for (size_t i = 0; i < key.length; i++) {
+        const unsigned char c = (unsigned char)key.bytes[i];
 
         if (c < ' ' || c > '~' || c == '\\') {
             return false;
@@ -177,44 +415,41 @@ static bool is_plain(const struct json_pull *pull)
     return true;
 }
 
-static bool read_key(struct json_pull *pull, char key[JSON_PULL_KEY_SIZE])
-{
-    if (json_pull_peek(pull) != '"' || !scan(pull, true)) {
-        return json_pull_invalid(pull, "member name expected");
-    }
-    if (pull->text.size > JSON_PULL_KEY_SIZE) {
-        return json_pull_invalid(pull, "member name too long");
-    }
-    if (is_plain(pull)) {
-        memcpy(key, pull->text.bytes + 1, pull->text.size - 2);
-        key[pull->text.size - 2] = '\0';
-        return true;
-    }
-    json_t *name = parse(pull);
-
-    if (name) {
-        snprintf(key, JSON_PULL_KEY_SIZE, "%s", json_string_value(name));
-        json_decref(name);
-    }
-    return !pull->result;
-}
-
-static bool next(struct json_pull *pull, size_t *n, char open, char close)
-{
-    if ((*n == 0 && !expect(pull, open)) || accept(pull, close) ||
-        (*n > 0 && !expect(pull, ','))) {
-        return false;
-    }
-    ++*n;
-    return !pull->result;
-}
-
 bool json_pull_member(struct json_pull *pull, size_t *n, char key[JSON_PULL_KEY_SIZE])
 {
-    return next(pull, n, '{', '}') && read_key(pull, key) && expect(pull, ':');
+    struct json_text raw = nothing;
+
+    if (!json_pull_raw_member(pull, n, &raw)) {
+        return false;
+    }
+    const struct json_text quoted = {raw.bytes - 1, raw.length + 2};
+
+    if (quoted.length > JSON_PULL_KEY_SIZE) {
+        return json_pull_invalid(pull, "member name too long");
+    }
+    if (is_plain(raw)) {
+        memcpy(key, raw.bytes, raw.length);
+        key[raw.length] = '\0';
+        return true;
+    }
+    json_auto_t *name = parse(pull, quoted);
+
+    if (!name) {
+        return false;
+    }
+    snprintf(key, JSON_PULL_KEY_SIZE, "%s", json_string_value(name));
+    return true;
 }
 
-bool json_pull_element(struct json_pull *pull, size_t *n)
+bool json_pull_find(struct json_pull *pull, const char *name)
 {
-    return next(pull, n, '[', ']');
+    struct json_text key = nothing;
+
+    for (size_t n = 0; json_pull_raw_member(pull, &n, &key);) {
+        if (json_text_is(key, name)) {
+            return true;
+        }
+        json_pull_skip(pull);
+    }
+    return false;
 }

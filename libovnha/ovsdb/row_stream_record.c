@@ -51,7 +51,7 @@ static enum ovnha_result finish(struct json_pull *pull)
     if (json_pull_peek(pull) >= 0) {
         json_pull_invalid(pull, "text after the end of the record");
     }
-    return json_pull_finish(pull);
+    return pull->result;
 }
 
 enum ovnha_result ovnha_row_stream_record_json(const struct ovnha_record_body *body,
@@ -59,9 +59,9 @@ enum ovnha_result ovnha_row_stream_record_json(const struct ovnha_record_body *b
                                                struct ovnha_err *err)
 {
     struct source source = {*body, deadline};
-    struct json_pull pull;
+    JSON_PULL_AUTO_FREE struct json_pull pull =
+        json_pull_of_stream(read_body, &source, err);
 
-    json_pull_init(&pull, read_body, &source, err);
     *json = json_pull_part(&pull, OVNHA_DB_RECORD);
     const enum ovnha_result result = finish(&pull);
 
@@ -100,9 +100,9 @@ static enum ovnha_result read_rows(struct source source,
                                    struct ovnha_err *err)
 {
     char key[JSON_PULL_KEY_SIZE];
-    struct json_pull pull;
+    JSON_PULL_AUTO_FREE struct json_pull pull =
+        json_pull_of_stream(read_body, &source, err);
 
-    json_pull_init(&pull, read_body, &source, err);
     for (size_t n = 0; json_pull_member(&pull, &n, key);) {
         if (key[0] != '_' &&
             (!visitor->only_table || strcmp(key, visitor->only_table) == 0)) {
@@ -193,9 +193,9 @@ static enum ovnha_result survey(struct source source, struct ovnha_record_info *
     json_t *annotations = json_object();
     struct datum_buffer names = {0};
     char key[JSON_PULL_KEY_SIZE];
-    struct json_pull pull;
+    JSON_PULL_AUTO_FREE struct json_pull pull =
+        json_pull_of_stream(read_body, &source, err);
 
-    json_pull_init(&pull, read_body, &source, err);
     for (size_t n = 0; json_pull_member(&pull, &n, key);) {
         if (key[0] == '_' && info) {
             names.out_of_memory |= json_object_set_new(

@@ -186,8 +186,9 @@ static json_t *make_params(const char *database, json_t *operations)
 
 static enum ovnha_result finish(struct exchange *x, struct ovnha_err *err)
 {
-    const enum ovnha_result result = json_pull_finish(&x->pull);
+    const enum ovnha_result result = x->pull.result;
 
+    json_pull_free(&x->pull);
     if (result == OVNHA_ERR_PROTOCOL) {
         ovnha_err_wrap(err, "%s", x->sock.peer);
     }
@@ -218,7 +219,7 @@ enum ovnha_result ovnha_row_stream_transact_after(
     result = send_request(&x, params, operations, err);
     json_decref(params);
     if (!result) {
-        json_pull_init(&x.pull, read_input, &x, err);
+        x.pull = json_pull_of_stream(read_input, &x, err);
         while (!read_message(&x) && !x.pull.result) {
         }
         result = finish(&x, err);
@@ -276,7 +277,7 @@ enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *pa
     result = result ? result : ovnha_spawn_to_file(&spawn, x.output, deadline, err);
     result = result ? result : ovnha_spool_rewind(x.output, err);
     if (!result) {
-        json_pull_init(&x.pull, read_input, &x, err);
+        x.pull = json_pull_of_stream(read_input, &x, err);
         read_results(&x);
         result = finish(&x, err);
     }

@@ -41,8 +41,8 @@ static uint64_t hash_of(const char *row, uint8_t key_byte, uint8_t uuid_byte)
 
     assert_true(feeder_schema_init(&schema, json, json, key));
     feeder_row_hash_begin(&hash, &schema.tables[0]);
-    assert_true(feeder_row_hash_add(&hash, (struct feeder_text){quoted(row), strlen(row)},
-                                    false));
+    assert_true(
+        feeder_row_hash_add(&hash, (struct json_text){quoted(row), strlen(row)}, false));
     const uint64_t value = feeder_row_hash_end(&hash, uuid);
 
     feeder_row_hash_free(&hash);
@@ -204,14 +204,14 @@ static void a_store_leaves_room_for_the_databases(void **state)
 {
     static char bytes[2][2 * 1024 * 1024];
     struct feeder_store store = {0};
-    struct feeder_extent extent[2];
+    struct json_extent extent[2];
 
     (void)state;
     for (int i = 0; i < 2; i++) {
         free_mb = i == 0 ? 1000 : 257;
         memset(bytes[i], 'a' + i, sizeof bytes[i]);
         extent[i] =
-            feeder_store_append(&store, (struct feeder_text){bytes[i], sizeof bytes[i]});
+            feeder_store_append(&store, (struct json_text){bytes[i], sizeof bytes[i]});
     }
     assert_int_equal(lseek(fileno(store.file), 0, SEEK_END), sizeof bytes[0]);
     for (int i = 0; i < 2; i++) {

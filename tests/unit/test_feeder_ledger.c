@@ -18,8 +18,7 @@ static void update(struct feeder_ledger *target, json_t *row_update)
 {
     json_t *updates = json_pack("{s:{s:o}}", "T", U1, row_update);
     char *text = json_dumps(updates, JSON_COMPACT);
-    struct feeder_reader reader =
-        feeder_reader_of_text((struct feeder_text){text, strlen(text)});
+    struct json_pull reader = json_pull_of_text((struct json_text){text, strlen(text)});
 
     feeder_ledger_update(target, &reader);
     assert_null(target->problem);
@@ -179,7 +178,7 @@ static void a_compaction_keeps_the_changes(void **state)
     begin(1000, 0);
     change_set(7);
     while (!feeder_ledger_is_wasteful(&ledger)) {
-        feeder_store_append(&ledger.store, (struct feeder_text){U1, sizeof U1});
+        feeder_store_append(&ledger.store, (struct json_text){U1, sizeof U1});
     }
     send_to_relay();
     assert_int_equal(feeder_store_size(&ledger.store), ledger.n_bytes);

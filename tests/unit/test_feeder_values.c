@@ -18,8 +18,8 @@ static void expect(const char *a, const char *b, const char *result)
         .type.value = strstr(a, "\"map\"") ? DATUM_INTEGER : DATUM_NONE};
     struct gate_buffer output = {0};
 
-    assert_true(feeder_elements_toggle(&column, (struct feeder_text){a, strlen(a)},
-                                       (struct feeder_text){b, strlen(b)}, &output) >= 0);
+    assert_true(feeder_elements_toggle(&column, (struct json_text){a, strlen(a)},
+                                       (struct json_text){b, strlen(b)}, &output) >= 0);
     gate_buffer_append(&output, "", 1);
     assert_string_equal(gate_buffer_data(&output), result);
     gate_buffer_consume(&output, output.length);

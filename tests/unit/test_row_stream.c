@@ -60,6 +60,22 @@ static void tokens_may_span_reads(void **state)
     }
 }
 
+/* A skipped value does not stay in memory, but a backslash at the end of one read still
+ * escapes the first byte of the next. */
+static void escapes_in_a_skipped_value_may_span_reads(void **state)
+{
+    static char text[80000];
+    json_t *rows;
+
+    (void)state;
+    for (int width = 65500; width < 65530; width++) {
+        snprintf(text, sizeof text, "{'T':{'1':{'s':'%*s%s", width, "",
+                 "\\\\\\'}\\\\\\\\'},'2':null}}");
+        assert_int_equal(read_record(text, true, NULL, &rows), OVNHA_OK);
+        assert_json(rows, "[['T','1',{}],['T','2',null]]");
+    }
+}
+
 static void malformed_records_are_errors(void **state)
 {
     static const char *const texts[] = {
@@ -77,6 +93,9 @@ static void malformed_records_are_errors(void **state)
         "{'_is_diff':1}",
         "{T:{}}",
         "{'T':{'1':nul}}",
+        "{'T':{'1':null?}}",
+        "{'T\t':{}}",
+        "{'T':{'1':{'a':'b",
     };
     struct ovnha_record_info info;
     json_t *rows;
@@ -255,6 +274,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_record_has_rows_and_annotations),
         cmocka_unit_test(tokens_may_span_reads),
+        cmocka_unit_test(escapes_in_a_skipped_value_may_span_reads),
         cmocka_unit_test(malformed_records_are_errors),
         cmocka_unit_test(the_visitor_and_the_deadline_end_a_record),
         WITH_PEER(a_reply_has_rows_and_an_echo_is_answered),

@@ -30,7 +30,6 @@ feeder_libfeeder_a_SOURCES = \
 	feeder/kept.h \
 	feeder/ledger.c \
 	feeder/ledger.h \
-	feeder/mac.c \
 	feeder/mac.h \
 	feeder/options.c \
 	feeder/options.h \

@@ -9,12 +9,12 @@
 #include "store.h"
 
 /* A version that hashes differently needs another key. */
-static const uint8_t format[FEEDER_KEY_SIZE] = "ovnha digest 1";
+static const uint8_t format[FEEDER_KEY_SIZE] = "ovnha digest 2";
 
-static struct feeder_mac add(const struct feeder_digest *digest, struct feeder_mac mac,
+static struct feeder_mac add(struct feeder_digest *digest, struct feeder_mac mac,
                              struct json_text text)
 {
-    return feeder_mac_add(&digest->key, mac, text.bytes, text.length);
+    return feeder_mac_add(&digest->cmac, mac, text.bytes, text.length);
 }
 
 static void toggle_term(struct feeder_digest *digest, struct feeder_mac term)
@@ -28,17 +28,17 @@ void feeder_digest_init(struct feeder_digest *digest, const json_t *schema)
 {
     char *text = gate_check_memory(json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS));
 
-    aes128_set_encrypt_key(&digest->key, format);
+    cmac_aes128_set_key(&digest->cmac, format);
     digest->sum =
         add(digest, (struct feeder_mac){0}, (struct json_text){text, strlen(text)});
     free(text);
 }
 
-static struct feeder_mac term_of_row(const struct feeder_digest *digest,
+static struct feeder_mac term_of_row(struct feeder_digest *digest,
                                      const uint8_t uuid[DATUM_UUID_SIZE],
                                      const struct feeder_table *table)
 {
-    return feeder_mac_add(&digest->key, add(digest, (struct feeder_mac){0}, table->name),
+    return feeder_mac_add(&digest->cmac, add(digest, (struct feeder_mac){0}, table->name),
                           uuid, DATUM_UUID_SIZE);
 }
 

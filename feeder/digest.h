@@ -10,7 +10,7 @@
  * columns count.  README.md explains why it needs no secret key. */
 
 struct feeder_digest {
-    struct aes128_ctx key;
+    struct cmac_aes128_ctx cmac;
     struct feeder_mac sum;
 };
 

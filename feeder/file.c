@@ -75,7 +75,7 @@ static bool begin_record(struct feeder_file *file)
 static void end_record(struct feeder_file *file)
 {
     file->read.offset = file->record.end;
-    file->read.mac = feeder_mac_add(&file->schema.key, file->read.mac, file->record.sha1,
+    file->read.mac = feeder_mac_add(file->schema.cmac, file->read.mac, file->record.sha1,
                                     strlen(file->record.sha1));
     file->is_in_record = false;
 }

@@ -16,7 +16,7 @@
 #include "libovnha/base/digest.h"
 
 /* The rows are stored as they are in memory, so no other version may read them. */
-#define FORMAT "ovnha hashes 2 " PACKAGE_VERSION
+#define FORMAT "ovnha hashes 3 " PACKAGE_VERSION
 
 /* The servers and Pacemaker need the same file system. */
 #define SPARE_BYTES ((uint64_t)64 * 1024 * 1024)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gate/log.h"
+#include "gate/random.h"
 #include "tables.h"
 
 /* Deleted rows and old texts are forgotten when they exceed the others by this much. */
@@ -111,7 +112,7 @@ static struct feeder_values load_values(struct feeder_ledger *ledger,
 
 bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_digest)
 {
-    feeder_mac_new_key(ledger->key);
+    gate_random_fill(ledger->key, sizeof ledger->key);
     ledger->rows.schema = ledger->hash.schema = &ledger->schema;
     ledger->has_digest = has_digest;
     feeder_digest_init(&ledger->digest, schema);

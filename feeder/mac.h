@@ -2,28 +2,41 @@
 #ifndef OVNHA_FEEDER_MAC_H
 #define OVNHA_FEEDER_MAC_H
 
-#include <stddef.h>
+#include <endian.h>
 #include <stdint.h>
+#include <string.h>
 
-#include <nettle/aes.h>
+#include <nettle/cmac.h>
 
-/* A keyed hash of a sequence of fields: AES CBC-MAC, with the length in front of each
- * field.  Clients choose the contents of rows, so they must be unable to predict which
- * contents have equal hashes.  Nettle has CMAC only from version 3.5. */
+#include "libovnha/base/digest.h"
 
-#define FEEDER_KEY_SIZE AES128_KEY_SIZE
+/* A keyed hash of a sequence of fields, with AES-CMAC.  Clients choose the contents of
+ * rows, so they must be unable to predict which contents have equal hashes.  Any change
+ * of a hash needs a new FEEDER_FORMAT, and new formats in kept.c and digest.c. */
+
+constexpr size_t FEEDER_KEY_SIZE = AES128_KEY_SIZE;
 
 /* All zeros is the empty sequence. */
 struct feeder_mac {
-    uint8_t block[AES_BLOCK_SIZE];
+    uint8_t block[CMAC128_DIGEST_SIZE];
 };
 
-void feeder_mac_new_key(uint8_t key[FEEDER_KEY_SIZE]);
-
-struct feeder_mac feeder_mac_add(const struct aes128_ctx *key, struct feeder_mac mac,
-                                 const void *field, size_t size);
+/* Returns the CMAC of `mac` followed by `field`.  `cmac` is then ready for the next. */
+[[nodiscard]] static inline struct feeder_mac feeder_mac_add(struct cmac_aes128_ctx *cmac, struct feeder_mac mac, const void *field, size_t size)
+{
+    cmac_aes128_update(cmac, sizeof mac.block, mac.block);
+    cmac_aes128_update(cmac, size, field);
+    OVNHA_DIGEST(cmac_aes128_digest, cmac, sizeof mac.block, mac.block);
+    return mac;
+}
 
 /* The result is the same on hosts of either byte order. */
-uint64_t feeder_mac_value(struct feeder_mac mac);
+static inline uint64_t feeder_mac_value(struct feeder_mac mac)
+{
+    uint64_t value;
+
+    memcpy(&value, mac.block, sizeof value);
+    return le64toh(value);
+}
 
 #endif

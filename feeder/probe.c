@@ -207,7 +207,7 @@ static void answer_question(struct probe *probe, const char *text)
     static struct feeder_question question;
     static struct feeder_file file;
 
-    feeder_question_parse(text, &question);
+    (void)feeder_question_parse(text, &question); /* it is our own */
     feeder_file_open(&file, probe->active.server.file, NULL, question.key);
     char *answer = feeder_json_to_line(feeder_answer(&question, &file));
 

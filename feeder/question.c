@@ -115,20 +115,25 @@ static bool parse_topic(const json_t *json, struct feeder_question *question)
            feeder_prefix_from_json(json_object_get(json, "prefix"), &question->prefix);
 }
 
-bool feeder_question_parse(const char *text, struct feeder_question *question)
+enum feeder_question_kind feeder_question_parse(const char *text, struct feeder_question *question)
 {
-    json_t *json = json_loads(text, 0, NULL);
+    json_auto_t *json = json_loads(text, 0, nullptr);
+    const json_int_t format = get_integer(json, "format");
     const json_int_t n = get_integer(json, "buckets");
 
-    *question =
-        (struct feeder_question){.id = get_integer(json, "id"), .buckets.n = (size_t)n};
-    const bool ok = get_integer(json, "format") == FEEDER_FORMAT && n >= CHAR_BIT &&
-                    n <= FEEDER_MAX_BUCKETS && (n & (n - 1)) == 0 &&
+    *question = (struct feeder_question){.id = get_integer(json, "id")};
+    if (format <= 0) {
+        return FEEDER_QUESTION_INVALID;
+    }
+    if (format != FEEDER_FORMAT) {
+        return FEEDER_QUESTION_FOREIGN;
+    }
+    question->buckets.n = (size_t)n;
+    const bool is_valid = n >= CHAR_BIT && n <= FEEDER_MAX_BUCKETS && (n & (n - 1)) == 0 &&
                     ovnha_text_copy(question->server, sizeof question->server,
                                     ovnha_json_string_or_empty(json, "server")) &&
                     get_bytes(json, "key", question->key, sizeof question->key) &&
                     parse_topic(json, question);
 
-    json_decref(json);
-    return ok;
+    return is_valid ? FEEDER_QUESTION_VALID : FEEDER_QUESTION_INVALID;
 }

@@ -8,7 +8,8 @@
 
 /* The messages between a feeder and the active node.  README.md describes them. */
 
-#define FEEDER_FORMAT 1
+/* Stands for the kind of hashes too. */
+constexpr int FEEDER_FORMAT = 2;
 
 /* An answer lists a row as its UUID, with or without its hash. */
 #define FEEDER_HASH_ENTRY_SIZE (DATUM_UUID_SIZE + sizeof(uint64_t))
@@ -33,7 +34,14 @@ struct feeder_question {
 
 /* The caller frees the text. */
 char *feeder_question_format(const struct feeder_question *question);
-bool feeder_question_parse(const char *text, struct feeder_question *question);
+
+enum feeder_question_kind {
+    FEEDER_QUESTION_VALID,
+    FEEDER_QUESTION_FOREIGN, /* of another format; only its `id` is set */
+    FEEDER_QUESTION_INVALID,
+};
+
+[[nodiscard]] enum feeder_question_kind feeder_question_parse(const char *text, struct feeder_question *question);
 
 json_t *feeder_prefix_to_json(struct feeder_prefix prefix);
 bool feeder_prefix_from_json(const json_t *json, struct feeder_prefix *prefix);

@@ -415,7 +415,7 @@ bool feeder_resume_work(struct feeder_resume *resume)
 
 static void init_question(struct feeder_question *question, const char *server_id)
 {
-    feeder_mac_new_key(question->key);
+    gate_random_fill(question->key, sizeof question->key);
     question->id = (json_int_t)(gate_random() % (GATE_MAX_ID / 2));
     ovnha_text_copy(question->server, sizeof question->server, server_id);
 }

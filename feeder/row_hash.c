@@ -88,7 +88,7 @@ static char *respell(struct json_text text)
     return normal;
 }
 
-static struct feeder_mac add_integer(const struct aes128_ctx *key, struct feeder_mac mac,
+static struct feeder_mac add_integer(struct cmac_aes128_ctx *cmac, struct feeder_mac mac,
                                      struct json_text text)
 {
     size_t digits = 0;
@@ -99,31 +99,31 @@ static struct feeder_mac add_integer(const struct aes128_ctx *key, struct feeder
     }
     char *normal = digits < text.length ? respell(text) : NULL;
 
-    mac = normal ? feeder_mac_add(key, mac, normal, strlen(normal))
-                 : feeder_mac_add(key, mac, text.bytes, text.length);
+    mac = normal ? feeder_mac_add(cmac, mac, normal, strlen(normal))
+                 : feeder_mac_add(cmac, mac, text.bytes, text.length);
     free(normal);
     return mac;
 }
 
 /* ovsdb-server prints 15 digits, so a replica never has more of a real than that. */
-static struct feeder_mac add_real(const struct aes128_ctx *key, struct feeder_mac mac,
+static struct feeder_mac add_real(struct cmac_aes128_ctx *cmac, struct feeder_mac mac,
                                   struct json_text text)
 {
     char number[64];
 
     snprintf(number, sizeof number, "%.*s", (int)text.length, text.bytes);
     snprintf(number, sizeof number, "%.15g", strtod(number, NULL) + 0.0);
-    return feeder_mac_add(key, mac, number, strlen(number));
+    return feeder_mac_add(cmac, mac, number, strlen(number));
 }
 
 /* Also stores a UUID in `uuid`. */
-static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_mac mac,
+static struct feeder_mac add_atom(struct cmac_aes128_ctx *cmac, struct feeder_mac mac,
                                   enum datum_atom type, struct json_pull *reader,
                                   uint8_t uuid[DATUM_UUID_SIZE])
 {
     if (type == DATUM_UUID) {
         feeder_uuid_read(reader, uuid);
-        return feeder_mac_add(key, mac, uuid, DATUM_UUID_SIZE);
+        return feeder_mac_add(cmac, mac, uuid, DATUM_UUID_SIZE);
     }
     const int first = json_pull_peek(reader);
 
@@ -131,9 +131,9 @@ static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_ma
                                   (first == '"') == (type == DATUM_STRING));
     const struct json_text text = json_pull_text(reader);
 
-    return type == DATUM_INTEGER ? add_integer(key, mac, text)
-           : type == DATUM_REAL  ? add_real(key, mac, text)
-                                 : feeder_mac_add(key, mac, text.bytes, text.length);
+    return type == DATUM_INTEGER ? add_integer(cmac, mac, text)
+           : type == DATUM_REAL  ? add_real(cmac, mac, text)
+                                 : feeder_mac_add(cmac, mac, text.bytes, text.length);
 }
 
 /*
@@ -151,19 +151,19 @@ static bool read_element(struct feeder_row_hash *hash, size_t i, struct json_pul
                          struct feeder_element *element)
 {
     const struct feeder_column *column = &hash->table->columns[i];
-    const struct aes128_ctx *key = &hash->schema->key;
+    struct cmac_aes128_ctx *cmac = hash->schema->cmac;
     struct feeder_row_id by_key = {.table = column->key_target};
     struct feeder_row_id by_value = {.table = column->value_target};
     size_t n = 0;
 
     json_pull_require(reader, !column->type.value || json_pull_element(reader, &n));
     const struct feeder_mac of_key =
-        add_atom(key, column->mac, column->type.key, reader, by_key.uuid);
+        add_atom(cmac, column->mac, column->type.key, reader, by_key.uuid);
     struct feeder_mac term = of_key;
 
     if (column->type.value) {
         json_pull_require(reader, json_pull_element(reader, &n));
-        term = add_atom(key, of_key, column->type.value, reader, by_value.uuid);
+        term = add_atom(cmac, of_key, column->type.value, reader, by_value.uuid);
         close_array(reader);
     }
     *element = (struct feeder_element){feeder_mac_value(of_key), feeder_mac_value(term),
@@ -362,7 +362,7 @@ uint64_t feeder_row_hash_end(struct feeder_row_hash *hash,
     memcpy(field, uuid, DATUM_UUID_SIZE);
     memcpy(field + DATUM_UUID_SIZE, &sum, sizeof sum);
     return feeder_mac_value(
-        feeder_mac_add(&hash->schema->key, table->mac, field, sizeof field));
+        feeder_mac_add(hash->schema->cmac, table->mac, field, sizeof field));
 }
 
 void feeder_row_hash_free(struct feeder_row_hash *hash)

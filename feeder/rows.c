@@ -14,7 +14,7 @@ uint32_t feeder_rows_spread(const struct feeder_rows *rows,
                             const struct feeder_row_id *id)
 {
     return (uint32_t)feeder_mac_value(
-        feeder_mac_add(&rows->schema->key, id->table->mac, id->uuid, sizeof id->uuid));
+        feeder_mac_add(rows->schema->cmac, id->table->mac, id->uuid, sizeof id->uuid));
 }
 
 /* A bucket is chosen by the low bits, and a table may hold the rows of only one. */

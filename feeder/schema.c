@@ -44,9 +44,9 @@ static struct feeder_mac mac_of(const struct feeder_schema *schema, const char *
                                 const char *name)
 {
     const struct feeder_mac start =
-        feeder_mac_add(&schema->key, (struct feeder_mac){0}, kind, strlen(kind));
+        feeder_mac_add(schema->cmac, (struct feeder_mac){0}, kind, strlen(kind));
 
-    return feeder_mac_add(&schema->key, start, name, strlen(name));
+    return feeder_mac_add(schema->cmac, start, name, strlen(name));
 }
 
 /* A replica gives an inserted row a default that violates a constraint, but does not
@@ -136,9 +136,10 @@ bool feeder_schema_init(struct feeder_schema *schema, json_t *json, json_t *acti
 
     *schema = (struct feeder_schema){
         .json = json_incref(json),
+        .cmac = gate_alloc(sizeof *schema->cmac),
         .tables = gate_alloc((json_object_size(tables) + 1) * sizeof *schema->tables),
     };
-    aes128_set_encrypt_key(&schema->key, key);
+    cmac_aes128_set_key(schema->cmac, key);
     json_object_foreach(tables, name, table)
     {
         if (!add_table(schema, name, table,
@@ -157,6 +158,7 @@ void feeder_schema_free(struct feeder_schema *schema)
         free(schema->tables[i].columns);
     }
     free(schema->tables);
+    free(schema->cmac);
     json_decref(schema->json);
     *schema = (struct feeder_schema){0};
 }

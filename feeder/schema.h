@@ -35,7 +35,7 @@ struct feeder_table {
 /* The names are null-terminated, and belong to `json`. */
 struct feeder_schema {
     json_t *json;
-    struct aes128_ctx key;
+    struct cmac_aes128_ctx *cmac;
     struct feeder_table *tables;
     size_t n_tables;
     bool has_new; /* columns, which the active server lacks */

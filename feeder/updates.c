@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "gate/log.h"
+#include "gate/random.h"
 #include "question.h"
 
 /* A relay is busy if it has been behind for this long, or by this many updates.  Its
@@ -42,7 +43,7 @@ static void format_id(const struct feeder_ledger *ledger, char text[DATUM_UUID_T
         return;
     }
     if (ledger->has_digest) {
-        feeder_mac_new_key(id);
+        gate_random_fill(id, sizeof id);
     }
     datum_uuid_format(id, text);
 }

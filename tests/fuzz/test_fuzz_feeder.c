@@ -192,7 +192,7 @@ static void answer(const struct database *active, char *text, size_t size)
     static struct feeder_question question;
     static struct feeder_file file;
 
-    if (feeder_question_parse(text, &question)) {
+    if (feeder_question_parse(text, &question) == FEEDER_QUESTION_VALID) {
         assert_true(feeder_file_open(&file, active->path, NULL, question.key));
         char *line = feeder_json_to_line(feeder_answer(&question, &file));
 

@@ -32,6 +32,19 @@ static void a_position_counts_once_its_output_is_read(void **state)
     assert_int_equal(position.read, 1150);
 }
 
+/* The expected value is from `openssl mac`.  Another one needs a new FEEDER_FORMAT. */
+static void fields_are_chained_with_cmac(void **)
+{
+    const uint8_t key[FEEDER_KEY_SIZE] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
+    struct cmac_aes128_ctx cmac;
+    struct feeder_mac mac = {0};
+
+    cmac_aes128_set_key(&cmac, key);
+    mac = feeder_mac_add(&cmac, mac, "table", strlen("table"));
+    mac = feeder_mac_add(&cmac, mac, "Logical_Switch_Port", strlen("Logical_Switch_Port"));
+    assert_int_equal(feeder_mac_value(mac), UINT64_C(0x76e3896ad35588cb));
+}
+
 static uint64_t hash_of(const char *row, uint8_t key_byte, uint8_t uuid_byte)
 {
     const uint8_t key[FEEDER_KEY_SIZE] = {key_byte}, uuid[DATUM_UUID_SIZE] = {uuid_byte};
@@ -225,6 +238,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_position_counts_once_its_output_is_read),
+        cmocka_unit_test(fields_are_chained_with_cmac),
         cmocka_unit_test(different_rows_have_different_hashes),
         cmocka_unit_test(a_store_leaves_room_for_the_databases),
         cmocka_unit_test(only_wider_types_are_bridged),

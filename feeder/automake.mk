@@ -33,8 +33,6 @@ feeder_libfeeder_a_SOURCES = \
 	feeder/mac.h \
 	feeder/options.c \
 	feeder/options.h \
-	feeder/orphan.c \
-	feeder/orphan.h \
 	feeder/position.c \
 	feeder/position.h \
 	feeder/probe.c \

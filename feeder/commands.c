@@ -43,11 +43,6 @@ void feeder_commands_notify(void)
     }
 }
 
-bool feeder_commands_are_awaited(void)
-{
-    return waiting != NULL;
-}
-
 static void run_wait(struct ovnha_request *request, const json_t *args)
 {
     const char *limit = gate_argument(args, 1);

@@ -10,7 +10,4 @@ void feeder_commands_open(const struct feeder_options *options, const char *data
 /* Answers feeder/wait if the status has changed. */
 void feeder_commands_notify(void);
 
-/* Whether a feeder/wait is open, as it nearly always is while the daemon runs. */
-bool feeder_commands_are_awaited(void);
-
 #endif

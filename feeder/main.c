@@ -16,7 +16,6 @@
 #include "gate/process.h"
 #include "gate/socket_file.h"
 #include "gate/tls.h"
-#include "orphan.h"
 #include "probe.h"
 #include "session_link.h"
 
@@ -75,9 +74,6 @@ static void start(void)
     feeder_adapter_link_open(&options, feeder_commands_notify);
     open_listener();
     feeder_commands_open(&options, database);
-    if (options.replica) {
-        feeder_orphan_watch(options.replica);
-    }
     if (options.user) {
         change_user();
     }

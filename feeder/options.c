@@ -18,7 +18,7 @@ static const char usage[] =
     "Usage: ovnha-feeder --database FILE --listen SOCKET --active SOURCE\n"
     "         --control SOCKET --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
     "         [--hold] [--full] [--answer-timeout MS] [--timeout MS]\n"
-    "         [--replica SOCKET] [--durable STATE]\n"
+    "         [--durable STATE]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-feeder --relay DATABASE [--client-resume] --listen SOCKET ...\n"
@@ -74,7 +74,6 @@ static void check_paths(const struct feeder_options *options)
     gate_require_absolute(options->control);
     gate_require_absolute(options->pidfile);
     gate_require_absolute(options->durable);
-    gate_require_absolute(options->replica);
     gate_require_absolute(options->tls_files.key);
     gate_require_absolute(options->tls_files.certificate);
     gate_require_absolute(options->tls_files.ca);
@@ -89,9 +88,9 @@ static void check_feeder(struct feeder_options *options)
     gate_require(options->control, "--control");
     gate_require(options->pidfile, "--pidfile");
     if (options->relay &&
-        (options->database || options->replica || options->hold || options->full)) {
+        (options->database || options->hold || options->full)) {
         gate_fatal(
-            "--relay excludes --database, --replica, --hold and --full; see --help");
+            "--relay excludes --database, --hold and --full; see --help");
     }
     gate_require(options->relay || !options->client_resume, "--relay");
     gate_require(options->database || !options->durable, "--database");
@@ -116,6 +115,7 @@ static const char *read_secret(const char *argument)
 
 void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
 {
+    const char *ignored;
     const struct gate_option table[] = {
         {"database", .text = &options->database},
         {"listen", .text = &options->listen},
@@ -124,7 +124,6 @@ void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
         {"pidfile", .text = &options->pidfile},
         {"user", .text = &options->user},
         {"durable", .text = &options->durable},
-        {"replica", .text = &options->replica},
         {"relay", .text = &options->relay},
         {"client-resume", .flag = &options->client_resume},
         {"detach", .flag = &options->detach},
@@ -142,6 +141,8 @@ void feeder_options_parse(int argc, char **argv, struct feeder_options *options)
         {"server", .text = &options->server},
         {"keep", .text = &options->keep},
         {"probe", .text = &options->probe},
+        /* A daemon of 1.4.0 passes this, and can outlive its package. */
+        {"replica", .text = &ignored},
     };
 
     *options = (struct feeder_options){.answer_timeout = DEFAULT_ANSWER_TIMEOUT_MS,

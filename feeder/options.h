@@ -16,7 +16,6 @@ struct feeder_options {
     const char *hashes;            /* how the paths of the kept hashes begin, or NULL */
     const char *probe;
     const char *relay;   /* the name of its database, in place of `database`; or NULL */
-    const char *replica; /* its control socket, or NULL */
     bool detach, hold, full, client_resume;
     ovnha_msec answer_timeout, timeout;
 

@@ -194,6 +194,18 @@ def without_an_answer_every_row_is_fetched(lab):
 
 
 @case
+def after_a_question_of_another_format_every_row_is_fetched(lab):
+    active, replica = lab.pair()
+    active.write(put("new"))
+    replica.write(put("discarded"))
+    feeder = replica.follow(active)
+    feeder.ctl("feeder/answer", feeder.ask(json.dumps({**json.loads(feeder.question()), "format": 1})))
+    status = feeder.until(lambda status: status["question"] or status["state"] == "replicating")
+    same(counts(status), ("fetch", 1, 0, 1))
+    assert_equal_dumps(replica, active)
+
+
+@case
 def the_wait_for_an_answer_can_be_extended(lab):
     active, replica = lab.pair()
     active.write(put("new"))
@@ -570,6 +582,12 @@ def the_feeder_resumes_without_privileges(lab):
     same(counts(feeder.reach()), ("compare", 1, 0, 0))
     same((int(feeder.field("Uid")[1]), int(feeder.field("CapEff")[0], 16), os.stat(feeder.socket).st_uid),
          (user.pw_uid, 0, user.pw_uid))
+
+
+@case
+def the_options_of_a_daemon_of_1_4_0_are_accepted(lab):
+    active, replica = lab.pair()
+    same(counts(replica.follow(active, "--replica=" + replica.control).reach())[0], "compare")
 
 
 @case

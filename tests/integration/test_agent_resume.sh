@@ -79,14 +79,13 @@ expect 2 start 0
 ok "the restarted node2 is told to replicate" follow
 ok_within 20 "it resumes again" has_resumed
 
-# Version 0.3.0 knows no exclusions.
 pid=$(<"$runtime/nb-feeder.pid")
 ctl 2 nb ovsdb-server/disconnect-active-ovsdb-server
-nbctl 1 ls-add downgraded
+kill "$pid"
+ctl 2 nb ovsdb-server/set-sync-exclude-tables ""
 ctl 2 nb ovsdb-server/set-active-ovsdb-server tcp:127.0.0.1:6643
 ctl 2 nb ovsdb-server/connect-active-ovsdb-server
-ok_within 20 "after a downgrade without a daemon, the replica reloads" has_switches 2 "after before downgraded"
-ok_within 20 "its feeder exits" is_gone "$pid"
+ok_within 20 "it is connected directly" is_direct
 
 server=$(<"$(pidfile 2 nb)")
 kill -STOP "$server"
@@ -98,7 +97,7 @@ ctl 2 nb ovsdb-server/disconnect-active-ovsdb-server
 ctl 2 nb ovsdb-server/set-active-ovsdb-server tcp:127.0.0.1:1
 ctl 2 nb ovsdb-server/connect-active-ovsdb-server
 ok "node2 is told again" follow
-ok_within 20 "it resumes after the upgrade" has_resumed
+ok_within 20 "it resumes through a feeder again" has_resumed
 
 pid=$(<"$runtime/nb-feeder.pid")
 kill -KILL "$pid"

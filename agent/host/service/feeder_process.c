@@ -169,7 +169,6 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
     ovnha_words_add(&args, "--database=%s", context->paths.file[i]);
     ovnha_words_add(&args, "--listen=%s", method + strlen("unix:"));
     ovnha_words_add(&args, "--active=%s", source);
-    ovnha_words_add(&args, "--replica=%s", context->paths.control[i]);
     add_path(context, i, "control", OVNHA_STATE_FEEDER_CONTROL, &args);
     add_path(context, i, "pidfile", OVNHA_STATE_FEEDER_PID, &args);
     ovnha_words_add_list(&args, "--detach --hold");

@@ -57,31 +57,19 @@ static void send_command(struct resident_feeder *feeder, const char *method,
     }
 }
 
-/* Without an answer, the feeder fetches every row. */
-static void pass_answer(struct resident_feeder *feeder, const char *answer)
-{
-    send_command(feeder, "feeder/answer", answer);
-}
-
 static void send_question(struct resident_feeder *feeder)
 {
-    struct resident *r = feeder->r;
     const char *question = ovnha_feeder_text(feeder, "question");
-    const struct resident_peer *active = ovnha_peers_active(r);
 
     if (!question[0] || !ovnha_deadline_passed(feeder->repeat_at, ovnha_now())) {
         return;
     }
     feeder->repeat_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
-    if (active && active->state.present && !active->answers_feeders) {
-        pass_answer(feeder, NULL);
-    } else {
-        ovnha_resident_beat_with(
-            r, "feeder-question",
-            json_pack("{s:s,s:s,s:b}", "database", db_name(feeder->r, feeder->i),
-                      "question", question, "client-resume",
-                      ovnha_feeder_text(feeder, "relay")[0] != '\0'));
-    }
+    ovnha_resident_beat_with(
+        feeder->r, "feeder-question",
+        json_pack("{s:s,s:s,s:b}", "database", db_name(feeder->r, feeder->i),
+                  "question", question, "client-resume",
+                  ovnha_feeder_text(feeder, "relay")[0] != '\0'));
 }
 
 static bool has_asked(const struct resident_feeder *feeder, const json_t *question)
@@ -96,7 +84,8 @@ static void pass_if_asked(struct resident_feeder *feeder, const json_t *message)
     const json_t *reply = json_object_get(message, "feeder-answer");
 
     if (has_asked(feeder, json_object_get(reply, "question"))) {
-        pass_answer(feeder, json_string_value(json_object_get(reply, "answer")));
+        /* Without an answer, the feeder fetches every row. */
+        send_command(feeder, "feeder/answer", json_string_value(json_object_get(reply, "answer")));
     } else if (has_asked(feeder, json_object_get(message, "feeder-pending"))) {
         send_command(feeder, "feeder/postpone", NULL);
     }

@@ -156,8 +156,7 @@ static bool is_hung(struct resident_feeder *feeder)
     return ovnha_resident_lasts(&feeder->silent_since, is_silent, GRACE_MS);
 }
 
-/* An earlier version has made the connection, or Pacemaker has not restarted the instance
- * for the parameter. */
+/* The parameter has changed, but Pacemaker has not restarted the instance for it. */
 static bool lacks_flusher(const struct resident_feeder *feeder)
 {
     const struct resident *r = feeder->r;

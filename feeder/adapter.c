@@ -180,8 +180,7 @@ static void handle_relay_message(struct feeder_adapter *adapter)
 static void take_schema(struct feeder_adapter *adapter, struct json_pull *reader)
 {
     json_pull_require(reader, json_pull_find(reader, "result"));
-    const struct json_text text = json_pull_text(reader);
-    json_t *schema = json_loadb(text.bytes, text.length, 0, NULL);
+    json_auto_t *schema = json_pull_value(reader);
 
     if (!json_is_object(schema) ||
         (!adapter->ledger.schema.json &&
@@ -193,7 +192,6 @@ static void take_schema(struct feeder_adapter *adapter, struct json_pull *reader
         adapter->has_schema = true;
         request_rows(adapter);
     }
-    json_decref(schema);
 }
 
 static void take_monitor_reply(struct feeder_adapter *adapter, struct json_pull *reader)

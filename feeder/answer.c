@@ -3,6 +3,7 @@
 #include "answer.h"
 
 #include <endian.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,6 +21,9 @@
 
 /* The hashes are renewed at a quarter of those limits. */
 #define RENEWAL_FACTOR 4
+
+#define AUTO_FREE_KEPT [[gnu::cleanup(feeder_kept_free)]]
+#define AUTO_FREE_ROWS [[gnu::cleanup(feeder_rows_free)]]
 
 json_t *feeder_refusal(const struct feeder_question *question, const char *reason,
                        bool retry)
@@ -147,7 +151,7 @@ static pid_t server_of(const struct feeder_file *file)
 static bool is_usable(struct feeder_kept *kept, struct feeder_file *file, size_t factor,
                       bool adds_changes)
 {
-    struct feeder_rows changed = {.schema = &file->schema};
+    AUTO_FREE_ROWS struct feeder_rows changed = {.schema = &file->schema};
 
     file->trusted =
         kept->server && kept->server == server_of(file) ? kept->prefix.offset : 0;
@@ -166,14 +170,13 @@ static bool is_usable(struct feeder_kept *kept, struct feeder_file *file, size_t
     if (usable && adds_changes) {
         add_changes(&kept->rows, &changed);
     }
-    feeder_rows_free(&changed);
     return usable;
 }
 
 size_t feeder_rows_from_kept(struct feeder_file *file, const uint8_t key[FEEDER_KEY_SIZE],
                              struct feeder_rows *rows)
 {
-    struct feeder_kept kept = {.rows = *rows};
+    AUTO_FREE_KEPT struct feeder_kept kept = {.rows = *rows};
 
     if (feeder_kept_load(&kept, file->kept, key) && is_usable(&kept, file, 1, true)) {
         *rows = kept.rows;
@@ -181,14 +184,13 @@ size_t feeder_rows_from_kept(struct feeder_file *file, const uint8_t key[FEEDER_
     } else {
         feeder_file_select(file, file->first, file->log.size);
     }
-    feeder_kept_free(&kept);
     return count_in_file(rows);
 }
 
 enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
                                      const uint8_t key[FEEDER_KEY_SIZE])
 {
-    struct feeder_kept kept = {.rows.schema = &file->schema};
+    AUTO_FREE_KEPT struct feeder_kept kept = {.rows.schema = &file->schema};
     const pid_t server = server_of(file);
     int error = 0;
 
@@ -198,7 +200,6 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
         hash_file(file, &kept, NULL, true);
         error = file->result == OVNHA_OK ? feeder_kept_store(&kept, file->kept, key) : 0;
     }
-    feeder_kept_free(&kept);
     return error ? ovnha_fail_errno(&file->err, error, "cannot write %s", file->kept)
                  : file->result;
 }
@@ -206,7 +207,7 @@ enum ovnha_result feeder_keep_hashes(struct feeder_file *file,
 static json_t *answer_sums(const struct feeder_question *question,
                            struct feeder_file *file)
 {
-    struct feeder_kept kept = {.rows.schema = &file->schema};
+    AUTO_FREE_KEPT struct feeder_kept kept = {.rows.schema = &file->schema};
     const bool is_kept = feeder_kept_load(&kept, file->kept, question->key) &&
                          is_usable(&kept, file, 1, false);
 
@@ -223,7 +224,6 @@ static json_t *answer_sums(const struct feeder_question *question,
         json_object_set_new(answer, "kept", json_true());
     }
     free(sums);
-    feeder_kept_free(&kept);
     return answer;
 }
 
@@ -288,29 +288,27 @@ static size_t choose_buckets(const struct feeder_buckets *buckets,
 }
 
 static json_t *list_both(const struct feeder_question *question, struct feeder_file *file,
-                         const struct feeder_rows *changed)
+                         const struct feeder_rows *changed, size_t room)
 {
-    struct feeder_kept kept = {.rows.schema = &file->schema};
+    AUTO_FREE_KEPT struct feeder_kept kept = {.rows.schema = &file->schema};
 
     if (!feeder_kept_load(&kept, file->kept, question->key) ||
         !is_same(&kept.prefix, &question->prefix)) {
         feeder_file_select(file, file->first, question->prefix.offset);
         hash_file(file, &kept, &question->buckets, false);
     }
-    const size_t next = choose_buckets(&question->buckets, &kept.rows,
-                                       FEEDER_LIST_LIMIT - changed->n * DATUM_UUID_SIZE);
-    json_t *answer = json_pack("{s:I, s:o, s:o, s:I}", "id", question->id, "changes",
-                               list_rows(changed, false), "hashes",
-                               list_rows(&kept.rows, true), "next", (json_int_t)next);
+    const size_t next = choose_buckets(&question->buckets, &kept.rows, room);
 
-    feeder_kept_free(&kept);
-    return answer;
+    return json_pack("{s:I, s:o, s:o, s:I}", "id", question->id, "changes",
+                     list_rows(changed, false), "hashes", list_rows(&kept.rows, true),
+                     "next", (json_int_t)next);
 }
 
 static json_t *answer_hashes(const struct feeder_question *question,
                              struct feeder_file *file)
 {
-    struct feeder_rows changed = {.schema = &file->schema};
+    AUTO_FREE_ROWS struct feeder_rows changed = {.schema = &file->schema};
+    size_t room;
 
     file->trusted = question->prefix.offset;
     if (!skip_prefix(file, &question->prefix)) {
@@ -319,12 +317,10 @@ static json_t *answer_hashes(const struct feeder_question *question,
     if (question->wants_changes) {
         find_changes(file, &changed);
     }
-    json_t *answer = changed.n * DATUM_UUID_SIZE <= FEEDER_LIST_LIMIT
-                         ? list_both(question, file, &changed)
-                         : feeder_refusal(question, "too many rows have changed", true);
-
-    feeder_rows_free(&changed);
-    return answer;
+    if (ckd_sub(&room, FEEDER_LIST_LIMIT, changed.n * DATUM_UUID_SIZE)) {
+        return feeder_refusal(question, "too many rows have changed", true);
+    }
+    return list_both(question, file, &changed, room);
 }
 
 json_t *feeder_answer(const struct feeder_question *question, struct feeder_file *file)

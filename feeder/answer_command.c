@@ -84,8 +84,11 @@ int feeder_answer_command(const struct feeder_options *options)
     case FEEDER_QUESTION_VALID:
         break;
     case FEEDER_QUESTION_FOREIGN:
-        /* This is normal during an upgrade.  After a failure, the daemon would verify the file. */
-        print_answer(feeder_refusal(&question, "the active node has a version of ovnha with other hashes", false));
+        /* This is normal during an upgrade.  After a failure, the daemon would verify the
+         * file. */
+        print_answer(feeder_refusal(
+            &question, "the active node has a version of ovnha with other hashes",
+            false));
         return EXIT_SUCCESS;
     case FEEDER_QUESTION_INVALID:
         gate_fatal("invalid question '%.40s': expected one of format %d from "

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 
 /* About ten rows of OVN's Southbound database. */
@@ -150,16 +151,17 @@ static bool mark_list(struct feeder_rows *rows, const char *table, const json_t 
         .table =
             feeder_schema_table(rows->schema, (struct json_text){table, strlen(table)})};
     size_t size;
-    uint8_t *list = feeder_bytes_from_json(json, &size);
-    const bool valid = list && size % entry == 0 && id.table;
+    OVNHA_AUTO_FREE uint8_t *list = feeder_bytes_from_json(json, &size);
 
-    for (size_t at = 0; valid && at < size; at += entry) {
+    if (!list || size % entry != 0 || !id.table) {
+        return false;
+    }
+    for (size_t at = 0; at < size; at += entry) {
         memcpy(id.uuid, list + at, sizeof id.uuid);
         mark_entry(feeder_rows_get(rows, &id),
                    has_hashes ? list + at + sizeof id.uuid : NULL);
     }
-    free(list);
-    return valid;
+    return true;
 }
 
 static bool mark_lists(struct feeder_rows *rows, json_t *tables, bool has_hashes)
@@ -228,22 +230,19 @@ enum feeder_verdict feeder_compare_evaluate(struct feeder_compare *compare,
                                             struct feeder_rows *rows,
                                             struct ovnha_err *why)
 {
-    json_t *answer = compare->answer;
+    json_auto_t *answer = compare->answer;
     const char *refusal = ovnha_json_string(answer, "refused");
-    enum feeder_verdict verdict;
 
     compare->answer = NULL;
     if (refusal) {
         fetch_all(why, refusal);
-        verdict = json_is_true(json_object_get(answer, "retry")) ? FEEDER_RETRY
-                                                                 : FEEDER_FETCH_ALL;
-    } else if (compare->question.topic == FEEDER_SUMS) {
-        verdict = evaluate_sums(compare, answer, rows, why);
-    } else {
-        verdict = evaluate_lists(compare, answer, rows, why);
+        return json_is_true(json_object_get(answer, "retry")) ? FEEDER_RETRY
+                                                              : FEEDER_FETCH_ALL;
     }
-    json_decref(answer);
-    return verdict;
+    if (compare->question.topic == FEEDER_SUMS) {
+        return evaluate_sums(compare, answer, rows, why);
+    }
+    return evaluate_lists(compare, answer, rows, why);
 }
 
 void feeder_compare_free(struct feeder_compare *compare)

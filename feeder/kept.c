@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
@@ -12,6 +13,7 @@
 
 #include "gate/log.h"
 #include "libovnha/base/atomic_file.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/digest.h"
 
@@ -111,15 +113,20 @@ static bool read_header(int fd, struct header *header)
 static bool read_rest(int fd, struct contents *contents, struct feeder_kept *kept)
 {
     uint8_t checksum[SHA1_DIGEST_SIZE] = {0};
+    size_t rows_size, references_size;
 
+    if (ckd_mul(&rows_size, contents->header.n_rows, sizeof *kept->rows.row) ||
+        ckd_mul(&references_size, contents->header.n_references,
+                sizeof *kept->references.item)) {
+        return false;
+    }
     feeder_kept_free(kept);
     kept->prefix = contents->header.prefix;
     kept->server = (pid_t)contents->header.server;
     kept->rows.n = kept->rows.capacity = contents->header.n_rows;
-    kept->rows.row = gate_alloc(kept->rows.n * sizeof *kept->rows.row);
+    kept->rows.row = gate_alloc(rows_size);
     kept->references.n = contents->header.n_references;
-    kept->references.item =
-        gate_alloc(kept->references.n * sizeof *kept->references.item);
+    kept->references.item = gate_alloc(references_size);
     set_parts(contents, kept);
     const ssize_t size = readv(fd, contents->part + ROWS, N_PARTS - ROWS);
 
@@ -138,14 +145,12 @@ static bool load(struct feeder_kept *kept, const char *stem, const uint8_t *key,
         ovnha_glob_prefix(stem, "*", 0, &paths);
     }
     for (size_t i = 0; i < paths.gl_pathc && !found; i++) {
-        const int fd = open(paths.gl_pathv[i], O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+        OVNHA_AUTO_CLOSE const int fd =
+            open(paths.gl_pathv[i], O_RDONLY | O_NONBLOCK | O_CLOEXEC);
 
-        if (fd >= 0) {
-            found = read_header(fd, &contents->header) &&
-                    (!key || (memcmp(contents->header.key, key, FEEDER_KEY_SIZE) == 0 &&
-                              read_rest(fd, contents, kept)));
-            close(fd);
-        }
+        found = fd >= 0 && read_header(fd, &contents->header) &&
+                (!key || (memcmp(contents->header.key, key, FEEDER_KEY_SIZE) == 0 &&
+                          read_rest(fd, contents, kept)));
     }
     globfree(&paths);
     return found;

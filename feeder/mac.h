@@ -22,7 +22,10 @@ struct feeder_mac {
 };
 
 /* Returns the CMAC of `mac` followed by `field`.  `cmac` is then ready for the next. */
-[[nodiscard]] static inline struct feeder_mac feeder_mac_add(struct cmac_aes128_ctx *cmac, struct feeder_mac mac, const void *field, size_t size)
+[[nodiscard]] static inline struct feeder_mac feeder_mac_add(struct cmac_aes128_ctx *cmac,
+                                                             struct feeder_mac mac,
+                                                             const void *field,
+                                                             size_t size)
 {
     cmac_aes128_update(cmac, sizeof mac.block, mac.block);
     cmac_aes128_update(cmac, size, field);

@@ -87,10 +87,8 @@ static void check_feeder(struct feeder_options *options)
     gate_require(options->active, "--active");
     gate_require(options->control, "--control");
     gate_require(options->pidfile, "--pidfile");
-    if (options->relay &&
-        (options->database || options->hold || options->full)) {
-        gate_fatal(
-            "--relay excludes --database, --hold and --full; see --help");
+    if (options->relay && (options->database || options->hold || options->full)) {
+        gate_fatal("--relay excludes --database, --hold and --full; see --help");
     }
     gate_require(options->relay || !options->client_resume, "--relay");
     gate_require(options->database || !options->durable, "--database");

@@ -15,7 +15,7 @@ struct feeder_options {
     const char *keep;              /* the key of --keep */
     const char *hashes;            /* how the paths of the kept hashes begin, or NULL */
     const char *probe;
-    const char *relay;   /* the name of its database, in place of `database`; or NULL */
+    const char *relay; /* the name of its database, in place of `database`; or NULL */
     bool detach, hold, full, client_resume;
     ovnha_msec answer_timeout, timeout;
 

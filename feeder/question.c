@@ -10,19 +10,17 @@
 #include <ovnha/text.h>
 
 #include "gate/log.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 
 json_t *feeder_bytes_to_json(const void *bytes, size_t size)
 {
-    char *text = gate_alloc(BASE64_ENCODE_RAW_LENGTH(size) + 1);
+    OVNHA_AUTO_FREE char *text = gate_alloc(BASE64_ENCODE_RAW_LENGTH(size) + 1);
 
     if (size > 0) {
         base64_encode_raw(text, size, bytes);
     }
-    json_t *json = json_string(text);
-
-    free(text);
-    return json;
+    return json_string(text);
 }
 
 uint8_t *feeder_bytes_from_json(const json_t *json, size_t *size)
@@ -45,14 +43,14 @@ uint8_t *feeder_bytes_from_json(const json_t *json, size_t *size)
 static bool get_bytes(const json_t *object, const char *name, void *to, size_t size)
 {
     size_t found;
-    uint8_t *bytes = feeder_bytes_from_json(json_object_get(object, name), &found);
-    const bool ok = bytes && found == size;
+    OVNHA_AUTO_FREE uint8_t *bytes =
+        feeder_bytes_from_json(json_object_get(object, name), &found);
 
-    if (ok) {
-        memcpy(to, bytes, size);
+    if (!bytes || found != size) {
+        return false;
     }
-    free(bytes);
-    return ok;
+    memcpy(to, bytes, size);
+    return true;
 }
 
 static json_int_t get_integer(const json_t *object, const char *name)
@@ -115,7 +113,8 @@ static bool parse_topic(const json_t *json, struct feeder_question *question)
            feeder_prefix_from_json(json_object_get(json, "prefix"), &question->prefix);
 }
 
-enum feeder_question_kind feeder_question_parse(const char *text, struct feeder_question *question)
+enum feeder_question_kind feeder_question_parse(const char *text,
+                                                struct feeder_question *question)
 {
     json_auto_t *json = json_loads(text, 0, nullptr);
     const json_int_t format = get_integer(json, "format");
@@ -129,11 +128,12 @@ enum feeder_question_kind feeder_question_parse(const char *text, struct feeder_
         return FEEDER_QUESTION_FOREIGN;
     }
     question->buckets.n = (size_t)n;
-    const bool is_valid = n >= CHAR_BIT && n <= FEEDER_MAX_BUCKETS && (n & (n - 1)) == 0 &&
-                    ovnha_text_copy(question->server, sizeof question->server,
-                                    ovnha_json_string_or_empty(json, "server")) &&
-                    get_bytes(json, "key", question->key, sizeof question->key) &&
-                    parse_topic(json, question);
+    const bool is_valid = n >= CHAR_BIT && n <= FEEDER_MAX_BUCKETS &&
+                          (n & (n - 1)) == 0 &&
+                          ovnha_text_copy(question->server, sizeof question->server,
+                                          ovnha_json_string_or_empty(json, "server")) &&
+                          get_bytes(json, "key", question->key, sizeof question->key) &&
+                          parse_topic(json, question);
 
     return is_valid ? FEEDER_QUESTION_VALID : FEEDER_QUESTION_INVALID;
 }

@@ -41,7 +41,8 @@ enum feeder_question_kind {
     FEEDER_QUESTION_INVALID,
 };
 
-[[nodiscard]] enum feeder_question_kind feeder_question_parse(const char *text, struct feeder_question *question);
+[[nodiscard]] enum feeder_question_kind
+feeder_question_parse(const char *text, struct feeder_question *question);
 
 json_t *feeder_prefix_to_json(struct feeder_prefix prefix);
 bool feeder_prefix_from_json(const json_t *json, struct feeder_prefix *prefix);

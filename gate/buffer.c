@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "buffer.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,15 +9,19 @@
 
 static size_t total;
 
-static void make_room(struct gate_buffer *buffer, size_t needed)
+static void make_room(struct gate_buffer *buffer, size_t size)
 {
+    size_t needed, capacity;
+
+    if (ckd_add(&needed, buffer->length, size) ||
+        ckd_add(&capacity, needed, buffer->length / 2)) {
+        gate_fatal("out of memory");
+    }
     if (buffer->start > 0) {
         memmove(buffer->memory, gate_buffer_data(buffer), buffer->length);
         buffer->start = 0;
     }
     if (needed > buffer->capacity) {
-        const size_t capacity = needed + buffer->length / 2;
-
         buffer->memory = gate_check_memory(realloc(buffer->memory, capacity));
         total += capacity - buffer->capacity;
         buffer->capacity = capacity;
@@ -28,8 +33,8 @@ void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t si
     if (size == 0) {
         return;
     }
-    if (buffer->start + buffer->length + size > buffer->capacity) {
-        make_room(buffer, buffer->length + size);
+    if (size > buffer->capacity - buffer->start - buffer->length) {
+        make_room(buffer, size);
     }
     memcpy(buffer->memory + buffer->start + buffer->length, bytes, size);
     buffer->length += size;

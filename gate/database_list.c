@@ -8,12 +8,9 @@
 
 bool gate_asks_for_databases(const char *bytes, size_t size)
 {
-    json_t *request = json_loadb(bytes, size, 0, NULL);
-    const bool asks =
-        strcmp(ovnha_json_string_or_empty(request, "method"), "list_dbs") == 0;
+    json_auto_t *request = json_loadb(bytes, size, 0, nullptr);
 
-    json_decref(request);
-    return asks;
+    return strcmp(ovnha_json_string_or_empty(request, "method"), "list_dbs") == 0;
 }
 
 static bool is_hidden(const json_t *name)
@@ -23,16 +20,15 @@ static bool is_hidden(const json_t *name)
 
 void gate_copy_database_list(struct gate_buffer *output, const char *bytes, size_t size)
 {
-    json_t *reply = json_loadb(bytes, size, 0, NULL);
+    json_auto_t *reply = json_loadb(bytes, size, 0, nullptr);
     json_t *names = json_object_get(reply, "result");
 
     for (size_t k = 0; k < json_array_size(names); k++) {
         if (is_hidden(json_array_get(names, k))) {
             json_array_remove(names, k);
-            gate_buffer_append_json(output, reply);
+            gate_buffer_append_json(output, json_incref(reply));
             return;
         }
     }
-    json_decref(reply);
     gate_buffer_append(output, bytes, size);
 }

@@ -2,6 +2,7 @@
 #include "log.h"
 
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <syslog.h>
@@ -96,6 +97,8 @@ void *gate_reserve(void *array, size_t *capacity, size_t n, size_t size)
     if (n <= *capacity) {
         return array;
     }
-    *capacity = n + *capacity / 2;
+    if (ckd_add(capacity, n, *capacity / 2)) {
+        gate_fatal("out of memory");
+    }
     return gate_check_memory(reallocarray(array, *capacity, size));
 }

@@ -80,7 +80,8 @@ static void questions_of_1_4_0_are_refused_for_good(void **)
         int retry;
 
         assert_int_equal(json_unpack(answer, "{s:o, s:s, s:b !}", "id", &id, "refused",
-                                     &reason, "retry", &retry), 0);
+                                     &reason, "retry", &retry),
+                         0);
         assert_true(json_equal(id, json_object_get(question, "id")));
         assert_non_null(strstr(reason, "other hashes"));
         assert_false(retry);
@@ -92,7 +93,8 @@ static void questions_of_1_4_0_are_refused_for_good(void **)
 static void without_an_answer_of_1_4_0_every_row_is_fetched(void **)
 {
     json_auto_t *questions = read_questions();
-    json_auto_t *released = json_loads(json_string_value(json_array_get(questions, 0)), 0, nullptr);
+    json_auto_t *released =
+        json_loads(json_string_value(json_array_get(questions, 0)), 0, nullptr);
     struct feeder_compare compare = {0};
     struct feeder_rows rows = {0};
     struct ovnha_err why;

@@ -35,13 +35,15 @@ static void a_position_counts_once_its_output_is_read(void **state)
 /* The expected value is from `openssl mac`.  Another one needs a new FEEDER_FORMAT. */
 static void fields_are_chained_with_cmac(void **)
 {
-    const uint8_t key[FEEDER_KEY_SIZE] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
+    const uint8_t key[FEEDER_KEY_SIZE] = {0, 1, 2,  3,  4,  5,  6,  7,
+                                          8, 9, 10, 11, 12, 13, 14, 15};
     struct cmac_aes128_ctx cmac;
     struct feeder_mac mac = {0};
 
     cmac_aes128_set_key(&cmac, key);
     mac = feeder_mac_add(&cmac, mac, "table", strlen("table"));
-    mac = feeder_mac_add(&cmac, mac, "Logical_Switch_Port", strlen("Logical_Switch_Port"));
+    mac =
+        feeder_mac_add(&cmac, mac, "Logical_Switch_Port", strlen("Logical_Switch_Port"));
     assert_int_equal(feeder_mac_value(mac), UINT64_C(0x76e3896ad35588cb));
 }
 

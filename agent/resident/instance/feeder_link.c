@@ -65,11 +65,11 @@ static void send_question(struct resident_feeder *feeder)
         return;
     }
     feeder->repeat_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
-    ovnha_resident_beat_with(
-        feeder->r, "feeder-question",
-        json_pack("{s:s,s:s,s:b}", "database", db_name(feeder->r, feeder->i),
-                  "question", question, "client-resume",
-                  ovnha_feeder_text(feeder, "relay")[0] != '\0'));
+    ovnha_resident_beat_with(feeder->r, "feeder-question",
+                             json_pack("{s:s,s:s,s:b}", "database",
+                                       db_name(feeder->r, feeder->i), "question",
+                                       question, "client-resume",
+                                       ovnha_feeder_text(feeder, "relay")[0] != '\0'));
 }
 
 static bool has_asked(const struct resident_feeder *feeder, const json_t *question)
@@ -85,7 +85,8 @@ static void pass_if_asked(struct resident_feeder *feeder, const json_t *message)
 
     if (has_asked(feeder, json_object_get(reply, "question"))) {
         /* Without an answer, the feeder fetches every row. */
-        send_command(feeder, "feeder/answer", json_string_value(json_object_get(reply, "answer")));
+        send_command(feeder, "feeder/answer",
+                     json_string_value(json_object_get(reply, "answer")));
     } else if (has_asked(feeder, json_object_get(message, "feeder-pending"))) {
         send_command(feeder, "feeder/postpone", NULL);
     }

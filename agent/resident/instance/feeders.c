@@ -355,7 +355,10 @@ void ovnha_feeders_supervise(struct resident *r)
     }
 }
 
-/* A job could connect a server to a new feeder afterwards.  A server with a wider schema
+/* The stock agent, which may take over (doc/migration.md), knows neither feeders nor
+ * exclusions.
+ *
+ * A job could connect a server to a new feeder afterwards.  A server with a wider schema
  * would make itself active if it connected directly, and only a feeder that replicates
  * knows about that.  The next monitor connects a server that is held. */
 void ovnha_feeders_release(struct resident *r)

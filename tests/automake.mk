@@ -79,7 +79,6 @@ unit_tests = \
 	tests/unit/test_links \
 	tests/unit/test_nodes \
 	tests/unit/test_northd_stall \
-	tests/unit/test_northd_watch \
 	tests/unit/test_ocf \
 	tests/unit/test_operation \
 	tests/unit/test_ovsdb \
@@ -154,13 +153,11 @@ unit_tests = \
 	tests/unit/test_row_digest \
 	tests/unit/test_row_store \
 	tests/unit/test_row_stream \
-	tests/unit/test_rows \
 	tests/unit/test_rule_versions \
 	tests/unit/test_run_northd \
 	tests/unit/test_schema \
 	tests/unit/test_server_log \
 	tests/unit/test_server_options \
-	tests/unit/test_salvage \
 	tests/unit/test_scope \
 	tests/unit/test_scrub \
 	tests/unit/test_service \
@@ -168,7 +165,6 @@ unit_tests = \
 	tests/unit/test_source \
 	tests/unit/test_program_wait \
 	tests/unit/test_server_progress \
-	tests/unit/test_stall \
 	tests/unit/test_stamp \
 	tests/unit/test_undo_periods \
 	tests/unit/test_standing \
@@ -193,7 +189,6 @@ unit_tests = \
 	tests/unit/test_tls_versions \
 	tests/unit/test_units \
 	tests/unit/test_unixctl \
-	tests/unit/test_upkeep \
 	tests/unit/test_vip \
 	tests/unit/test_watch \
 	tests/unit/test_weak_refs \
@@ -209,7 +204,6 @@ tests_unit_test_convert_SOURCES = tests/unit/test_convert.c tests/unit/say.h $(f
 tests_unit_test_eligibility_SOURCES = tests/unit/test_eligibility.c tests/unit/say.h $(facts_text)
 tests_unit_test_operation_SOURCES = tests/unit/test_operation.c tests/unit/say.h $(facts_text)
 tests_unit_test_recovery_SOURCES = tests/unit/test_recovery.c tests/unit/say.h $(facts_text)
-tests_unit_test_rows_SOURCES = tests/unit/test_rows.c tests/unit/say.h $(facts_text)
 tests_unit_test_source_SOURCES = tests/unit/test_source.c tests/unit/say.h $(facts_text)
 tests_lib_read_cib_LDADD = $(cli_libs) $(LDADD) $(CIB_LIBS)
 tests_unit_test_group_LDADD = $(LDADD) $(GROUP_LIBS)
@@ -343,7 +337,6 @@ tests_model_test_model_SOURCES = \
 	tests/model/test_model.c \
 	tests/model/world.c \
 	tests/model/world.h
-# Without libcompat.a, so that the model can only call the code that the daemon runs.
 tests_model_test_model_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Facts and an action in, the expected plan out, as text.
 policy_tests = tests/policy/test_policy tests/decision/test_decision
@@ -358,7 +351,8 @@ tests/decision/mutable_decision.c: libovnha/protocol/role_decision.c
 		$(srcdir)/libovnha/protocol/role_decision.c >$@
 CLEANFILES += tests/decision/mutable_decision.c
 tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text) \
-	tests/policy/job_text.c tests/policy/job_text.h tests/lib/substep_names.h
+	tests/policy/job_text.c tests/policy/job_text.h tests/policy/outcome_names.h \
+	tests/lib/substep_names.h
 # Every plan, with each of its steps failing in turn.
 fault_tests = tests/fault/test_fault tests/fault/test_substeps
 tests_fault_test_fault_SOURCES = \
@@ -576,6 +570,7 @@ script_tests = \
 	tests/unit/test_history.sh \
 	tests/unit/test_history_command.sh \
 	tests/unit/test_layout.sh \
+	tests/unit/test_library.sh \
 	tests/unit/test_logging.sh \
 	tests/unit/test_overwrites.sh \
 	tests/unit/test_promotions.sh \
@@ -599,7 +594,7 @@ else
 TESTS = $(script_tests)
 endif
 
-LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a libovnha/libcompat.a \
+LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a \
 	$(core_libs) $(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) \
 	$(LIBXML_LIBS) $(CMOCKA_LIBS)
 

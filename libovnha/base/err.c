@@ -10,6 +10,15 @@
 
 #include "printable.h"
 
+const char *ovnha_result_to_str(enum ovnha_result result)
+{
+    static const char *const names[] = {"ok",      "timeout",  "unavailable", "lost",
+                                        "refused", "protocol", "invalid",     "missing",
+                                        "system",  "conflict"};
+
+    return (size_t)result < sizeof names / sizeof names[0] ? names[result] : "?";
+}
+
 /* A text becomes an exit reason: one line of readable UTF-8.  Servers answer
  * with texts of several lines, and a cut may fall into a character; both are
  * put right here, in the one place where every text is born. */

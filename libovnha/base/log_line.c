@@ -38,8 +38,6 @@ const struct ovnha_log_line ovnha_log_lines[] = {
     {OVNHA_LINE_IS_STEP, OVNHA_LINE_RESULT},
 };
 
-const size_t ovnha_n_log_lines = sizeof ovnha_log_lines / sizeof ovnha_log_lines[0];
-
 /* Behind the conversion that begins at `format`; *is_number: it takes digits. */
 static const char *skip_conversion(const char *format, bool *is_number)
 {
@@ -101,7 +99,7 @@ bool ovnha_log_line_match(const char *format, const char *text,
 const struct ovnha_log_line *ovnha_log_line_find(const char *text,
                                                  struct ovnha_line_values *values)
 {
-    for (size_t i = 0; i < ovnha_n_log_lines; i++) {
+    for (size_t i = 0; i < sizeof ovnha_log_lines / sizeof ovnha_log_lines[0]; i++) {
         if (ovnha_log_line_match(ovnha_log_lines[i].format, text, values)) {
             return &ovnha_log_lines[i];
         }

@@ -12,7 +12,7 @@
  * computation can take: OVNHA_BUSY_MAX_MS, or a minute for each GiB of its memory if that
  * is more.  A server that makes progress is busy for any length of time. */
 
-/* It has the size of the counter in the installed struct ovnha_stall, which stores it. */
+/* The runtime files store a sample as one 64-bit integer. */
 struct ovnha_progress_sample {
     unsigned progress : 11; /* a checksum: only a change has a meaning */
     unsigned sent : 11;     /* the same for the bytes sent on its TCP connections */

@@ -9,16 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/salvage.h>
-
 #include "../ovsdb/db_json.h"
 #include "../ovsdb/db_log.h"
-#include "../ovsdb/row_sum.h"
-
-json_t *ovnha_salvage_select(const char *table)
-{
-    return json_pack("{s:s,s:s,s:[]}", "op", "select", "table", table, "where");
-}
 
 /*
  * Records.
@@ -175,34 +167,6 @@ json_t *ovnha_tail_query(json_t *rows)
     return operations;
 }
 
-enum ovnha_result ovnha_tail_digest(json_t *rows, json_t *results,
-                                    char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                    struct ovnha_err *err)
-{
-    struct ovnha_row_sum sum = ovnha_row_sum_begin(false);
-    const char *table;
-    json_t *list, *uuid;
-    size_t i, n = 0;
-
-    json_object_foreach(rows, table, list)
-    {
-        json_array_foreach(list, i, uuid)
-        {
-            json_t *found = json_object_get(json_array_get(results, n++), "rows");
-
-            if (!json_is_array(found)) {
-                return ovnha_fail(
-                    err, OVNHA_ERR_PROTOCOL,
-                    "invalid reply to a select of row %s in table %s: 'rows' is missing",
-                    json_string_value(uuid), table);
-            }
-            ovnha_row_sum_add(&sum, table, json_array_get(found, 0));
-        }
-    }
-    ovnha_row_sum_format(&sum, digest);
-    return OVNHA_OK;
-}
-
 /*
  * All rows, where no barrier tells which were written last.
  */
@@ -214,35 +178,8 @@ json_t *ovnha_tail_query_all(json_t *schema)
 
     json_object_foreach(json_object_get(schema, "tables"), table, definition)
     {
-        json_array_append_new(operations, ovnha_salvage_select(table));
+        json_array_append_new(operations, json_pack("{s:s,s:s,s:[]}", "op", "select",
+                                                    "table", table, "where"));
     }
     return operations;
-}
-
-/* Servers have their rows in orders of their own: a sum has none. */
-enum ovnha_result ovnha_tail_digest_all(json_t *schema, json_t *results,
-                                        char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                        struct ovnha_err *err)
-{
-    struct ovnha_row_sum sum = ovnha_row_sum_begin(true);
-    const char *table;
-    json_t *definition, *row;
-    size_t i = 0, at;
-
-    json_object_foreach(json_object_get(schema, "tables"), table, definition)
-    {
-        json_t *rows = json_object_get(json_array_get(results, i++), "rows");
-
-        if (!json_is_array(rows)) {
-            return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                              "invalid reply to a select of table %s: 'rows' is missing",
-                              table);
-        }
-        json_array_foreach(rows, at, row)
-        {
-            ovnha_row_sum_add(&sum, table, row);
-        }
-    }
-    ovnha_row_sum_format(&sum, digest);
-    return OVNHA_OK;
 }

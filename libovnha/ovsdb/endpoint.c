@@ -4,7 +4,6 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,47 +63,6 @@ enum ovnha_result ovnha_addr_parse(const char *text, char addr[OVNHA_ADDR_SIZE],
     addr[0] = '\0';
     return ovnha_fail(err, OVNHA_ERR_INVALID, "\"%.64s\" is not a numeric IP address",
                       text);
-}
-
-static enum ovnha_result resolver_failure(const char *name, int code,
-                                          struct ovnha_err *err)
-{
-    bool no_such_name = code == EAI_NONAME;
-
-    if (code == EAI_SYSTEM) {
-        return ovnha_fail_errno(err, errno, "cannot resolve host name \"%.64s\"", name);
-    }
-#ifdef EAI_NODATA
-    no_such_name = no_such_name || code == EAI_NODATA;
-#endif
-    return ovnha_fail(err, no_such_name ? OVNHA_ERR_INVALID : OVNHA_ERR_SYSTEM,
-                      "cannot resolve host name \"%.64s\": %s", name, gai_strerror(code));
-}
-
-enum ovnha_result ovnha_addr_resolve(const char *text, char addr[OVNHA_ADDR_SIZE],
-                                     enum ovnha_family *family, struct ovnha_err *err)
-{
-    struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM};
-    struct addrinfo *found = NULL;
-    char number[OVNHA_ADDR_SIZE] = "";
-    int code;
-
-    if (ovnha_addr_parse(text, addr, family, NULL) == OVNHA_OK) {
-        return OVNHA_OK;
-    }
-    if (text[0] == '\0') {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "the address is empty");
-    }
-    code = getaddrinfo(text, NULL, &hints, &found);
-    if (code == 0) {
-        code = getnameinfo(found->ai_addr, found->ai_addrlen, number, sizeof number, NULL,
-                           0, NI_NUMERICHOST);
-        freeaddrinfo(found);
-    }
-    if (code != 0) {
-        return resolver_failure(text, code, err);
-    }
-    return ovnha_addr_parse(number, addr, family, err);
 }
 
 enum ovnha_result ovnha_protocol_parse(const char *text, enum ovnha_protocol *protocol,

@@ -80,7 +80,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/restart_rate.h \
 	libovnha/rules/role_steps.c \
 	libovnha/rules/row_owner.c \
-	libovnha/rules/row_owner.h \
 	libovnha/rules/server_rules.c \
 	libovnha/rules/slow_replica.c \
 	libovnha/rules/slow_replica.h \

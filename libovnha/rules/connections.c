@@ -6,8 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <ovnha/rows.h>
+
 #include "libovnha/base/json_member.h"
-#include "row_owner.h"
 
 #define APPLIED_KEY  "ovnha-applied"
 #define DEFAULT_PORT 6640

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the values of enums are called, in their order: both are released, and stay. */
+/* The names of enum values, in their order.  Files and messages contain them. */
 #include <ovnha/candidacy.h>
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
@@ -67,15 +67,6 @@ const char *ovnha_recovery_to_str(enum ovnha_recovery recovery)
                                         "nothing is decided yet"};
 
     return name(names, N(names), recovery);
-}
-
-const char *ovnha_result_to_str(enum ovnha_result result)
-{
-    static const char *const names[] = {"ok",      "timeout",  "unavailable", "lost",
-                                        "refused", "protocol", "invalid",     "missing",
-                                        "system",  "conflict"};
-
-    return name(names, N(names), result);
 }
 
 const char *ovnha_presence_to_str(enum ovnha_presence presence)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the target and the owner of a Connection row. */
-#include "row_owner.h"
+#include <ovnha/rows.h>
 
 #include <string.h>
 

@@ -15,6 +15,7 @@
 
 #include "libovnha/rules/job_plan.h"
 #include "model.h"
+#include "tests/policy/outcome_names.h"
 
 #define N(array)       (sizeof(array) / sizeof((array)[0]))
 #define COMPLAINTS_MAX 5
@@ -781,7 +782,7 @@ static void print_plan(const struct attempt *a)
         printf("#   %s%s%s\n", text, a->run.result[i] == OVNHA_OK ? "" : " <- fails",
                i == a->run.fail_at || i == a->run.fail_also ? ", on purpose" : "");
     }
-    printf("#   outcome: %s %s\n", ovnha_outcome_to_str(a->plan.outcome), a->plan.reason);
+    printf("#   outcome: %s %s\n", outcome_names[a->plan.outcome], a->plan.reason);
 }
 
 static void print_server(const char *name, const struct model_server *server)

@@ -34,6 +34,7 @@
 #include "agent/state/record_file.h"
 #include "agent/state/role_change.h"
 #include "libovnha/base/server_progress.h"
+#include "libovnha/copies/preserved_list.h"
 #include "libovnha/copies/undo_periods.h"
 #include "tests/lib/resident_state.h"
 
@@ -411,15 +412,18 @@ static bool read_places(void)
 static bool read_preserved_note(void)
 {
     static struct ovnha_aside_store store = {.n_places = 1, .place = {{.db = "nb"}}};
-    static struct ovnha_aside_list list;
+    struct ovnha_preserved_list list = {};
 
     ovnha_text_copy(store.place[0].file, sizeof store.place[0].file,
                     fuzz_file(PRESERVED ".db", "", 0));
     ovnha_text_copy(store.directory, sizeof store.directory, fuzz_directory());
-    assert_int_equal(ovnha_aside_list(&store, &list, &err), OVNHA_OK);
+    assert_int_equal(ovnha_preserved_read(&store, &list, &err), OVNHA_OK);
     assert_int_equal(list.n, 1);
     assert_int_equal(ovnha_aside_note(&store, list.entry, &err), OVNHA_OK);
-    return list.entry[0].rows >= 0;
+    const bool is_compared = list.entry[0].rows >= 0;
+
+    free(list.entry);
+    return is_compared;
 }
 
 /* Without a `seed`, the seeds are the files of that name in tests/released. */

@@ -53,12 +53,13 @@ static bool take_bool(const struct word *word, bool *to)
 
 static bool take_standby(const struct word *word, enum ovnha_northd_standby *to)
 {
-    static const enum ovnha_northd_standby all[] = {OVNHA_STANDBY_AUTO, OVNHA_STANDBY_HOT,
-                                                    OVNHA_STANDBY_COLD};
+    static const char *const names[] = {[OVNHA_STANDBY_AUTO] = "auto",
+                                        [OVNHA_STANDBY_HOT] = "hot",
+                                        [OVNHA_STANDBY_COLD] = "cold"};
 
-    for (size_t i = 0; word->value && i < N(all); i++) {
-        if (strcmp(word->value, ovnha_northd_standby_to_str(all[i])) == 0) {
-            *to = all[i];
+    for (size_t i = 0; word->value && i < N(names); i++) {
+        if (strcmp(word->value, names[i]) == 0) {
+            *to = (enum ovnha_northd_standby)i;
             return true;
         }
     }

@@ -25,6 +25,7 @@
 #include "job_text.h"
 #include "libovnha/rules/job_plan.h"
 #include "libovnha/rules/step_plan.h"
+#include "outcome_names.h"
 #include "tests/lib/substep_names.h"
 
 #define LINE_SIZE  768
@@ -159,7 +160,7 @@ static void say_plan(struct lines *lines, const struct ovnha_plan *plan,
     if (plan->n_failure_steps) {
         say_steps(lines, "failure:", plan->failure_step, plan->n_failure_steps, settings);
     }
-    add_line(lines, "outcome: %s", ovnha_outcome_to_str(plan->outcome));
+    add_line(lines, "outcome: %s", outcome_names[plan->outcome]);
     if (plan->reason[0]) {
         add_line(lines, "reason: %s", plan->reason);
     }

@@ -17,12 +17,14 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "libovnha/copies/preserved_list.h"
+
 #define ONE "OVSDB JSON 2 da39a3ee5e6b4b0d3255bfef95601890afd80709\n{}"
 #define TWO "OVSDB JSON 3 da39a3ee5e6b4b0d3255bfef95601890afd80709\n[1]"
 
 static char work[] = "/tmp/ovnha-aside-XXXXXX";
 static struct ovnha_aside_store store;
-static struct ovnha_aside_list list;
+static struct ovnha_preserved_list list;
 static struct ovnha_err err;
 
 static void append(const char *text)
@@ -70,9 +72,16 @@ static enum ovnha_result take(void)
     return ovnha_aside_take(&store, &store.place[0], &mark, &err);
 }
 
+static void read_list(const struct ovnha_aside_store *from)
+{
+    free(list.entry);
+    list = (struct ovnha_preserved_list){};
+    assert_int_equal(ovnha_preserved_read(from, &list, &err), OVNHA_OK);
+}
+
 static void look(size_t n)
 {
-    assert_int_equal(ovnha_aside_list(&store, &list, &err), OVNHA_OK);
+    read_list(&store);
     assert_int_equal(list.n, n);
 }
 
@@ -173,25 +182,24 @@ static void half_a_copy_is_none(void **state)
     assert_int_equal(access(half, F_OK), -1);
 }
 
-/* More than the released list can hold. */
 static void unreviewed_files_have_no_limit(void **state)
 {
-    const size_t n = OVNHA_ASIDE_ENTRIES_MAX + 2;
+    const size_t copied = 128, n = copied + 2;
 
     (void)state;
     for (size_t i = 0; i < n; i++) {
         assert_int_equal(take(), OVNHA_OK);
         append(TWO);
     }
-    look(OVNHA_ASIDE_ENTRIES_MAX);
-    for (size_t i = 0; i < OVNHA_ASIDE_ENTRIES_MAX; i++) {
+    look(n);
+    for (size_t i = 0; i < copied; i++) {
         assert_int_equal(ovnha_aside_copy(&store, &list.entry[i], &err), OVNHA_OK);
     }
-    assert_int_equal(ovnha_aside_unsalvaged(store.directory), OVNHA_ASIDE_ENTRIES_MAX);
+    assert_int_equal(ovnha_aside_unsalvaged(store.directory), copied);
     assert_int_equal(ovnha_aside_drop(&store, &list.entry[0], &err), OVNHA_OK);
     assert_int_equal(ovnha_aside_drop(&store, &list.entry[1], &err), OVNHA_OK);
-    look(OVNHA_ASIDE_ENTRIES_MAX);
-    for (size_t i = OVNHA_ASIDE_ENTRIES_MAX - 2; i < OVNHA_ASIDE_ENTRIES_MAX; i++) {
+    look(copied);
+    for (size_t i = copied - 2; i < copied; i++) {
         assert_false(list.entry[i].copied);
     }
 }
@@ -207,7 +215,8 @@ static void a_copy_whose_note_is_lost_counts(void **state)
     snprintf(note, sizeof note, "%s/%.100s.json", store.directory, list.entry[0].name);
     assert_int_equal(unlink(note), 0);
     look(1);
-    assert_int_equal(ovnha_aside_count(&list, "nb"), 1);
+    assert_string_equal(list.entry[0].mark.db, "nb");
+    assert_false(list.entry[0].salvaged);
     assert_int_equal(ovnha_aside_drop(&store, &list.entry[0], &err), OVNHA_OK);
     look(0);
 }
@@ -236,7 +245,7 @@ static void places_are_found_again(void **state)
     assert_int_equal(ovnha_aside_store_load(store.directory, &found, &err), OVNHA_OK);
     assert_int_equal(found.n_places, 1);
     assert_string_equal(found.place[0].file, store.place[0].file);
-    assert_int_equal(ovnha_aside_list(&found, &list, &err), OVNHA_OK);
+    read_list(&found);
     assert_int_equal(list.n, 1);
     assert_int_equal(ovnha_aside_store_load("/nowhere", &found, &err), OVNHA_OK);
     assert_int_equal(found.n_places, 0);

@@ -9,33 +9,35 @@
 
 #include <cmocka.h>
 
-#include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
-static const struct ovnha_record none;
+#include "libovnha/protocol/promotion.h"
 
-static struct ovnha_candidacy_facts facts;
+static const struct ovnha_repl_state none;
+
+static struct ovnha_promotion_facts facts;
+static struct ovnha_repl_state stored[OVNHA_NODES_MAX]; /* the record of each report */
 static struct ovnha_candidacy_verdict verdict;
 
 /* Generation g1 of a; b is in sync as tb, c as tc. */
-static struct ovnha_record history(void)
+static struct ovnha_repl_state history(void)
 {
-    struct ovnha_record record = none;
+    struct ovnha_repl_state record = none;
 
-    ovnha_record_attempt(&record, "a", "g1");
-    ovnha_record_open(&record);
-    ovnha_record_join(&record, "b", "tb");
-    ovnha_record_join(&record, "c", "tc");
+    ovnha_repl_attempt(&record, "a", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_join(&record, "b", "tb");
+    ovnha_repl_join(&record, "c", "tc");
     return record;
 }
 
-static struct ovnha_report *report(const char *node, const struct ovnha_record *record)
+static void report(const char *node, const struct ovnha_repl_state *record)
 {
-    struct ovnha_report *new = &facts.report[facts.n_reports++];
+    const size_t i = facts.n_reports++;
 
-    ovnha_text_copy(new->node, sizeof new->node, node);
-    new->record = *record;
-    return new;
+    stored[i] = *record;
+    facts.report[i] = (struct ovnha_node_report){.id = "", .record = &stored[i]};
+    ovnha_text_copy(facts.report[i].node, sizeof facts.report[i].node, node);
 }
 
 static void mark(size_t db, const char *generation, const char *parent,
@@ -66,6 +68,7 @@ static void begin(const char *self)
 
         ovnha_text_copy(facts.configured[i], sizeof facts.configured[i], name);
     }
+    facts.standing = OVNHA_STANDING_INTACT;
     facts.marks_known = true;
     facts.n_dbs = 2;
 }
@@ -73,7 +76,7 @@ static void begin(const char *self)
 /* b, in sync in the history above, with a good copy; all have reported. */
 static void begin_good(void)
 {
-    const struct ovnha_record record = history();
+    const struct ovnha_repl_state record = history();
 
     begin("b");
     report("a", &record);
@@ -84,7 +87,7 @@ static void begin_good(void)
 
 static void expect(enum ovnha_candidacy candidacy, const char *reason)
 {
-    ovnha_candidacy(&facts, &verdict);
+    (void)ovnha_promotion_decide(&facts, &verdict);
     assert_non_null(strstr(verdict.reason, reason));
     assert_int_equal(verdict.candidacy, candidacy);
 }
@@ -131,20 +134,20 @@ static void test_a_restored_file(void **state)
 /* Of three, two are a majority that knows who is in sync, and it is neither of them. */
 static void test_whoever_holds_everything_is_awaited(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
-    ovnha_record_leave(&record, "b");
-    facts.report[0].record = facts.report[1].record = facts.report[2].record = record;
+    ovnha_repl_leave(&record, "b");
+    stored[0] = stored[1] = stored[2] = record;
     ovnha_text_copy(facts.report[0].node, OVNHA_NODE_SIZE, "d"); /* not a */
     expect(OVNHA_MAY_NOT, "is not in sync with generation g1");  /* c is */
     facts.n_reports = 2;
-    facts.lived_through = true;
+    facts.standing = OVNHA_STANDING_CURRENT;
     expect(OVNHA_MUST_WAIT, "is waiting for a, c, the only nodes that are in sync");
-    facts.lived_through = false;
-    ovnha_record_leave(&record, "c");
-    facts.report[0].record = facts.report[1].record = record;
+    facts.standing = OVNHA_STANDING_INTACT;
+    ovnha_repl_leave(&record, "c");
+    stored[0] = stored[1] = record;
     ovnha_text_copy(facts.report[0].node, OVNHA_NODE_SIZE, "c");
     expect(OVNHA_MUST_WAIT, "is waiting for a, the only node that is in sync");
     assert_int_equal(verdict.n_awaited, 1);
@@ -153,11 +156,11 @@ static void test_whoever_holds_everything_is_awaited(void **state)
 
 static void test_not_in_sync(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
-    ovnha_record_leave(&record, "b");
+    ovnha_repl_leave(&record, "b");
     facts.shared = record;
     expect(OVNHA_MAY_NOT, "is not in sync with generation g1");
 }
@@ -187,7 +190,7 @@ static void test_each_token_counts(void **state)
 
 static void test_the_active_has_no_token(void **state)
 {
-    const struct ovnha_record record = history();
+    const struct ovnha_repl_state record = history();
 
     (void)state;
     begin("a");
@@ -201,7 +204,7 @@ static void test_the_active_has_no_token(void **state)
 
 static void test_a_promotion_that_broke_off(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
@@ -213,37 +216,37 @@ static void test_a_promotion_that_broke_off(void **state)
     /* without a parent in the marker, as long as the record names the attempt */
     mark(1, "g2", "", "tb");
     expect(OVNHA_MAY_NOT, "lack the marker");
-    ovnha_record_attempt(&record, "b", "g2");
+    ovnha_repl_attempt(&record, "b", "g2");
     facts.shared = record;
     expect(OVNHA_MAY, "is in sync");
-    ovnha_record_attempt(&record, "c", "g3");
+    ovnha_repl_attempt(&record, "c", "g3");
     facts.shared = record;
     expect(OVNHA_MAY_NOT, "lack the marker");
 }
 
 static void test_the_attempt_of_another(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
-    ovnha_record_attempt(&record, "c", "g2");
-    facts.report[2].record = record;
+    ovnha_repl_attempt(&record, "c", "g2");
+    stored[2] = record;
     expect(OVNHA_MAY, "is in sync with generation g1");
     mark_all("g2", "", "tb");
     expect(OVNHA_MAY_NOT, "lack the marker");
-    assert_int_equal(ovnha_candidacy_counter(&facts), 2);
+    assert_int_equal(ovnha_promotion_counter(&facts), 2);
     facts.shared.generation.counter = 9;
-    assert_int_equal(ovnha_candidacy_counter(&facts), 9);
+    assert_int_equal(ovnha_promotion_counter(&facts), 9);
 }
 
 static void test_members_are_awaited(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin("b");
-    ovnha_record_leave(&record, "c");
+    ovnha_repl_leave(&record, "c");
     report("b", &record);
     mark_all("g1", "", "tb");
     expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
@@ -254,13 +257,13 @@ static void test_members_are_awaited(void **state)
 
 static void test_an_attempt_is_awaited(void **state)
 {
-    struct ovnha_record record = none;
+    struct ovnha_repl_state record = none;
 
     (void)state;
     begin("a");
-    ovnha_record_attempt(&record, "a", "g1");
-    ovnha_record_open(&record);
-    ovnha_record_attempt(&record, "c", "g2");
+    ovnha_repl_attempt(&record, "a", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_attempt(&record, "c", "g2");
     report("a", &record);
     mark_all("g1", "", "");
     expect(OVNHA_MUST_WAIT, "is waiting for c, which");
@@ -268,11 +271,11 @@ static void test_an_attempt_is_awaited(void **state)
 
 static void test_a_node_is_awaited_once(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin("b");
-    ovnha_record_attempt(&record, "c", "g2"); /* c is also in sync */
+    ovnha_repl_attempt(&record, "c", "g2"); /* c is also in sync */
     report("b", &record);
     mark_all("g1", "", "tb");
     expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
@@ -281,7 +284,7 @@ static void test_a_node_is_awaited_once(void **state)
 
 static void test_a_majority_is_enough(void **state)
 {
-    const struct ovnha_record record = history();
+    const struct ovnha_repl_state record = history();
 
     (void)state;
     begin("b");
@@ -299,7 +302,7 @@ static void test_a_majority_is_enough(void **state)
 
 static void test_who_lived_through_need_not_wait(void **state)
 {
-    const struct ovnha_record record = history();
+    const struct ovnha_repl_state record = history();
 
     (void)state;
     begin("b");
@@ -307,7 +310,7 @@ static void test_who_lived_through_need_not_wait(void **state)
     report("b", &record);
     mark_all("g1", "", "tb");
     expect(OVNHA_MUST_WAIT, "is waiting for a, c");
-    facts.lived_through = true;
+    facts.standing = OVNHA_STANDING_CURRENT;
     expect(OVNHA_MAY, "is in sync");
 }
 
@@ -315,33 +318,33 @@ static void test_a_new_disk_is_not_heard(void **state)
 {
     (void)state;
     begin_good();
-    facts.report[0].record = none;
-    facts.report[2].record = none;
+    stored[0] = none;
+    stored[2] = none;
     expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
-    facts.report[2].record = facts.report[1].record;
+    stored[2] = stored[1];
     expect(OVNHA_MAY, "is in sync");
 }
 
-static void assert_newest(const struct ovnha_record *expected)
+static void assert_newest(const struct ovnha_repl_state *expected)
 {
-    struct ovnha_record newest;
+    struct ovnha_repl_state newest;
 
-    assert_true(ovnha_candidacy_newest(&facts, &newest));
-    assert_true(ovnha_record_same(&newest, expected));
+    assert_true(ovnha_promotion_newest(&facts, &newest));
+    assert_true(ovnha_repl_same(&newest, expected));
 }
 
 static void test_the_newest_record_wins(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
-    assert_newest(&facts.report[0].record);
-    ovnha_record_leave(&record, "b");
-    facts.report[2].record = record;
-    assert_newest(&facts.report[2].record);
+    assert_newest(&stored[0]);
+    ovnha_repl_leave(&record, "b");
+    stored[2] = record;
+    assert_newest(&stored[2]);
     expect(OVNHA_MAY_NOT, "is not in sync");
-    ovnha_record_join(&record, "b", "tb2");
+    ovnha_repl_join(&record, "b", "tb2");
     facts.shared = record;
     assert_newest(&facts.shared);
     expect(OVNHA_MAY_NOT, "older than when it was confirmed");
@@ -355,37 +358,36 @@ static void test_two_records_in_one_place(void **state)
 {
     (void)state;
     begin_good();
-    ovnha_record_leave(&facts.report[0].record, "c");
-    ovnha_record_attempt(&facts.report[2].record, "b", "g2");
-    facts.shared = facts.report[2].record;
+    ovnha_repl_leave(&stored[0], "c");
+    ovnha_repl_attempt(&stored[2], "b", "g2");
+    facts.shared = stored[2];
     expect(OVNHA_MAY, "is in sync");
-    facts.report[0].record = none;
+    stored[0] = none;
     expect(OVNHA_MAY, "is in sync"); /* the record of a majority */
     begin_good();
-    ovnha_record_leave(&facts.report[0].record, "b");
-    facts.report[2].record = facts.shared;
-    ovnha_record_attempt(&facts.report[2].record, "b", "g2");
+    ovnha_repl_leave(&stored[0], "b");
+    stored[2] = facts.shared;
+    ovnha_repl_attempt(&stored[2], "b", "g2");
     expect(OVNHA_MAY_NOT, "is not in sync");
 }
 
 /* Whoever is named by either has to be heard. */
 static void test_who_is_in_one_of_two_records_is_waited_for(void **state)
 {
-    struct ovnha_record record = history();
+    struct ovnha_repl_state record = history();
 
     (void)state;
     begin_good();
-    ovnha_record_settle(&record);
-    ovnha_record_leave(&record, "a");
+    ovnha_repl_settle(&record);
+    ovnha_repl_leave(&record, "a");
     facts.n_reports = 2;
-    facts.report[0] = facts.report[1];
     ovnha_text_copy(facts.report[0].node, OVNHA_NODE_SIZE, "d");
-    facts.report[0].record = record;
+    stored[0] = record;
     record = history();
-    ovnha_record_attempt(&record, "b", "g2");
-    facts.report[1].record = record;
+    ovnha_repl_attempt(&record, "b", "g2");
+    stored[1] = record;
     facts.shared = none;
-    facts.lived_through = false;
+    facts.standing = OVNHA_STANDING_INTACT;
     expect(OVNHA_MUST_WAIT, "is waiting for");
     assert_non_null(strstr(verdict.reason, "a"));
     assert_non_null(strstr(verdict.reason, "c"));
@@ -393,29 +395,29 @@ static void test_who_is_in_one_of_two_records_is_waited_for(void **state)
 
 static void test_history_that_split(void **state)
 {
-    struct ovnha_record record = history(), newest;
+    struct ovnha_repl_state record = history(), newest;
 
     (void)state;
     begin_good();
-    ovnha_record_attempt(&record, "b", "g2");
-    ovnha_record_open(&record);
-    facts.report[1].record = record;
+    ovnha_repl_attempt(&record, "b", "g2");
+    ovnha_repl_open(&record);
+    stored[1] = record;
     facts.shared = record;
     ovnha_text_copy(facts.shared.generation.uuid, OVNHA_UUID_SIZE, "g2-of-another");
-    assert_false(ovnha_candidacy_newest(&facts, &newest));
+    assert_false(ovnha_promotion_newest(&facts, &newest));
     expect(OVNHA_MAY_NOT, "detected a split brain (the nodes' databases have conflicting "
                           "histories)");
 
     /* older than a third, it does not matter */
-    ovnha_record_attempt(&record, "c", "g3");
-    ovnha_record_open(&record);
-    facts.report[2].record = record;
-    assert_newest(&facts.report[2].record);
+    ovnha_repl_attempt(&record, "c", "g3");
+    ovnha_repl_open(&record);
+    stored[2] = record;
+    assert_newest(&stored[2]);
 }
 
 static void assert_preferred(bool preferred)
 {
-    ovnha_candidacy(&facts, &verdict);
+    (void)ovnha_promotion_decide(&facts, &verdict);
     assert_int_equal(verdict.candidacy, OVNHA_MAY);
     assert_int_equal(verdict.preferred, preferred);
 }
@@ -461,7 +463,7 @@ static void test_power_is_a_rank(void **state)
     facts.report[2].unbroken = facts.report[2].candidate = true;
     expect(OVNHA_MAY_NOT, "so c is preferred");
     ovnha_text_copy(facts.report[2].node, OVNHA_NODE_SIZE, "d"); /* not in sync */
-    facts.lived_through = true;
+    facts.standing = OVNHA_STANDING_CURRENT;
     expect(OVNHA_MAY, "is in sync");
 }
 
@@ -514,7 +516,7 @@ static void test_an_unreadable_record_is_not_heard(void **state)
 {
     (void)state;
     begin_good();
-    facts.report[0].record = none;
+    stored[0] = none;
     ovnha_text_copy(facts.report[0].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
     expect(OVNHA_MAY, "is in sync"); /* by a majority */
     facts.n_reports = 2;
@@ -522,7 +524,7 @@ static void test_an_unreadable_record_is_not_heard(void **state)
            "is waiting for a (its replication state file /lib/record is invalid), c, "
            "which may have newer data");
     begin_good();
-    facts.report[1].record = none;
+    stored[1] = none;
     ovnha_text_copy(facts.report[1].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
     expect(OVNHA_MAY_NOT, "its replication state file /lib/record is invalid");
 }
@@ -593,16 +595,16 @@ static void test_lost_history(void **state)
 
 static void test_first_start_that_broke_off(void **state)
 {
-    struct ovnha_record record = none;
+    struct ovnha_repl_state record = none;
 
     (void)state;
     begin_first();
-    ovnha_record_attempt(&record, "a", "g1");
-    facts.report[0].record = record;
+    ovnha_repl_attempt(&record, "a", "g1");
+    stored[0] = record;
     mark(0, "g1", "", "");
     expect(OVNHA_MAY, "is starting for the first time");
-    ovnha_record_attempt(&record, "b", "g2"); /* in a's place */
-    facts.report[1].record = record;
+    ovnha_repl_attempt(&record, "b", "g2"); /* in a's place */
+    stored[1] = record;
     expect(OVNHA_MAY, "is starting for the first time");
     facts.n_reports = 2;
     expect(OVNHA_MUST_WAIT, "is waiting for c, because");

@@ -16,6 +16,7 @@
 
 #include "agent/state/bounded_io.h"
 #include "libovnha/base/disk_wait.h"
+#include "libovnha/base/server_progress.h"
 #include "libovnha/rules/disk_rule.h"
 
 #define PID 7
@@ -23,7 +24,11 @@
 static enum ovnha_stall_verdict observe(struct ovnha_stall *stall, uint64_t progress,
                                         ovnha_msec now)
 {
-    (void)ovnha_stall_step(stall, PID, progress, now);
+    if (stall->pid != PID || stall->cpu != progress) {
+        stall->pid = PID;
+        stall->cpu = progress;
+        stall->moved_at = now;
+    }
     return ovnha_disk_judge(stall, OVNHA_HUNG_MS, now);
 }
 
@@ -49,7 +54,11 @@ static void test_slow_disk_is_never_hung(void **state)
     for (; now < (ovnha_msec)3 * OVNHA_BUSY_MAX_MS; now += 1000) {
         assert_int_equal(observe(&stall, (uint64_t)now / 9000, now), OVNHA_BUSY);
     }
-    assert_int_equal(ovnha_stall_step(&stall, PID, 0, now), OVNHA_BUSY);
+    const struct ovnha_progress_sample computing = {.progress = stall.cpu & 0xff,
+                                                    .activity = 1};
+    struct ovnha_stall later = ovnha_silence_begin(PID, computing, now);
+
+    assert_int_equal(ovnha_silence_continue(&later, &stall, now), OVNHA_BUSY);
 }
 
 static void test_age_of_unflushed_data(void **state)

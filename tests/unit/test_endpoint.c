@@ -70,22 +70,6 @@ static void test_addresses(void **state)
     }
 }
 
-static void test_resolving(void **state)
-{
-    char addr[OVNHA_ADDR_SIZE];
-    enum ovnha_family family;
-    struct ovnha_err err;
-
-    (void)state;
-    assert_int_equal(ovnha_addr_resolve("[2001:DB8::1]", addr, &family, &err), OVNHA_OK);
-    assert_string_equal(addr, "2001:db8::1");
-    assert_int_equal(ovnha_addr_resolve("localhost", addr, &family, &err), OVNHA_OK);
-    assert_string_equal(addr, family == OVNHA_IPV4 ? "127.0.0.1" : "::1");
-    assert_int_equal(ovnha_addr_resolve("", addr, &family, &err), OVNHA_ERR_INVALID);
-    assert_int_not_equal(ovnha_addr_resolve("a..b", addr, &family, &err), OVNHA_OK);
-    assert_non_null(strstr(err.text, "\"a..b\""));
-}
-
 static void test_protocols(void **state)
 {
     enum ovnha_protocol protocol;
@@ -167,8 +151,7 @@ static void test_what_covers_what(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_addresses),        cmocka_unit_test(test_resolving),
-        cmocka_unit_test(test_protocols),        cmocka_unit_test(test_methods),
+        cmocka_unit_test(test_addresses),        cmocka_unit_test(test_protocols),        cmocka_unit_test(test_methods),
         cmocka_unit_test(test_what_covers_what),
     };
 

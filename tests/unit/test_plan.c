@@ -127,25 +127,6 @@ static void test_end(void **state)
     assert_int_equal(strlen(plan.reason), OVNHA_ERR_SIZE - 1);
 }
 
-static void test_outcomes(void **state)
-{
-    static const char *const names[] = {
-        [OVNHA_OUTCOME_SUCCESS] = "success",
-        [OVNHA_OUTCOME_PROMOTED] = "promoted",
-        [OVNHA_OUTCOME_STOPPED] = "stopped",
-        [OVNHA_OUTCOME_FAILED] = "failed",
-        [OVNHA_OUTCOME_FAILED_PROMOTED] = "failed-promoted",
-        [OVNHA_OUTCOME_DEGRADED] = "degraded",
-        [OVNHA_OUTCOME_DEGRADED_PROMOTED] = "degraded-promoted",
-        [OVNHA_OUTCOME_DECIDE_AGAIN] = "decide-again",
-    };
-
-    (void)state;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        assert_string_equal(ovnha_outcome_to_str((enum ovnha_outcome)i), names[i]);
-    }
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -154,7 +135,6 @@ int main(void)
         cmocka_unit_test(test_a_plan_may_be_full),
         cmocka_unit_test(test_what_runs_at_once),
         cmocka_unit_test(test_end),
-        cmocka_unit_test(test_outcomes),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -30,7 +30,7 @@ static bool step(bool found, uint64_t sent, uint64_t read)
 
     now += BEAT_MS;
     ovnha_progress_step(&progress, &look, now);
-    return ovnha_progress_is_late(&progress);
+    return progress.late >= OVNHA_PROGRESS_LIMIT_MS;
 }
 
 static void test_an_idle_stream_is_never_late(void **state)
@@ -84,11 +84,11 @@ static void test_what_the_server_could_not_send_is_lacked_too(void **state)
 
     (void)state;
     for (int i = 0; i < OVNHA_PROGRESS_LIMIT_MS / BEAT_MS; i++) {
-        assert_false(ovnha_progress_is_late(&progress));
+        assert_false(progress.late >= OVNHA_PROGRESS_LIMIT_MS);
         now += BEAT_MS;
         ovnha_progress_step(&progress, &look, now);
     }
-    assert_true(ovnha_progress_is_late(&progress));
+    assert_true(progress.late >= OVNHA_PROGRESS_LIMIT_MS);
     assert_false(step(true, 700, 700));
 }
 

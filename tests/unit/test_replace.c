@@ -87,20 +87,6 @@ static void everything_that_lasts_is_read(void **state)
     json_decref(schema);
 }
 
-static void rows_are_counted_by_table(void **state)
-{
-    json_t *schema = parse(schema_text),
-           *results = parse(RESULTS(ROOT("", "['set',[]]"), "",
-                                    SWITCH("1", "a") "," SWITCH("2", "b"))),
-           *counts = ovnha_replace_count(schema, results);
-
-    (void)state;
-    expect_json(counts, "{'NB_Global':1,'Connection':0,'Logical_Switch':2}");
-    json_decref(counts);
-    json_decref(results);
-    json_decref(schema);
-}
-
 static void what_is_the_same_is_left_alone(void **state)
 {
     (void)state;
@@ -194,7 +180,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(everything_that_lasts_is_read),
-        cmocka_unit_test(rows_are_counted_by_table),
         cmocka_unit_test(what_is_the_same_is_left_alone),
         cmocka_unit_test(rows_keep_their_uuids),
         cmocka_unit_test(our_keys_stay_as_they_are),

@@ -12,6 +12,8 @@
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
+#include "libovnha/ovsdb/row_sum.h"
+
 #define BARRIER "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11"
 
 /* A file's end, record by record; nobody checks the SHA-1. */
@@ -197,15 +199,17 @@ static void more_than_can_be_told(void **state)
 
 static void digest(const char *results, char text[OVNHA_TAIL_DIGEST_SIZE])
 {
-    json_t *rows = json_loads(ROWS, 0, NULL), *json = json_loads(results, 0, NULL);
-    struct ovnha_err err = {""};
+    static const char *const tables[] = {"Logical_Switch", "Logical_Switch", "Connection"};
+    json_auto_t *json = json_loads(results, 0, NULL);
+    struct ovnha_row_sum sum = ovnha_row_sum_begin(false);
 
-    assert_non_null(json);
-    if (ovnha_tail_digest(rows, json, text, &err) != OVNHA_OK) {
-        fail_msg("%s", err.text);
+    assert_int_equal(json_array_size(json), 3);
+    for (size_t i = 0; i < 3; i++) {
+        json_t *rows = json_object_get(json_array_get(json, i), "rows");
+
+        ovnha_row_sum_add(&sum, tables[i], json_array_get(rows, 0));
     }
-    json_decref(rows);
-    json_decref(json);
+    ovnha_row_sum_format(&sum, text);
 }
 
 #define ACTIVES                                                                             \
@@ -246,20 +250,6 @@ static void what_is_missing_differs(void **state)
     }
 }
 
-static void an_answer_without_rows_is_none(void **state)
-{
-    json_t *rows = json_loads(ROWS, 0, NULL);
-    json_t *results = json_loads("[{\"rows\":[]},{\"error\":\"x\"}]", 0, NULL);
-    char text[OVNHA_TAIL_DIGEST_SIZE];
-    struct ovnha_err err = {""};
-
-    (void)state;
-    assert_int_not_equal(ovnha_tail_digest(rows, results, text, &err), OVNHA_OK);
-    assert_non_null(strstr(err.text, "row u2 in table Logical_Switch"));
-    json_decref(rows);
-    json_decref(results);
-}
-
 static void rows_are_asked_for_one_by_one(void **state)
 {
     json_t *rows = json_loads(ROWS, 0, NULL), *query = ovnha_tail_query(rows);
@@ -281,12 +271,18 @@ static void digest_all(const char *results, char text[OVNHA_TAIL_DIGEST_SIZE])
     json_t *schema =
         json_loads("{\"tables\":{\"Connection\":{},\"Logical_Switch\":{}}}", 0, NULL);
     json_t *query = ovnha_tail_query_all(schema), *json = json_loads(results, 0, NULL);
-    struct ovnha_err err = {""};
+    struct ovnha_row_sum sum = ovnha_row_sum_begin(true);
 
     assert_int_equal(json_array_size(query), 2);
-    if (ovnha_tail_digest_all(schema, json, text, &err) != OVNHA_OK) {
-        ovnha_text_copy(text, OVNHA_TAIL_DIGEST_SIZE, "none");
+    for (size_t i = 0; i < 2; i++) {
+        json_t *table = json_object_get(json_array_get(query, i), "table");
+        json_t *rows = json_object_get(json_array_get(json, i), "rows");
+
+        for (size_t k = 0; k < json_array_size(rows); k++) {
+            ovnha_row_sum_add(&sum, json_string_value(table), json_array_get(rows, k));
+        }
     }
+    ovnha_row_sum_format(&sum, text);
     json_decref(query);
     json_decref(json);
     json_decref(schema);
@@ -318,8 +314,6 @@ static void all_rows_come_to_the_same_in_any_order(void **state)
         digest_all(other, replica);
         assert_string_not_equal(active, replica);
     }
-    digest_all("[{\"rows\":[]},{\"error\":\"x\"}]", replica);
-    assert_string_equal(replica, "none");
 }
 
 int main(void)
@@ -337,7 +331,6 @@ int main(void)
         cmocka_unit_test(more_than_can_be_told),
         cmocka_unit_test(the_same_rows_have_the_same_digest),
         cmocka_unit_test(what_is_missing_differs),
-        cmocka_unit_test(an_answer_without_rows_is_none),
         cmocka_unit_test(rows_are_asked_for_one_by_one),
         cmocka_unit_test(all_rows_come_to_the_same_in_any_order),
     };

@@ -10,29 +10,33 @@
 #include <cmocka.h>
 
 #include <ovnha/text.h>
-#include <ovnha/withdrawal.h>
 
-static struct ovnha_withdrawal_facts facts;
+#include "libovnha/protocol/withdrawal.h"
+
+#define BEAT_MS       1000
+#define MAX_LAG_BEATS 5
+
+static struct ovnha_repl_state record;
+static struct ovnha_own_beat_facts facts;
 static struct ovnha_withdrawal withdrawal;
 
 /* b, in sync as tb with a, which serves; and its attachment has ended. */
 static int set_up(void **state)
 {
     (void)state;
-    memset(&facts, 0, sizeof facts);
+    memset(&record, 0, sizeof record);
     memset(&withdrawal, 0, sizeof withdrawal);
-    ovnha_text_copy(facts.self, sizeof facts.self, "b");
-    ovnha_record_attempt(&facts.record, "a", "g1");
-    ovnha_record_open(&facts.record);
-    ovnha_record_join(&facts.record, "b", "tb");
-    facts.active_is_member = true;
-    facts.active_serves = true;
+    ovnha_repl_attempt(&record, "a", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_join(&record, "b", "tb");
+    facts = (struct ovnha_own_beat_facts){.beat_ms = BEAT_MS,
+                                          .max_lag_ms = MAX_LAG_BEATS * BEAT_MS,
+                                          .in_sync = &record.in_sync,
+                                          .self = "b",
+                                          .attachment = "",
+                                          .is_member = true,
+                                          .serves = true};
     return 0;
-}
-
-static void attach(const char *attachment)
-{
-    ovnha_text_copy(facts.attachment, sizeof facts.attachment, attachment);
 }
 
 /* Whether it withdraws within `n` beats. */
@@ -41,7 +45,7 @@ static bool beats(unsigned n)
     bool withdraws = false;
 
     for (unsigned i = 0; i < n; i++) {
-        withdraws = ovnha_withdrawal_beat(&withdrawal, &facts) || withdraws;
+        withdraws = ovnha_withdrawal_is_due(&withdrawal, &facts) || withdraws;
     }
     return withdraws;
 }
@@ -49,7 +53,7 @@ static bool beats(unsigned n)
 static void test_an_end_that_nobody_records(void **state)
 {
     (void)state;
-    assert_false(beats(OVNHA_WITHDRAWAL_BEATS - 1));
+    assert_false(beats(MAX_LAG_BEATS - 1));
     assert_true(beats(1));
     assert_string_equal(withdrawal.attachment, "tb");
     /* Until the record says so: what keeps it on disk may fail. */
@@ -60,22 +64,22 @@ static void test_an_end_that_nobody_records(void **state)
 static void test_a_new_attachment_does_not_help(void **state)
 {
     (void)state;
-    attach("tb2");
-    assert_true(beats(OVNHA_WITHDRAWAL_BEATS));
+    facts.attachment = "tb2";
+    assert_true(beats(MAX_LAG_BEATS));
 }
 
 static void test_one_that_lasts_stays(void **state)
 {
     (void)state;
-    attach("tb");
+    facts.attachment = "tb";
     assert_false(beats(100));
 }
 
 static void test_one_that_is_struck_out_need_not(void **state)
 {
     (void)state;
-    assert_false(beats(OVNHA_WITHDRAWAL_BEATS - 1));
-    ovnha_record_leave(&facts.record, "b");
+    assert_false(beats(MAX_LAG_BEATS - 1));
+    ovnha_repl_leave(&record, "b");
     assert_false(beats(100));
     assert_string_equal(withdrawal.attachment, "");
 }
@@ -84,25 +88,25 @@ static void test_one_that_is_struck_out_need_not(void **state)
 static void test_the_loss_of_the_active_is_no_reason(void **state)
 {
     (void)state;
-    assert_false(beats(OVNHA_WITHDRAWAL_BEATS - 1));
-    facts.active_is_member = false;
+    assert_false(beats(MAX_LAG_BEATS - 1));
+    facts.is_member = false;
     assert_false(beats(100));
-    facts.active_is_member = true;
-    assert_false(beats(OVNHA_WITHDRAWAL_BEATS - 1));
+    facts.is_member = true;
+    assert_false(beats(MAX_LAG_BEATS - 1));
 }
 
 /* Nothing is acknowledged there that this copy could lack. */
 static void test_an_active_that_serves_nobody_is_no_reason(void **state)
 {
     (void)state;
-    facts.active_serves = false;
+    facts.serves = false;
     assert_false(beats(100));
 }
 
 static void test_the_active_itself_never_withdraws(void **state)
 {
     (void)state;
-    ovnha_text_copy(facts.self, sizeof facts.self, "a");
+    facts.self = "a";
     assert_false(beats(100));
 }
 

@@ -236,7 +236,7 @@ static void by_heuristic(struct ovnha_findings *f, const struct ovnha_doctor_hos
                  "crm corosync set quorum.device.heuristics.exec_ovnha %.256s && ",
                  OVNHA_SHELL(path));
     }
-    ovnha_advise(f, "while all nodes are online, and all have ovnha 1.4.0 or later");
+    ovnha_advise(f, "while all nodes are online");
     ovnha_by_pcs(f, "pcs quorum device update heuristics mode=on interval=%lld%s",
                  INTERVAL_MS, pcs);
     ovnha_by_crm(f,

@@ -134,7 +134,6 @@ static void suggest_quorum(const struct ovnha_doctor_facts *facts,
               "%s lacks requires=quorum, so a failover waits for the watchdog, and a "
               "paused node that wakes alone may not notice that it is outdated",
               db->id);
-    ovnha_advise(f, "once all nodes run ovnha 1.4.0 or later");
     ovnha_by(f, OVNHA_SET_META, db->id, "requires", "quorum");
     if (vip) {
         ovnha_and_by(f, OVNHA_SET_META, vip->id, "requires", "quorum");

@@ -49,9 +49,8 @@ void ovnha_check_synchronous_durable(const struct ovnha_doctor_facts *facts,
         ovnha_say(
             findings, OVNHA_FINE,
             "synchronous_durable is not set: a power loss of all hosts can lose the last second of acknowledged writes");
-        ovnha_advise(
-            findings,
-            "once all nodes run ovnha 1.3.0 or later, and at the cost of a restart and of one flush for each write");
+        ovnha_advise(findings,
+                     "at the cost of a restart and of one flush for each write");
         ovnha_by_parameter(findings, facts->cluster->db->id, "synchronous_durable",
                            "yes");
     }

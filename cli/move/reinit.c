@@ -244,8 +244,7 @@ static bool has_started(const struct reinit *reinit, char why[OVNHA_ERR_SIZE])
         if (node && ovnha_cli_role_runs(node->role) && !node->pending_op[0]) {
             started = true;
             snprintf(why, OVNHA_ERR_SIZE,
-                     "the node's resource agent ignored the request: upgrade ovnha on "
-                     "that node");
+                     "the node's resource agent ignored the request");
         }
         for (size_t i = 0; i < now.n_failures; i++) {
             const struct ovnha_cli_failure *failure = &now.failure[i];

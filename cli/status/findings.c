@@ -99,7 +99,7 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
             "only Pacemaker's view is shown: the resource runs without the ovnha daemon "
             "(%s)",
             o->in_bundle ? "bundle" : "guard=no");
-    } else if (o->helper_older || (self && ovnha_overview_runs(o, self) && o->may_ask)) {
+    } else if (self && ovnha_overview_runs(o, self) && o->may_ask) {
         find_missing_report(o, self, f);
     } else if (!o->may_ask) {
         ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_NOT_ASKED, "",

@@ -572,7 +572,7 @@ static void judge_changes(const struct ovnha_overview *o,
                     "/var/log/ovn/ovn-northd.log");
 }
 
-/* Without a daemon that tells doubt from loss, `in_doubt` is negative. */
+/* `in_doubt` is negative if the files were counted without the daemon. */
 static const char *describe_loss(const struct ovnha_overview_node *node)
 {
     if (node->in_doubt < 0 || node->in_doubt >= node->set_aside) {

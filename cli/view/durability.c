@@ -41,13 +41,10 @@ void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overvie
         f, OVNHA_WARNING, OVNHA_FINDING_NOT_DURABLE, node->name,
         "writes are not durable: synchronous_durable is not in effect on %s (ovnha %s)",
         node->name, node->version);
-    if (strverscmp(node->version, "1.3.0") < 0) {
-        ovnha_advise(f, "upgrade ovnha on %s, or remove synchronous_durable", node->name);
-    } else {
-        ovnha_advise(
-            f,
-            "the parameter takes effect when Pacemaker restarts the resource, which must be managed; otherwise: ovnha restart");
-    }
+    ovnha_advise(
+        f,
+        "the parameter takes effect when Pacemaker restarts the resource, which must be managed; otherwise");
+    ovnha_run(f, OVNHA_RESTART_IN_TURN);
 }
 
 static bool is_awaited(const struct ovnha_overview *o,

@@ -98,7 +98,7 @@ const char *ovnha_find_held_node(const json_t *verdict, const char *const *nodes
  * Groups.
  */
 
-/* One of the two may have an earlier version, or may not have heard the other yet. */
+/* One of the two may not have heard the other yet. */
 static enum ovnha_relation relate(const struct ovnha_overview *o, size_t a, size_t b)
 {
     const enum ovnha_relation by_a = o->node[a].history.relation[b];

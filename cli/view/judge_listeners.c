@@ -350,12 +350,10 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (strcmp(node->db[i].replicas, "writable") == 0) {
-            ovnha_findings_add(findings, OVNHA_WARNING,
-                               OVNHA_FINDING_REPLICATION_WRITABLE, node->name,
-                               "the %s replication listener on %s accepts writes: an "
-                               "older version of ovnha opened it, and it should be "
-                               "read-only",
-                               node->db[i].name, node->name);
+            ovnha_findings_add(
+                findings, OVNHA_WARNING, OVNHA_FINDING_REPLICATION_WRITABLE, node->name,
+                "the %s replication listener on %s accepts writes, but should be read-only",
+                node->db[i].name, node->name);
             findings->finding[findings->n - 1].db = node->db[i].name;
             ovnha_advise(
                 findings,

@@ -173,7 +173,7 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
                      node->name);
         return;
     }
-    if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
+    if (strcmp(reason, "strict") != 0) {
         find_blocked_by_replica(f, o, node);
     } else {
         find_blocked_by_strictness(f, o, node);
@@ -447,11 +447,9 @@ static void advise_on_restart(struct ovnha_findings *f, const struct ovnha_overv
         return;
     }
     ovnha_by_waiting_since(f, &o->cluster, node->awaits_mode_since, OVNHA_WAIT_S,
-                           "the restart of the resource",
-                           "upgrade ovnha on %.128s if its version lacks the parameter, "
-                           "and restart the instance: ovnha standby %.128s; ovnha "
-                           "unstandby %.128s",
-                           node->name, node->name, node->name);
+                           "the restart of the resource", "restart the instance");
+    ovnha_run(f, OVNHA_BEGIN_STANDBY, node->name);
+    ovnha_run(f, OVNHA_END_STANDBY, node->name);
 }
 
 static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
@@ -465,13 +463,6 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
             node->name, node->synchronous.probe);
         ovnha_advise(f, "install another Open vSwitch version on that node, or upgrade "
                         "ovnha (doc/synchronous.md)");
-    } else if (node->synchronous.untested_version[0]) { /* an older daemon */
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED,
-                           node->name,
-                           "synchronous mode has not been tested with ovsdb-server %s, "
-                           "which runs on %s",
-                           node->synchronous.untested_version, node->name);
-        ovnha_advise(f, "upgrade ovnha to a version that was tested with it");
     }
     const char *unnamed = find_unnamed_gate(o, node);
 

@@ -142,8 +142,7 @@ void ovnha_find_unusable_device_vote(struct ovnha_findings *f,
                                "%s would wait for fencing despite requires=quorum, "
                                "because its peer does not follow the quorum device",
                                node->name);
-            ovnha_advise(f, "on the peer, install ovnha 1.4.0 or later, and run: ovnha "
-                            "doctor");
+            ovnha_advise(f, "on the peer, run: ovnha doctor");
         }
     }
 }

@@ -89,9 +89,7 @@ void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
         ovnha_say(
             f, is_only_replica(cluster, node->name) ? OVNHA_CRITICAL : OVNHA_WARNING,
             "the database files of the active node %s could not be checked", active);
-        ovnha_advise(
-            f, "run this command as root on %s, after upgrading ovnha there if needed",
-            active);
+        ovnha_advise(f, "run this command as root on %s", active);
         return;
     }
     if (!json_is_true(json_object_get(answer, "serving"))) {

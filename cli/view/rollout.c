@@ -617,7 +617,7 @@ static void find_replaced(struct ovnha_findings *findings,
                      node);
         }
     }
-    /* An older ovnha is supported, but a library may have a security fix. */
+    /* A replaced ovnha may keep running, but a library may have a security fix. */
     const bool matters = strstr(programs, "ovsdb-server") ||
                          strstr(programs, "ovn-northd") || strstr(programs, " (lib");
 

@@ -9,10 +9,8 @@
 
 #include <ovnha/text.h>
 
-#include "bundle.h"
 #include "cib_archive.h"
 #include "cluster_parts.h"
-#include "libovnha/protocol/lag.h"
 
 /* No interface has the time of a change of the membership.  These files are written then,
  * by this host's clock. */
@@ -81,95 +79,31 @@ void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
  * Waits that no daemon times.
  */
 
-struct subject {
-    const char *resource, *node;
-};
-
 static void describe_mode(const struct ovnha_config *config, const void *aux,
                           char text[OVNHA_CIB_ASPECT_SIZE])
 {
-    const struct subject *subject = aux;
+    const char *resource = aux;
     const struct ovnha_query query = {
         .scope = OVNHA_SCOPE_PARAMETERS,
-        .resource = ovnha_resource_find(config->resources, subject->resource)};
+        .resource = ovnha_resource_find(config->resources, resource)};
     const char *value =
         query.resource ? ovnha_config_value(config, &query, "synchronous").text : NULL;
 
     ovnha_text_copy(text, OVNHA_CIB_ASPECT_SIZE, value ? value : "");
 }
 
-/* A resync starts when the node leaves the in-sync set, and with each generation. */
-static void describe_sync(const struct ovnha_config *config, const void *aux,
-                          char text[OVNHA_CIB_ASPECT_SIZE])
-{
-    const struct subject *subject = aux;
-    char name[2 * OVNHA_NODE_SIZE];
-    struct ovnha_repl_state record;
-
-    snprintf(name, sizeof name, "ovnha-%s-record", subject->resource);
-    const char *value = ovnha_config_property(config, name);
-
-    if (value && ovnha_repl_parse(value, &record, NULL) == OVNHA_OK) {
-        snprintf(text, OVNHA_CIB_ASPECT_SIZE, "%s %d", record.generation.uuid,
-                 ovnha_repl_is_current(&record, subject->node));
-    }
-}
-
-/* 0 if a later operation has replaced the start, as the probe of a cleanup does. */
-static int64_t instance_started_at(const struct ovnha_cli_cluster *cluster,
-                                   const char *name)
-{
-    const xmlNode *status = ovnha_xml_child(cluster->documents->config.root, "status");
-    const xmlNode *node = ovnha_xml_child(status, "node_state");
-
-    while (node && !ovnha_xml_attribute_is(node, "uname", name)) {
-        node = ovnha_xml_next(node);
-    }
-    const xmlNode *instance = ovnha_xml_child_by_id(ovnha_xml_find(node, "lrm_resources"),
-                                                    "lrm_resource", cluster->db->id);
-
-    for (const xmlNode *op = ovnha_xml_child(instance, "lrm_rsc_op"); op;
-         op = ovnha_xml_next(op)) {
-        if (ovnha_xml_attribute_is(op, "operation", "start")) {
-            return unless_future(cluster, ovnha_cli_last_operation(op));
-        }
-    }
-    return 0;
-}
-
-static void date_resync(const struct ovnha_cli_cluster *cluster, const char *directory,
-                        struct ovnha_overview_node *node)
-{
-    const struct subject subject = {cluster->db->id, node->name};
-    const int64_t left_at = ovnha_cib_unchanged_since(
-        directory, cluster->now / 1000 - OVNHA_WAIT_LONG_S, describe_sync, &subject);
-    const int64_t started_at =
-        instance_started_at(cluster, ovnha_cli_name_in_rules(cluster, node->name));
-
-    node->awaits_resync_since = left_at > started_at ? left_at : started_at;
-}
-
-static void date_mode(const struct ovnha_cli_cluster *cluster, const char *directory,
-                      struct ovnha_overview_node *node)
-{
-    const struct subject subject = {cluster->db->id, node->name};
-
-    node->awaits_mode_since = ovnha_cib_unchanged_since(
-        directory, cluster->now / 1000 - OVNHA_WAIT_S, describe_mode, &subject);
-}
-
 void ovnha_date_waits(struct ovnha_overview *o, const char *cib_directory)
 {
-    for (size_t i = 0; o->cluster_known && i < o->n_nodes; i++) {
+    if (!o->cluster_known || o->n_synchronous == 0) {
+        return;
+    }
+    for (size_t i = 0; i < o->n_nodes; i++) {
         struct ovnha_overview_node *node = &o->node[i];
-        const bool awaits_resync = node->reason[0] && !node->in_sync;
-        const bool lacks_mode = o->n_synchronous > 0 && !node->synchronous.state[0];
 
-        if (awaits_resync && node->awaits_resync_since == 0) {
-            date_resync(&o->cluster, cib_directory, node);
-        }
-        if (lacks_mode && node->heard == OVNHA_HEARD_ALL) {
-            date_mode(&o->cluster, cib_directory, node);
+        if (node->heard == OVNHA_HEARD_ALL && !node->synchronous.state[0]) {
+            node->awaits_mode_since = ovnha_cib_unchanged_since(
+                cib_directory, o->cluster.now / 1000 - OVNHA_WAIT_S, describe_mode,
+                o->cluster.db->id);
         }
     }
 }

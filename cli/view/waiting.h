@@ -23,8 +23,8 @@ int64_t ovnha_cli_last_operation(const xmlNode *element);
 void ovnha_take_waits(const struct ovnha_cli_cluster *cluster,
                       struct ovnha_overview_node *node, const json_t *waits);
 
-/* Finds the start of the waits that no daemon has timed: for synchronous mode, and for
- * the resync of a node whose daemon is of an earlier version.  `o` must be complete. */
+/* Finds the start of the wait for synchronous mode, which no daemon times.  `o` must be
+ * complete. */
 void ovnha_date_waits(struct ovnha_overview *o, const char *cib_directory);
 
 /* The last progress towards a promotion. */

@@ -22,6 +22,7 @@
 #define MODE(MEMBERS, GATE) "{" MEMBERS ",\"databases\":[{\"name\":\"nb\"" GATE "}]}"
 #define STATE(NAME)         "\"state\":\"" NAME "\""
 #define RUNNING             ",\"running\":true,\"restarts\":1,\"clients\":16"
+#define STRICTNESS          ",\"strict\":true,\"reason\":\"strict\""
 #define AWAITING            STATE("synchronous") ",\"awaited\":[\"node1\",\"node2\"]"
 #define HEALTHY             MODE(AWAITING, RUNNING ",\"held-ms\":250")
 #define REPLICA             MODE(STATE("inactive"), "")
@@ -146,7 +147,7 @@ static void test_findings(void **state)
          REPLICA, "warning synchronous-slow node2; "},
         {MODE(STATE("degraded"), RUNNING), REPLICA,
          "warning synchronous-degraded node3; "},
-        {MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9000"), REPLICA,
+        {MODE(STATE("blocked") STRICTNESS, RUNNING ",\"held-ms\":9000"), REPLICA,
          "critical synchronous-blocked node3; "},
         {MODE(STATE("blocked"), ""), REPLICA, "critical gate-down node3; "},
         {MODE(AWAITING, RUNNING ",\"bypass\":[\"ptcp:6999\"]"), REPLICA,
@@ -155,8 +156,6 @@ static void test_findings(void **state)
          "warning connection-not-served node3; "},
         {MODE(AWAITING, RUNNING ",\"unbound\":[\"192.0.2.9:6641: in use\"]"), REPLICA,
          "warning connection-not-served node3; "},
-        {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
-         "warning synchronous-untested node1; "},
         {HEALTHY, MODE(STATE("inactive") ",\"probe\":\"wrong order\"", ""),
          "warning synchronous-untested node1; "},
         {MODE(AWAITING, RUNNING ",\"tls-rejected\":true"), REPLICA,
@@ -239,7 +238,7 @@ static void test_output_without_a_replica(void **state)
     assert_printed("\novnha_synchronous_degraded{resource=\"ovndb\"} 1\n");
 
     configure(STRICT);
-    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING), REPLICA, 0);
+    report(MODE(STATE("blocked") STRICTNESS, RUNNING), REPLICA, 0);
     print_all();
     assert_printed("CRITICAL: ovndb is promoted on node3, but not all of its databases");
     assert_printed("pcs resource update ovndb synchronous_strict=no\n");
@@ -312,8 +311,7 @@ static void test_held_writes_have_their_age(void **state)
 {
     (void)state;
     configure(STRICT);
-    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9500"),
-           REPLICA, 0);
+    report(MODE(STATE("blocked") STRICTNESS, RUNNING ",\"held-ms\":9500"), REPLICA, 0);
     print_all();
     assert_printed("and reads; the oldest reply has been held for 9.5 s");
     all->cluster.node[2].pending_op = "demote";
@@ -527,13 +525,13 @@ static void report_durable(void)
            MODE(STATE("inactive") ",\"durable\":true", ""), 2);
 }
 
-static void test_one_earlier_node_ends_the_promise(void **state)
+static void test_one_node_without_the_mode_ends_the_promise(void **state)
 {
     (void)state;
     report_durable();
     assert_string_equal(found(), "warning not-durable node2; ");
     print_all();
-    assert_printed("upgrade ovnha on node2");
+    assert_printed("which must be managed; otherwise: ovnha restart");
     assert_null(strstr(printed, "(durable)"));
 
     node_named("node2")->synchronous.durable = true;
@@ -609,7 +607,8 @@ int main(void)
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),
         cmocka_unit_test_teardown(test_doctor_names_only_paused_clients, tear_down),
-        cmocka_unit_test_teardown(test_one_earlier_node_ends_the_promise, tear_down),
+        cmocka_unit_test_teardown(test_one_node_without_the_mode_ends_the_promise,
+                                  tear_down),
         cmocka_unit_test_teardown(test_an_awaited_disk_is_named, tear_down),
         cmocka_unit_test_teardown(test_what_accepting_the_loss_risks, tear_down),
     };

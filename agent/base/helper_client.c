@@ -298,7 +298,6 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
     }
     const bool is_wrong = result == OVNHA_OK && !is_right(context, version);
     const bool votes = is_wrong && strcmp(version, OVNHA_DAEMON_VOTES) == 0;
-    const bool keeps_standing = is_wrong && strverscmp(version, OVNHA_STANDING_VERSION) >= 0;
 
     free(version);
     if (votes) {
@@ -313,7 +312,7 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
     result =
         is_wrong ? ovnha_helper_stop(context, deadline, err) : end_hung(context, err);
     if (is_wrong && result == OVNHA_OK) {
-        ovnha_helper_note_replacement(context, keeps_standing);
+        ovnha_helper_note_replacement();
     }
     return result == OVNHA_OK ? OVNHA_ERR_MISSING : result;
 }

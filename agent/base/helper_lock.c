@@ -171,14 +171,8 @@ void ovnha_helper_lock_remove_supervisor(const struct ovnha_context *context)
     }
 }
 
-void ovnha_helper_note_replacement(const struct ovnha_context *context, bool keeps_standing)
+void ovnha_helper_note_replacement(void)
 {
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_path(context, OVNHA_STATE_STANDING, path);
-    if (!keeps_standing && ovnha_state_set_flag(OVNHA_STATE_STANDING, path, false, NULL) != OVNHA_OK) {
-        return;
-    }
     /* An agent that is run by hand lacks it, and Pacemaker may then be stopped. */
     if (getenv("OCF_RESKEY_CRM_meta_on_node")) {
         setenv(OVNHA_REPLACES_VARIABLE, "yes", 1);

@@ -37,8 +37,7 @@ bool ovnha_helper_lock_names_supervisor(int fd, pid_t pid);
 bool ovnha_helper_lock_has_supervisor(const struct ovnha_context *context, pid_t pid);
 void ovnha_helper_lock_remove_supervisor(const struct ovnha_context *context);
 
-/* This operation has made the daemon exit, and tells the one that it starts next.  A daemon
- * that does not keep the standing has left that file outdated. */
-void ovnha_helper_note_replacement(const struct ovnha_context *context, bool keeps_standing);
+/* This operation has made the daemon exit, and tells the one that it starts next. */
+void ovnha_helper_note_replacement(void);
 
 #endif

@@ -312,8 +312,8 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "If yes, a client of a synchronous database sees a write only after the active node and every "
             "promotable replica have flushed it to disk, so it survives a power loss of all hosts. Each write "
-            "then waits for one flush, which concurrent writes share. Requires synchronous, and ovnha 1.3.0 on all "
-            "nodes. A change restarts all nodes at once.",
+            "then waits for one flush, which concurrent writes share. Requires synchronous. "
+            "A change restarts all nodes at once.",
     },
     {
         .name = "synchronous_strict",

@@ -163,7 +163,7 @@ static bool read_link(json_t *json, struct ovnha_cluster_node *node)
            ovnha_text_copy(link->addr, sizeof link->addr, addr);
 }
 
-/* The first link is part of the node itself: 0.1.0 knows no other. */
+/* The first link is stored as a part of the node itself. */
 static bool read_node(json_t *json, struct ovnha_cluster_node *node)
 {
     const json_t *others = json_object_get(json, "links");

@@ -50,7 +50,7 @@ struct ovnha_cluster_node {
 struct ovnha_cluster_nodes {
     size_t n;
     struct ovnha_cluster_node node[OVNHA_NODES_MAX];
-    struct ovnha_quorum_settings quorum; /* all zero in a file of an earlier version */
+    struct ovnha_quorum_settings quorum; /* all zero if the file lacks them */
 };
 
 /* Where a node reports that it listens for replicas.  That contradicts this node's

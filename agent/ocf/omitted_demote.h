@@ -8,7 +8,7 @@
  * a reload.  Without the handover, the replicas could lack the last writes. */
 
 /* Whether an active instance is told that another node is about to be promoted.  An
- * unguarded node, or one with version 1.0.0 or older, does not claim the role itself. */
+ * unguarded node does not claim the role itself. */
 bool ovnha_notification_needs_demote(const struct ovnha_invocation *invocation);
 
 /* Whether an active instance that is being stopped can still hand over. */

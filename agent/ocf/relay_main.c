@@ -149,7 +149,7 @@ static void report_state(const struct ovnha_relay *relay, enum ovnha_relay_state
         state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_ABSENT, relay->deadline);
 }
 
-/* A monitor does this too, for a watcher that has died or a relay of an older version. */
+/* A monitor does this too, for a watcher that has died. */
 static enum ovnha_result attend(const struct ovnha_relay *relay, struct ovnha_err *err)
 {
     const enum ovnha_result result = ovnha_run_relay_announce(relay, err);

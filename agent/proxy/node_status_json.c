@@ -11,33 +11,25 @@ static const char *const entry_names[] = {[OVNHA_NODE_UNSEEN] = "unseen",
                                           [OVNHA_NODE_SHUT_DOWN] = "shut-down",
                                           [OVNHA_NODE_RESET] = "reset"};
 
-/* The daemon of an earlier image keeps no knowledge, so it gets what one read shows.  To
- * that daemon, a node that has shut down casts no vote, but may still hold the role. */
 json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
 {
-    const bool has_ended = status->stop || status->entry == OVNHA_NODE_RESET;
-    const bool is_down =
-        status->entry == OVNHA_NODE_SHUT_DOWN || status->entry == OVNHA_NODE_RESET;
-    const bool is_stopped = status->stop && status->entry == OVNHA_NODE_EXPECTED;
-    const bool went = status->is_offline ? is_down : is_stopped;
-    const bool is_assumed_off = status->is_offline && status->lacks_fencing;
-    const bool may_run = !has_ended && status->entry != OVNHA_NODE_UNSEEN;
     json_t *details = json_pack(
         STATUS_LAYOUT, "entry", entry_names[status->entry], "stop",
         (json_int_t)status->stop, "time", (json_int_t)status->result_time, "started",
         status->is_started, "offline", status->is_offline, "no-fencing",
         status->lacks_fencing, "no-boot-fencing", status->lacks_boot_fencing);
 
-    return json_pack("{s:b,s:b,s:b,s:o}", "off", went || is_assumed_off, "went", went,
-                     "unfenced", may_run && !status->lacks_fencing, "status", details);
+    return json_pack("{s:o}", "status", details);
 }
 
-static bool read_details(json_t *details, struct ovnha_node_status *status)
+bool ovnha_node_status_from_json(json_t *reply, struct ovnha_node_status *status)
 {
+    json_t *details = json_object_get(reply, "status");
     int is_started, is_offline, lacks_fencing, lacks_boot_fencing;
     const char *entry;
     json_int_t stop, time;
 
+    *status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
     if (json_unpack(details, STATUS_LAYOUT, "entry", &entry, "stop", &stop, "time", &time,
                     "started", &is_started, "offline", &is_offline, "no-fencing",
                     &lacks_fencing, "no-boot-fencing", &lacks_boot_fencing) != 0) {
@@ -57,34 +49,4 @@ static bool read_details(json_t *details, struct ovnha_node_status *status)
         }
     }
     return false;
-}
-
-/* An earlier proxy does not tell a fenced node from a stopped one, and has no IDs.  Its
- * host must be upgraded first, but a container that is upgraded too early still fails
- * over. */
-static bool read_conclusions(const json_t *reply, struct ovnha_node_status *status)
-{
-    const json_t *off = json_object_get(reply, "off");
-    const bool went = json_is_true(json_object_get(reply, "went"));
-    const bool has_ended = went && !json_is_true(json_object_get(reply, "unfenced"));
-
-    if (!json_is_boolean(off)) {
-        return false;
-    }
-    status->entry = OVNHA_NODE_EXPECTED;
-    if (went) {
-        status->entry = has_ended ? OVNHA_NODE_RESET : OVNHA_NODE_SHUT_DOWN;
-    }
-    status->stop = has_ended;
-    status->is_started = !has_ended;
-    status->lacks_fencing = json_is_true(off) && !went;
-    return true;
-}
-
-bool ovnha_node_status_from_json(json_t *reply, struct ovnha_node_status *status)
-{
-    json_t *details = json_object_get(reply, "status");
-
-    *status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
-    return details ? read_details(details, status) : read_conclusions(reply, status);
 }

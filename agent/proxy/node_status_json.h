@@ -6,8 +6,7 @@
 
 #include "libovnha/protocol/liveness.h"
 
-/* The reply to the request "node-is-off".  Its member "status" is for version 1.3.0 and
- * later.  Earlier versions have only the conclusions "off", "went" and "unfenced". */
+/* The reply to the request "node-is-off". */
 
 json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status);
 

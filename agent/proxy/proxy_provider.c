@@ -227,7 +227,6 @@ static enum ovnha_result remote_swap_record(const struct ovnha_provider *p,
     return conclude(result, reply, true, err);
 }
 
-/* The proxies of earlier releases refuse this, and read the CIB for each request. */
 static enum ovnha_result remote_take_snapshot(const struct ovnha_provider *p,
                                               struct ovnha_err *err)
 {
@@ -235,7 +234,7 @@ static enum ovnha_result remote_take_snapshot(const struct ovnha_provider *p,
     const enum ovnha_result result =
         call_within(p, "take-snapshot", NULL, CIB_MS, &reply, err);
 
-    return conclude(result == OVNHA_ERR_REFUSED ? OVNHA_OK : result, reply, true, err);
+    return conclude(result, reply, true, err);
 }
 
 static enum ovnha_result remote_get_property(const struct ovnha_provider *p,

@@ -180,8 +180,7 @@ static bool handle_group_event(const char *name, json_t *event, void *aux)
         if (!has_node) {
             return false;
         }
-        /* An earlier proxy lacks the member, and reports a fenced node as stopped. */
-        group->callbacks.left(nodeid, !json_is_false(json_object_get(event, "exited")),
+        group->callbacks.left(nodeid, json_is_true(json_object_get(event, "exited")),
                               group->aux);
     } else if (strcmp(name, "joined") == 0) {
         group->callbacks.joined(group->aux);

@@ -232,7 +232,7 @@ void ovnha_resident_withdraw(struct resident *r, enum ovnha_withdrawal_cause cau
 void ovnha_resident_tell(struct resident *r);
 /* Sends a heartbeat now, even if none is due. */
 void ovnha_resident_tell_beat(struct resident *r);
-/* Sends one with an extra key, which older daemons ignore.  Takes `value`. */
+/* Sends one with an extra key.  Takes `value`. */
 void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value);
 
 #endif

@@ -77,7 +77,7 @@ void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool 
 /* Call on every turn, after acting on the decision.  Restores the quorum that an
  * interruption has taken. */
 void ovnha_membership_end_interruption(struct resident *r);
-/* For the next daemon.  `ring` applies if an earlier version has stored no `json`. */
+/* For the next daemon.  `ring` applies if the file has no `json`, as from 1.3.0. */
 json_t *ovnha_membership_witness_to_json(const struct resident *r);
 void ovnha_membership_recall_witness(struct resident *r, const json_t *json,
                                      uint64_t ring);

@@ -17,6 +17,9 @@
 /* Messages with another protocol number are ignored. */
 #define RESIDENT_PROTOCOL 5
 
+/* The state of an older daemon is refused. */
+#define RESIDENT_OLDEST_PEER "1.4.0"
+
 #define RESIDENT_VERSION_SIZE 32
 
 /* The interval between heartbeats. */
@@ -89,14 +92,13 @@ struct resident_peer {
     char completed[OVNHA_UUID_SIZE];    /* the last barrier whose tails it has */
     struct resident_drained drained;
     struct ovnha_node_report report;
-    char version[RESIDENT_VERSION_SIZE]; /* "": not reported */
+    char version[RESIDENT_VERSION_SIZE]; /* "": not heard by this daemon */
     bool looked;                         /* it has read its databases' contents */
     bool stopped;                        /* it reported that its servers have stopped */
     unsigned impediments;                /* of its host: libovnha/rules/takeover.h */
     bool votes;                          /* it can store the record */
     bool offered;                        /* its score lets Pacemaker promote it */
     bool answers_feeders;                /* its version does */
-    bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
     char schema[OVNHA_DB_MAX][RESIDENT_VERSION_SIZE];
     ovnha_msec replaced_at; /* its promotion failed, and another node then served; or 0 */
     struct resident_peer_beat beat;
@@ -153,8 +155,6 @@ bool ovnha_peer_was_heard_lately(const struct resident_peer *peer);
 bool ovnha_peers_has_completed(const struct resident *r);
 /* Whether this replica's Southbound lags beside a synchronous Northbound. */
 bool ovnha_peers_is_outdated(const struct resident *r);
-/* Whether the peer's version sets `beat.ineligible`. */
-bool ovnha_peer_supports_lag(const struct resident_peer *peer);
 /* Whether no database of this node can acknowledge a write without a gate. */
 bool ovnha_peers_all_are_gated(const struct resident *r);
 /* Whether a client has written to a database without a gate since this node opened its

@@ -136,7 +136,7 @@ static bool is_clone(const struct ovnha_promotion_facts *facts,
     if (!claims_to_succeed(facts, later, state)) {
         return false;
     }
-    /* The accept-loss of an earlier version would look like a clone. */
+    /* An accept-loss that was stored without an identity would look like a clone. */
     const bool may_be_chosen =
         !later->history.id[0] && !is_generation_served(facts, state);
 
@@ -557,7 +557,7 @@ void ovnha_dispute_choose(const struct ovnha_promotion_facts *facts, const char 
     memset(chosen, 0, sizeof *chosen);
     choose_voters(facts, chosen);
 
-    /* Earlier versions go by the number alone. */
+    /* A state without an identity may be ordered by the number alone. */
     chosen->generation.counter = ovnha_promotion_counter(facts) + 1;
     ovnha_text_copy(chosen->generation.uuid, OVNHA_UUID_SIZE, uuid);
     ovnha_text_copy(chosen->active, OVNHA_NODE_SIZE, facts->self);

@@ -312,6 +312,10 @@ static bool is_lost(const struct ovnha_duty_facts *facts, const char *node)
     if (partner && partner->present) {
         return !is_current(facts, partner) && !may_lag(facts, partner);
     }
+    /* Its reports are refused, so nothing would notice that it falls behind. */
+    if (partner && partner->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+        return true;
+    }
     /* With two voters, an absent one may be serving too, and each would remove the other,
      * so it must be known to be off. */
     return (current_voters(facts)->n > 2 && !may_return(facts, partner)) ||
@@ -367,7 +371,7 @@ static bool lacks_token(const struct ovnha_duty_facts *facts,
 static bool should_admit(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
-    return partner->present && partner->id[0] && partner->attachment[0] &&
+    return partner->present && partner->attachment[0] &&
            !partner->leaves && !partner->has_failed_disk &&
            stores_generation(facts, partner) && !is_voter(facts, partner);
 }
@@ -430,26 +434,19 @@ static bool has_lost_candidate(const struct ovnha_duty_facts *facts)
     return false;
 }
 
-static bool knows_format_1_only(const struct ovnha_duty_facts *facts,
-                                const struct ovnha_partner *partner)
-{
-    (void)facts;
-    return partner->present && !partner->id[0];
-}
-
-/* An absent node may return with an earlier version. */
-static bool all_know_format_2(const struct ovnha_duty_facts *facts)
+/* Format 2 names each voter by its ID, which only that node's daemon can report. */
+static bool have_all_reported(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->candidates.n; i++) {
         const char *node = facts->candidates.voter[i].node;
         const struct ovnha_partner *partner = find_partner(facts, node);
+        const bool is_present = partner && partner->present;
 
-        if (strcmp(node, facts->self) != 0 &&
-            !(partner && partner->present && partner->id[0])) {
+        if (!is_present && strcmp(node, facts->self) != 0) {
             return false;
         }
     }
-    return facts->id[0] && ovnha_voters_find(&facts->candidates, facts->self);
+    return ovnha_voters_find(&facts->candidates, facts->self);
 }
 
 typedef bool partner_test(const struct ovnha_duty_facts *facts,
@@ -481,13 +478,9 @@ static struct ovnha_duty change_voters(const struct ovnha_duty_facts *facts)
         return duty(OVNHA_DUTY_NOTHING, "", "");
     }
     if (has_format_1(facts)) {
-        return duty(all_know_format_2(facts) ? OVNHA_DUTY_NAME_MEMBERS
+        return duty(have_all_reported(facts) ? OVNHA_DUTY_NAME_MEMBERS
                                              : OVNHA_DUTY_NOTHING,
                     "", "");
-    }
-    partner = find(facts, knows_format_1_only);
-    if (partner) {
-        return duty(OVNHA_DUTY_FORGET_MEMBERS, partner->node, "");
     }
     partner = find(facts, should_admit);
     return partner ? duty(OVNHA_DUTY_ADMIT, partner->node, "")
@@ -631,9 +624,6 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
             fresh->before.n = 0;
         }
         break;
-    case OVNHA_DUTY_FORGET_MEMBERS:
-        fresh->voters.n = fresh->before.n = 0;
-        break;
     case OVNHA_DUTY_NOTHING:
     case OVNHA_DUTY_WRITE_TOKEN:
         return false;
@@ -653,7 +643,6 @@ const char *ovnha_duty_to_str(enum ovnha_duty_kind kind)
         [OVNHA_DUTY_ADMIT] = "admit",
         [OVNHA_DUTY_DISMISS] = "dismiss",
         [OVNHA_DUTY_NAME_MEMBERS] = "name-members",
-        [OVNHA_DUTY_FORGET_MEMBERS] = "forget-members",
         [OVNHA_DUTY_LAG] = "lag",
     };
 

@@ -11,7 +11,7 @@
 /* Another node, from its daemon's last report and from the cluster. */
 struct ovnha_partner {
     char node[OVNHA_NODE_SIZE];
-    char id[OVNHA_UUID_SIZE];     /* "": unknown, or its version supports only format 1 */
+    char id[OVNHA_UUID_SIZE];     /* "": unknown */
     bool present;                 /* its daemon is in the group */
     bool blank;                   /* ... and has no record of this history */
     bool leaves;                  /* it is stopping cleanly, or has done so */
@@ -73,8 +73,7 @@ enum ovnha_duty_kind {
     OVNHA_DUTY_SETTLE,         /* complete the pending changes */
     OVNHA_DUTY_ADMIT,          /* add `node` to the voters */
     OVNHA_DUTY_DISMISS,        /* remove `node` from the voters */
-    OVNHA_DUTY_NAME_MEMBERS,   /* change to format 2: all daemons support it */
-    OVNHA_DUTY_FORGET_MEMBERS, /* return to format 1 for an older daemon */
+    OVNHA_DUTY_NAME_MEMBERS,   /* change to format 2: all voter IDs are known */
     OVNHA_DUTY_LAG,            /* mark `node` as lagging (lag.h) */
 };
 

@@ -36,7 +36,7 @@ static bool supersede_the_same(const struct ovnha_history *a,
 }
 
 /*
- * States from earlier versions.
+ * States that were stored without an identity.
  */
 
 /* In format 1, every node votes. */

@@ -12,8 +12,8 @@
  * start begins a history, and so does `ovnha accept-loss`.  Generation numbers order
  * replication states only within one history.
  *
- * Versions before 1.4.0 store no identity, and drop it from the states that they pass on.
- * Their states are related to others by the voters that they share. */
+ * A state that was stored before 1.4.0 has no identity.  It is related to others by the
+ * voters that they share, and so are the states that continue it. */
 
 enum ovnha_history_origin {
     OVNHA_ORIGIN_UPGRADE,     /* it began under a version that stores no identity */
@@ -46,7 +46,7 @@ struct ovnha_history {
     size_t n_superseded;
     char superseded[OVNHA_SUPERSEDED_MAX][OVNHA_UUID_SIZE];
 
-    /* Newest first.  Generations that an earlier version has ended are missing. */
+    /* Newest first.  Generations that ended before 1.4.0 are missing. */
     size_t n_ancestors;
     struct ovnha_ancestor ancestor[OVNHA_ANCESTORS_MAX];
 };
@@ -97,8 +97,8 @@ bool ovnha_history_lacks_barrier(const struct ovnha_repl_state *later,
 /* Gives `state` an identity of its own, which conflicts with every other. */
 void ovnha_history_fork(struct ovnha_repl_state *state);
 
-/* Restores the identity that an earlier version has dropped from `state`, if `known`
- * belongs to the same history. */
+/* Gives a `state` that was stored without an identity that of `known`, if both belong to
+ * the same history. */
 void ovnha_history_inherit(struct ovnha_repl_state *state,
                            const struct ovnha_repl_state *known);
 

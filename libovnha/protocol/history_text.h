@@ -12,9 +12,8 @@ json_t *ovnha_history_to_json(const struct ovnha_history *history);
 /* Returns false if `json` is invalid.  NULL, or a later format, gives no identity. */
 bool ovnha_history_from_json(json_t *json, struct ovnha_history *history);
 
-/* An earlier version can replace the state in the CIB only if it would write the same
- * text.  The identity is therefore a second property there, which names the generation to
- * which it belongs. */
+/* In the CIB, the identity is a second property, which names the generation to which it
+ * belongs. */
 
 /* Returns NULL if the state has no identity.  The caller frees the result. */
 char *ovnha_history_format_property(const struct ovnha_repl_state *state);

@@ -16,8 +16,7 @@
  *   ~TOKEN       the token of the attachment that has ended;
  *   ^GENERATION  for the former active node, which has no token.
  *
- * No token ever equals such an entry.  Versions up to 0.2.0 therefore never promote a
- * lagging replica, and remove it from the record when they are the active. */
+ * No token ever equals such an entry. */
 
 /*
  * Entries of the record.

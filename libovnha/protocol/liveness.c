@@ -22,6 +22,8 @@ static const struct {
         "may be running: it is unreachable, and has not been fenced"},
     [OVNHA_EVIDENCE_DAEMON_EXITED] = {OVNHA_LIVENESS_UNKNOWN, "daemon-exited",
         "may be running: its daemon has exited, but its servers have not reported a stop"},
+    [OVNHA_EVIDENCE_UNSUPPORTED] = {OVNHA_LIVENESS_UNKNOWN, "unsupported",
+        "may be running: its version of ovnha is not supported"},
     [OVNHA_EVIDENCE_HEARD] = {OVNHA_LIVENESS_RUNNING, "heard",
         "is running: its daemon reports"},
     [OVNHA_EVIDENCE_FENCED] = {OVNHA_LIVENESS_OFF, "fenced",
@@ -177,6 +179,11 @@ void ovnha_liveness_heard(struct ovnha_node_knowledge *node, bool has_stopped)
     }
 }
 
+void ovnha_liveness_refused(struct ovnha_node_knowledge *node)
+{
+    node->evidence = OVNHA_EVIDENCE_UNSUPPORTED;
+}
+
 void ovnha_liveness_lost(struct ovnha_node_knowledge *node, bool has_exited)
 {
     if (node->evidence == OVNHA_EVIDENCE_HEARD) {
@@ -202,6 +209,9 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         return;
     }
     take_status(node, status);
+    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+        return;
+    }
     if (controller_records_success(node, before) || fencer_reports_success(node)) {
         node->evidence = OVNHA_EVIDENCE_FENCED;
         return;
@@ -276,6 +286,9 @@ void ovnha_liveness_daemon_restarted(struct ovnha_node_knowledge *node)
     node->status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
     node->fencing = 0;
     node->knows_fencing = false;
+    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+        return;
+    }
     if (!is_off(node->evidence) && node->evidence != OVNHA_EVIDENCE_NONE) {
         node->evidence = OVNHA_EVIDENCE_SILENT;
     }
@@ -290,6 +303,9 @@ bool ovnha_liveness_wants_fencing(const struct ovnha_node_knowledge *node)
 {
     if (node->evidence == OVNHA_EVIDENCE_HEARD) {
         return !node->knows_fencing;
+    }
+    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+        return false;
     }
     return is_unknown(node->evidence) && node->status.entry == OVNHA_NODE_RESET;
 }
@@ -313,6 +329,9 @@ enum ovnha_evidence ovnha_liveness_judge(const struct ovnha_node_knowledge *node
     }
     if (membership->is_removed) {
         return OVNHA_EVIDENCE_REMOVED;
+    }
+    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+        return node->evidence;
     }
     if (membership->is_absent && is_exempt_from_fencing(node)) {
         return OVNHA_EVIDENCE_ASSUMED;

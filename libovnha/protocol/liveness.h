@@ -32,6 +32,7 @@ enum ovnha_evidence {
     OVNHA_EVIDENCE_SILENT,        /* it may have run since it was last heard */
     OVNHA_EVIDENCE_UNREACHABLE,   /* its daemon was running when its node was lost */
     OVNHA_EVIDENCE_DAEMON_EXITED, /* its daemon ended, but its servers may run */
+    OVNHA_EVIDENCE_UNSUPPORTED,   /* its daemon was too old when it was last heard */
     /* Running. */
     OVNHA_EVIDENCE_HEARD,
     /* Off, until it may be running again. */
@@ -62,7 +63,7 @@ struct ovnha_node_status {
     uint32_t stop;       /* its last result, if that found or left the instance down */
     bool is_started;     /* it has a last result of another kind */
     int64_t result_time; /* of that result, by the node's own clock; 0 if unknown */
-    bool is_offline;     /* it is no member; only for the images of earlier versions */
+    bool is_offline;     /* it is no member */
     bool lacks_fencing;  /* stonith-enabled is false */
     bool lacks_boot_fencing; /* startup-fencing is false */
 };
@@ -85,6 +86,11 @@ struct ovnha_node_knowledge {
 
 /* Its daemon has sent its state. */
 void ovnha_liveness_heard(struct ovnha_node_knowledge *node, bool has_stopped);
+
+/* Its daemon has a version that cannot run beside this one.  Being off is a promise about
+ * what a node does when it starts again, so such a node is unknown until a supported
+ * daemon is heard there, or until it is removed from the cluster. */
+void ovnha_liveness_refused(struct ovnha_node_knowledge *node);
 
 /* Its daemon has left the group.  `has_exited` if Corosync on that node reported it. */
 void ovnha_liveness_lost(struct ovnha_node_knowledge *node, bool has_exited);

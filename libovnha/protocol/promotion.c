@@ -175,15 +175,9 @@ uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts)
 void ovnha_promotion_first_voters(const struct ovnha_promotion_facts *facts,
                                   struct ovnha_repl_state *first)
 {
-    if (ovnha_repl_exists(first)) {
-        return;
+    if (!ovnha_repl_exists(first)) {
+        list_reporters(facts, &first->voters);
     }
-    for (size_t i = 0; i < facts->n_reports; i++) {
-        if (!facts->report[i].id[0]) {
-            return;
-        }
-    }
-    list_reporters(facts, &first->voters);
 }
 
 /*
@@ -570,7 +564,7 @@ static void check_outsider(const struct evaluation *e,
 /* A withdrawal also applies to the lagging entry that replaces its token. */
 static bool has_withdrawn(const struct ovnha_promotion_facts *facts, const char *entry)
 {
-    if (entry[0] == OVNHA_LAG_TOKEN && !facts->lag_unsupported) {
+    if (entry[0] == OVNHA_LAG_TOKEN) {
         return ovnha_lag_same_id(entry, facts->withdrawn);
     }
     return strcmp(entry, facts->withdrawn) == 0;
@@ -841,10 +835,6 @@ static const char *explain_missing_vote(const struct ovnha_promotion_facts *fact
     if (report->relation != OVNHA_RELATION_SAME) {
         return " (other history)";
     }
-    /* The first version reports no ID. */
-    if (!report->id[0]) {
-        return NULL;
-    }
     return has_new_id(voters, report) ? " (new voter ID)" : NULL;
 }
 
@@ -1023,7 +1013,6 @@ ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
                            .newest = &newest,
                            .voters = &configured,
                            .grounds = &grounds};
-    bool is_behind = false;
 
     list_configured(facts, &configured);
     e.split = !ovnha_promotion_newest(facts, &newest);
@@ -1031,10 +1020,9 @@ ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
     if (grounds.withdrawal && facts->standing == OVNHA_STANDING_CURRENT) {
         grounds.standing = OVNHA_STANDING_BEHIND;
     }
-    if (!facts->lag_unsupported) {
-        is_behind = adjust_marks(&newest, &adjusted);
-        rank_lagging_last(&newest, &adjusted);
-    }
+    const bool is_behind = adjust_marks(&newest, &adjusted);
+
+    rank_lagging_last(&newest, &adjusted);
     if (e.split) {
         explain_conflict(&e, verdict);
         return grounds;
@@ -1044,7 +1032,7 @@ ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
     } else {
         evaluate(&e, verdict);
     }
-    if (verdict->candidacy == OVNHA_MAY_NOT && !facts->lag_unsupported &&
+    if (verdict->candidacy == OVNHA_MAY_NOT &&
         !facts->lagging_is_offered && !ovnha_repl_is_current(&newest, facts->self)) {
         await_current_nodes(&e, verdict);
     }

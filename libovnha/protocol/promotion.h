@@ -26,7 +26,7 @@
 /* What a reachable node reports about itself. */
 struct ovnha_node_report {
     char node[OVNHA_NODE_SIZE];
-    const char *id;                         /* its voter ID, or "" */
+    const char *id;                         /* its voter ID */
     const struct ovnha_repl_state *record;  /* from its file; never NULL */
     char unreadable[OVNHA_UNREADABLE_SIZE]; /* that file's path if it is invalid, or "" */
     bool populated;                         /* before the first record: it has data */
@@ -70,7 +70,6 @@ struct ovnha_promotion_facts {
     /* This node. */
     enum ovnha_standing standing;
     bool complete;                   /* it provably has every write of its generation */
-    bool lag_unsupported;            /* it decides like versions up to 0.2.0 (lag.h) */
     char withdrawn[OVNHA_UUID_SIZE]; /* an attachment that it has withdrawn, or "" */
     enum ovnha_withdrawal_cause withdrawal_cause;
     char divergence[OVNHA_REASON_SIZE]; /* "has diverged from ...", or "" */
@@ -157,8 +156,7 @@ bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,
 /* The highest counter in the reports and the CIB. */
 uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts);
 
-/* If `first` does not exist yet and every reporting node has an ID, makes these nodes its
- * voters. */
+/* If `first` does not exist yet, makes the reporting nodes its voters. */
 void ovnha_promotion_first_voters(const struct ovnha_promotion_facts *facts,
                                   struct ovnha_repl_state *first);
 

@@ -59,7 +59,7 @@ bool ovnha_repl_has_only(const struct ovnha_repl_state *record, const char *node
  * Ordering.
  */
 
-/* Ignores the identity of the history, which an earlier version may have dropped. */
+/* Ignores the identity of the history, which the CIB stores separately. */
 bool ovnha_repl_same(const struct ovnha_repl_state *a, const struct ovnha_repl_state *b);
 
 /* For records of one history.  Negative if `a` is older, positive if it is newer.  Zero

@@ -11,8 +11,7 @@
 #include "history_text.h"
 
 /* A reader rejects a format that it does not know.  Format 2 adds the voters, under the
- * keys "members" and "members-before".  Both may have the key "history", which versions
- * before 1.4.0 ignore. */
+ * keys "members" and "members-before".  Both may have the key "history". */
 #define FORMAT_WITHOUT_VOTERS 1
 #define FORMAT_WITH_VOTERS    2
 

@@ -547,7 +547,7 @@ static bool awaits_report(const struct ovnha_role_facts *f)
         const struct ovnha_peer_facts *peer = find_peer(f, node);
 
         lacks_one |= ovnha_promotion_is_rival(f->replication, f->record, node) &&
-                     !(peer->is_present && peer->has_reported && !peer->is_legacy);
+                     !(peer->is_present && peer->has_reported);
     }
     return lacks_one && !f->is_unbroken && !f->is_synchronous &&
            f->replication->quorate == OVNHA_YES && !peer_serves(f, false);
@@ -563,8 +563,7 @@ static void check_replication(struct turn *t, struct ovnha_promotion_facts *repl
     for (size_t i = 0; i < replication->n_reports; i++) {
         const struct ovnha_peer_facts *peer = find_peer(f, replication->report[i].node);
 
-        replication->report[i].ineligible =
-            peer->is_ineligible || (peer->is_legacy && replication->reports_overdue);
+        replication->report[i].ineligible = peer->is_ineligible;
     }
     t->out->grounds = ovnha_promotion_judge(replication, &t->out->verdict);
 }

@@ -76,7 +76,6 @@ struct ovnha_peer_facts {
     bool lacks_proof;      /* its version gives proofs, but has none for the request */
     bool has_reported;     /* its record or its databases */
     bool is_candidate, is_ineligible; /* from its ovnha_role_memory */
-    bool is_legacy;                   /* its version does not report `is_ineligible` */
     struct ovnha_contender contender;
     unsigned in_cib;      /* further impediments, from the cluster view */
     bool has_forecast;    /* the scheduler has simulated a move to it, */

@@ -14,9 +14,6 @@
  * The daemon stores ovnha_standing_stored() before it sends any report.  A claim is given
  * up by removing a file there, which needs neither a disk nor space. */
 
-/* The first version that keeps a standing. */
-#define OVNHA_STANDING_VERSION "1.3.0"
-
 enum ovnha_standing {
     OVNHA_STANDING_UNPROVEN,  /* its host has booted, or a resync has begun */
     OVNHA_STANDING_TORN,      /* it has kept its power, but a file had a torn end */

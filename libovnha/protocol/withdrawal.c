@@ -52,7 +52,7 @@ const char *ovnha_withdrawal_explain(enum ovnha_withdrawal_cause cause)
     return causes[cause].sentence;
 }
 
-/* After a shorter entry, an earlier version would read the cause as a part of it. */
+/* The entry has a fixed length, so a shorter one cannot be followed by a cause. */
 void ovnha_withdrawal_format(const char *entry, enum ovnha_withdrawal_cause cause,
                              char text[OVNHA_WITHDRAWAL_TEXT_SIZE])
 {

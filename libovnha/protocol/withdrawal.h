@@ -41,8 +41,7 @@ const char *ovnha_withdrawal_explain(enum ovnha_withdrawal_cause cause);
 /*
  * The file "withdrawn".
  *
- * Format 1 is the entry alone.  Format 2 adds the line "2 CAUSE".  Its readers up
- * to 1.3.0 read only as many bytes as an entry has, so they ignore that line.
+ * Format 1 is the entry alone.  Format 2 adds the line "2 CAUSE".
  */
 
 #define OVNHA_WITHDRAWAL_FORMAT    2

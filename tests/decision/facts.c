@@ -66,7 +66,7 @@ static const struct field holder[] = {
 #define OF(kind, member) FIELD(ovnha_peer_facts, kind, member)
 static const struct field peer[] = {
     OF(FLAG, is_present), OF(FLAG, serves), OF(FLAG, measures), OF(FLAG, has_reported),
-    OF(FLAG, is_candidate), OF(FLAG, is_ineligible), OF(FLAG, is_legacy), OF(BITS, in_cib),
+    OF(FLAG, is_candidate), OF(FLAG, is_ineligible), OF(BITS, in_cib),
     OF(FLAG, has_forecast), OF(BITS, in_forecast), OF(BITS, contender.impediments),
     OF(NUMBER, contender.failed_turn), OF(FLAG, is_off), OF(FLAG, can_vote),
     OF(FLAG, lacks_proof), END};

@@ -319,7 +319,6 @@ static bool read_start_record(void)
     (void)ovnha_start_record_state_has_moved(r->context, 0, 0);
     const bool ok = fuzz_is_ok(ovnha_start_settings_check(&invocation, &err), &err);
 
-    ovnha_start_settings_note_gate(r->context, 0, fuzz_below(2));
     unset_parameters();
     return ok;
 }

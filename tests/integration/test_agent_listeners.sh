@@ -99,7 +99,7 @@ for server in "$(socket 1 nb)" "$(socket 1 sb)" "tcp:$vip:6641"; do
 	ok "$server: backup, restore, dump and get-schema work" has_default_database "$server"
 done
 
-expecting="a server that version 0.2.0 promoted"
+expecting="a bare replication port, and the rows that version 0.2.0 stored"
 remove_remote
 wait_for 30 gone "$pid"
 ctl 1 nb ovsdb-server/add-remote ptcp:6643:127.0.0.1
@@ -182,28 +182,6 @@ monitor
 is "until the next monitor" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 sbctl 1 del-connection
 monitor
-
-expecting="a server that version 1.2.0 promoted"
-ovsdb-tool create listeners.db <(echo '{"name": "OVNHA_Listeners", "tables": {
-	"Config": {"columns": {"connections": {"type": "string"}}}}}')
-ovsdb-tool transact listeners.db \
-	'["OVNHA_Listeners", {"op": "insert", "table": "Config", "row": {"connections": "pssl:6644:127.0.0.1"}}]' >/dev/null
-pid=$(gate_pid 1 sb)
-ctl 1 sb ovsdb-server/remove-remote "punix:${backend/nb-gate/sb-gate}"
-wait_for 30 gone "$pid"
-ctl 1 sb ovsdb-server/add-db "$work/listeners.db"
-# From Open vSwitch 3.3 on, a former replica adds a database as a replica.
-ctl 1 sb ovsdb-server/disconnect-active-ovsdb-server
-ctl 1 sb ovsdb-server/add-remote db:OVNHA_Listeners,Config,connections
-expect 1 monitor 8 "${as_promoted[@]}" OVNHA_GATE=/nonexistent
-ok "its listener stays while the gate is missing" answers "*OVNHA_Listeners*" ctl 1 sb ovsdb-server/list-remotes
-mv key.pem key.pem.new
-monitor
-ok "and while a TLS file is" answers "*OVNHA_Listeners*" ctl 1 sb ovsdb-server/list-remotes
-mv key.pem.new key.pem
-monitor
-is "then the gate replaces it" "$(write ssl:127.0.0.1:6644 OVN_Southbound)" read-only
-ok "and the database is the default" has_default_database "$(socket 1 sb)"
 
 expecting="a TLS parameter has changed, and Pacemaker has not restarted the instance"
 other_ca=OCF_RESKEY_ovn_sb_db_cacert=$work/./cert.pem

@@ -218,7 +218,6 @@ nbctl 1 ls-del daemon
 kill "$(<"$work/nbctl.pid")"
 is "it has the owner and mode of the server's sockets" \
 	"$(stat -c '%U %G %a' /run/ovn/ovnnb_db.sock)" "$(stat -c '%U %G %a' /run/ovn/ovnnb_db.ctl)"
-ok "version 0.3.0 would restart the servers" grep -q '"synchronous":' "$state/nb.started"
 gate nb gate/await --hold >/dev/null
 plan monitor 8 "${as_promoted[@]}"
 is "a monitor is not held" "$(grep -v publish-score "$work/out")/$(is_holding nb || echo idle)" /idle
@@ -379,7 +378,6 @@ expecting="a demotion"
 plan demote 0
 ok "plain ovn-nbctl reads the replica" grep -qw restarted <(ovn-nbctl --timeout=30 show)
 is "and cannot write to it" "$(write nb "$(socket 1 nb)")" read-only
-refused "version 0.3.0 would keep the servers" grep -q '"synchronous":' "$state/nb.started"
 promote
 
 expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"

@@ -201,7 +201,7 @@ void hear_state(const char *node, const struct ovnha_repl_state *record,
     add_members(message, "{'serving':false,'stopped':false,'unbroken':false,"
                          "'looked':true,'populated':false,'content':'','attachment':'',"
                          "'confirmed':'','barrier':'','barrier-seen':'','tails':null,"
-                         "'completed':''}");
+                         "'completed':'','votes':true}");
     add_members(message, members);
     host.now++;
     ovnha_resident_hear(r, id_of(node), message);

@@ -44,19 +44,9 @@ static inline uint8_t configured(const struct config *config, const struct world
     return (uint8_t)(((1U << config->n) - 1) & ~(unsigned)world->removed);
 }
 
-static inline uint8_t reported_id(const struct host *host)
-{
-    return host->old ? 0 : host->id;
-}
-
-static inline bool can_read(const struct host *host, record_id record)
-{
-    return !host->old || !protocol_record(record)->voters;
-}
-
 static inline bool knows_histories(const struct host *host)
 {
-    return !host->old && !host->is_1_3;
+    return !host->is_1_3;
 }
 
 static inline bool has_final_barrier(const struct host *host)
@@ -77,8 +67,7 @@ static inline uint8_t unheeded(struct rivals rivals)
 
 /* hosts.c: power, network, quorum and administration. */
 event_fn on_power_off, on_blackout, on_boot, on_crash, on_cut, on_heal, on_demote,
-    on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_upgrade,
-    on_downgrade, on_revert;
+    on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_revert;
 bool quorate(const struct config *config, const struct world *world, unsigned h);
 /* The hosts whose daemons exchange messages with that of `h`, including `h`. */
 uint8_t present(const struct config *config, const struct world *world, unsigned h);

@@ -46,17 +46,17 @@ void gather_reports(const struct config *config, const struct world *world, unsi
     for (unsigned h = 0; h < config->n; h++) {
         const struct host *peer = &world->host[h];
 
-        if (!has(reported, h) || !can_read(host, peer->file)) {
+        if (!has(reported, h)) {
             continue;
         }
         reports->file[h] = as_read(config, host, peer->file);
-        reports->id[h] = host->old ? 0 : reported_id(peer);
+        reports->id[h] = peer->id;
         /* The clock starts at 1, because 0 stands for an unknown time. */
         reports->written_at[h] = knows_histories(peer) ? peer->memory.written_at + 1 : 0;
         readable |= bit(h);
         barriers |= has_final_barrier(peer) ? bit(h) : 0;
         serves |= peer->role == ACTIVE ? bit(h) : 0;
-        kept_power |= !peer->old && is_unbroken(peer) ? bit(h) : 0;
+        kept_power |= is_unbroken(peer) ? bit(h) : 0;
     }
     reports->reported = (uint8_t)readable;
     reports->serves = (uint8_t)serves;

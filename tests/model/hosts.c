@@ -313,27 +313,6 @@ bool on_remove(const struct config *config, struct world *world, struct step ste
     return destroy(world, step.a);
 }
 
-bool on_upgrade(const struct config *config, struct world *world, struct step step)
-{
-    const bool possible = world->host[step.a].old;
-
-    (void)config;
-    world->host[step.a].old = 0;
-    return possible;
-}
-
-/* As in doc/upgrade.md, the administrator deletes the record file. */
-bool on_downgrade(const struct config *config, struct world *world, struct step step)
-{
-    struct host *host = &world->host[step.a];
-    const bool possible = !host->old && destroy(world, step.a);
-
-    (void)config;
-    host->old = 1;
-    host->file = 0;
-    return possible;
-}
-
 /* The handover has proven that all hosts have the write.  The snapshot precedes it. */
 bool on_revert(const struct config *config, struct world *world, struct step step)
 {

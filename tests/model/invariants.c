@@ -79,7 +79,7 @@ static bool can_take_over(const struct config *config, struct world world, unsig
            (entry[h] <= ID_MAX || (may_outrank && !is_unbroken(&world.host[rival])));
 }
 
-/* A host that kept power does not wait for `h`, and neither does version 0.1.0.  Only the
+/* A host that kept power does not wait for `h`.  Only the
  * higher score of a running host covers a delayed report then, and no promotable host is
  * preferred while a host of higher rank is stopping. */
 static bool may_overlook(const struct config *config, const struct world *world,
@@ -90,7 +90,7 @@ static bool may_overlook(const struct config *config, const struct world *world,
     for (unsigned i = 0; i < config->n; i++) {
         stopping |= connected(world, begin.a, i) && world->host[i].daemon == STOPPING;
     }
-    return (is_unbroken(&world->host[begin.a]) || world->host[begin.a].old) &&
+    return is_unbroken(&world->host[begin.a]) &&
            (world->host[h].daemon != RUNNING || (stopping && has(begin.c, h)));
 }
 
@@ -118,7 +118,7 @@ static bool overtakes_current_host(const struct config *config, const struct wor
     const struct host *own = &world->host[begin.a];
     const uint8_t *entry = protocol_record(own->file)->in_sync_entry;
 
-    for (unsigned h = 0; h < config->n && entry[begin.a] > ID_MAX && !own->old; h++) {
+    for (unsigned h = 0; h < config->n && entry[begin.a] > ID_MAX; h++) {
         const struct host *host = &world->host[h];
 
         if (has(present(config, world, begin.a) & ~begin.c, h) && entry[h] <= ID_MAX &&
@@ -245,7 +245,7 @@ static bool disqualifies(const struct config *config, const struct world *before
         const struct host *host = &before->host[h];
 
         if (h != step.a && connected(before, step.a, h) && host->daemon == RUNNING &&
-            is_unbroken(host) && !host->old && !can_succeed(config, *after, step.a, h) &&
+            is_unbroken(host) && !can_succeed(config, *after, step.a, h) &&
             can_succeed(config, *before, step.a, h)) {
             return true;
         }
@@ -278,7 +278,7 @@ static bool is_undisturbed(const struct config *config, const struct world *befo
             return false;
         }
     }
-    return !is_interrupted(step) && !before->host[step.a].old &&
+    return !is_interrupted(step) &&
            protocol_record(before->host[step.a].file)->voters ==
                protocol_record(after->host[step.a].file)->voters;
 }

@@ -14,13 +14,13 @@ static bool lags(const struct world *world, unsigned h)
     return protocol_record(world->host[h].file)->in_sync_entry[h] > ID_MAX;
 }
 
-/* The hosts that `a` may wait for.  Version 0.1.0 waits for none. */
+/* The hosts that `a` may wait for. */
 static uint8_t find_online(const struct config *config, const struct world *world,
                            unsigned a, unsigned reported)
 {
     uint8_t set = 0;
 
-    if (world->host[a].old || (is_unbroken(&world->host[a]) && !lags(world, a)) ||
+    if ((is_unbroken(&world->host[a]) && !lags(world, a)) ||
         config->mutation == POWER_IS_NO_RANK ||
         config->mutation == AWAIT_ONLY_CANDIDATES) {
         return 0;
@@ -75,8 +75,7 @@ static struct judgement judge_with(const struct config *config, const struct wor
 {
     const struct host *host = &world->host[a];
 
-    if (!host->on || host->daemon != RUNNING ||
-        !can_read(host, world->cib[side(world, a)])) {
+    if (!host->on || host->daemon != RUNNING) {
         return (struct judgement){0};
     }
     struct judgement_query query = describe(config, world, a, reported);
@@ -276,15 +275,14 @@ bool on_mark(const struct config *config, struct world *world, struct step step)
     return true;
 }
 
-/* The daemon omits hosts whose version it does not know, so a step may also carry none.
- * The model has no clock: test_lag.c checks the time limit. */
-static unsigned find_carried(const struct config *config, const struct world *world,
-                             unsigned a)
+/* The daemon can omit hosts, so a step may also carry none.  The model has no clock:
+ * test_lag.c checks the time limit. */
+static unsigned find_carried(const struct config *config, unsigned a)
 {
     unsigned set = 0;
 
-    for (unsigned h = 0; h < config->n && !world->host[a].old; h++) {
-        if (h != a && !world->host[h].old && config->mutation != OPEN_ALONE) {
+    for (unsigned h = 0; h < config->n; h++) {
+        if (h != a && config->mutation != OPEN_ALONE) {
             set |= bit(h);
         }
     }
@@ -295,7 +293,7 @@ static unsigned find_carried(const struct config *config, const struct world *wo
 bool on_open(const struct config *config, struct world *world, struct step step)
 {
     const record_id attempt = world->host[step.a].base;
-    const unsigned carried = step.b ? find_carried(config, world, step.a) : 0;
+    const unsigned carried = step.b ? find_carried(config, step.a) : 0;
     const record_id opened =
         protocol_open(attempt, carried, has_final_barrier(&world->host[step.a]));
 

@@ -536,7 +536,6 @@ static void expand_judgement(const struct judgement_query *query,
         }
     }
     facts->is_synchronous = query->is_synchronous;
-    facts->lag_unsupported = !reports->id[reports->self];
     facts->marks_known = true;
     facts->n_dbs = 1;
     name(facts->marks[0].generation, 'g', query->marker);
@@ -735,8 +734,6 @@ static enum duty_kind shrink_kind(enum ovnha_duty_kind kind)
         return DUTY_DISMISS;
     case OVNHA_DUTY_NAME_MEMBERS:
         return DUTY_FORMAT_2;
-    case OVNHA_DUTY_FORGET_MEMBERS:
-        return DUTY_FORMAT_1;
     case OVNHA_DUTY_NOTHING:
         break;
     }

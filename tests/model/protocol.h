@@ -145,7 +145,6 @@ enum duty_kind {
     DUTY_ADMIT,
     DUTY_DISMISS,
     DUTY_FORMAT_2,
-    DUTY_FORMAT_1,
     N_DUTIES
 };
 

@@ -14,7 +14,7 @@ static bool is_newer(record_id a, record_id b)
 static bool accepts(const struct config *config, const struct host *host,
                     record_id record, bool served)
 {
-    if (protocol_same(record, host->file) || !can_read(host, record)) {
+    if (protocol_same(record, host->file)) {
         return false;
     }
     if (config->mutation == OBEY_LOWER) {
@@ -84,13 +84,13 @@ bool publish(const struct config *config, struct world *world, struct step step,
             host->late = record;
             host->late_seen = *cib;
         }
-        return !host->old;
+        return true;
     }
     const bool may_swap = protocol_same(*cib, expected) ||
                           config->options & UNORDERED_CIB ||
                           may_replace_shared(config, world, step.a, expected);
 
-    if (!can_read(host, *cib) || !may_swap) {
+    if (!may_swap) {
         return false;
     }
     if (step.c == UNINTERRUPTED || !cib_first) {
@@ -128,7 +128,7 @@ bool on_rewrite(const struct config *config, struct world *world, struct step st
     const struct host *host = &world->host[step.a];
     record_id *cib = &world->cib[side(world, step.a)];
 
-    if (protocol_same(*cib, host->file) || !can_read(host, *cib)) {
+    if (protocol_same(*cib, host->file)) {
         return false;
     }
     if (!may_replace_shared(config, world, step.a, host->file)) {
@@ -293,7 +293,7 @@ static struct duty_query describe_peers(const struct config *config,
         query.file[h] = as_read(config, &world->host[a], world->host[h].file);
         query.heard[h] = world->host[h].heard;
         if (has(query.present, h)) {
-            query.id[h] = reported_id(&world->host[h]);
+            query.id[h] = world->host[h].id;
         } else {
             describe_absent(config, world, h, &query);
         }
@@ -341,7 +341,7 @@ struct duty next_duty(const struct config *config, const struct world *world,
     struct duty_query query = describe_peers(config, world, step.a);
 
     for (unsigned h = 0; h < config->n; h++) {
-        if (step.b && !host->old && !world->host[h].old) {
+        if (step.b) {
             query.within_lag |= bit(h);
         }
         if (h == step.a || !has(query.present, h)) {

@@ -170,7 +170,7 @@ bool on_attach(const struct config *config, struct world *world, struct step ste
     }
     host->attachment = lowest_unused(find_used(config, world).tokens);
     host->memory = (struct database){.written_at = world->choices};
-    if (!has(protocol_record(host->file)->in_sync, step.a) || host->old) {
+    if (!has(protocol_record(host->file)->in_sync, step.a)) {
         change_standing(host, OVNHA_ON_RESYNC);
     }
     host->source = step.b + 1;

@@ -9,8 +9,7 @@
  *   - a promotable replica has no half-reloaded or outdated database;
  *   - it lacks no acknowledged write older than max_lag plus one tick;
  *   - a replica that the record names, with whole databases, is promotable unless it has
- *     withdrawn;
- *   - the rule of 0.1.0 and 0.2.0 promotes no replica that this one refuses.
+ *     withdrawn.
  *
  * With a strictly synchronous Northbound (the first database), the second property holds
  * for that database alone, and two more are added:
@@ -132,7 +131,7 @@ static void expand_marks(const struct world *w, size_t i, struct ovnha_copy_mark
     name(marks->attachment, 't', seen.token);
 }
 
-static bool is_promotable(const struct world *w, bool by_released_rule)
+static bool is_promotable(const struct world *w)
 {
     static struct ovnha_promotion_facts facts = {.self = "B",
                                                  .quorate = OVNHA_YES,
@@ -163,7 +162,6 @@ static bool is_promotable(const struct world *w, bool by_released_rule)
     for (size_t i = 0; i < DBS; i++) {
         expand_marks(w, i, &copy->marks[i]);
     }
-    facts.lag_unsupported = by_released_rule;
     ovnha_promotion_decide(&facts, &verdict);
     return verdict.candidacy == OVNHA_MAY;
 }
@@ -465,7 +463,7 @@ static const struct {
 
 static const char *violation(const struct world *w)
 {
-    const bool promotable = is_promotable(w, false);
+    const bool promotable = is_promotable(w);
     bool whole = true, too_old = false;
 
     for (const struct database *db = w->db; db < w->db + DBS; db++) {
@@ -483,9 +481,6 @@ static const char *violation(const struct world *w)
         return !whole    ? "a half-reloaded or outdated replica is promotable"
                : too_old ? "a promotable replica lacks more than max_lag"
                          : NULL;
-    }
-    if (is_promotable(w, true)) {
-        return "a released version promotes a replica that this one refuses";
     }
     /* A third generation is not recognized by an entry for the first. */
     return whole && !w->withdrawn &&

@@ -31,7 +31,7 @@
 
 #define NETWORK    (PARTITIONS | LOST_CIB)
 #define TWO_NODE   (NETWORK | FENCING)
-#define EVERYTHING (NETWORK | STOPS | DISKS | VERSIONS | LAG)
+#define EVERYTHING (NETWORK | STOPS | DISKS | LAG)
 
 /* A search begins after the steps of `scene`. */
 struct row {
@@ -78,7 +78,7 @@ static const struct row explorations[] = {
      {2, TWO_NODE | LAG | STOPS, 0, 0},
      SERVING,
      A_IS_RESTARTED},
-    {"2 hosts, format 1", {2, TWO_NODE | STOPS | VERSIONS, 0, 0}, SERVING_OLD_HOST, ""},
+    {"2 hosts, format 1", {2, TWO_NODE | STOPS, 0, 0}, SERVING_FORMAT_1, ""},
     {"3 hosts", {3, NETWORK | STOPS, 0, 0}, SERVING, ""},
     {"3 hosts, one replica is out",
      {3, NETWORK | STOPS, 0, 0},
@@ -134,15 +134,11 @@ static const struct row explorations[] = {
      {3, NETWORK | FENCING | REMOVALS | STOPS, 0, 0},
      SERVING,
      "power-off C"},
-    {"3 hosts, format 1", {3, NETWORK | STOPS, 0, 0}, SERVING_OLD_HOST, ""},
+    {"3 hosts, format 1", {3, NETWORK | STOPS, 0, 0}, SERVING_FORMAT_1, ""},
     {"3 hosts, from format 1 to 2",
-     {3, NETWORK | STOPS | VERSIONS, 0, 0},
-     SERVING_OLD_HOST,
-     "stop C, exit C, upgrade C, start C, leave A C, receive B, settle A, receive B"},
-    {"3 hosts, from format 2 to 1",
-     {3, NETWORK | STOPS | VERSIONS, 0, 0},
-     SERVING,
-     C_IS_GONE ", downgrade C, start C"},
+     {3, NETWORK | STOPS, 0, 0},
+     SERVING_FORMAT_1,
+     "stop C, exit C, start C, leave A C, receive B, settle A, receive B"},
     {"2 hosts, old state", {2, TWO_NODE | STOPS | OLD_STATE, 0, 0}, SERVING, "write A"},
     {"3 hosts, old state in the CIB",
      {3, NETWORK | STOPS | OLD_STATE, 0, 0},
@@ -266,7 +262,7 @@ static const struct row slow_cib[] = {
     {"slow CIB, 2 hosts", {2, SLOW | TWO_NODE, 0, 0}, SERVING, RIVAL_ATTEMPTS},
     {"slow CIB, 2 hosts, format 1",
      {2, SLOW | TWO_NODE, 0, 0},
-     SERVING_OLD_HOST,
+     SERVING_FORMAT_1,
      "write A, sync A, crash B, notice A B, leave A B 3"},
     {"slow CIB, 2 hosts, synchronous",
      {2, SLOW | GATED | TWO_NODE, 0, 0},
@@ -275,7 +271,7 @@ static const struct row slow_cib[] = {
     {"slow CIB, 3 hosts", {3, SLOW | NETWORK, 0, 0}, SERVING, RIVAL_ATTEMPTS},
     {"slow CIB, 3 hosts, format 1",
      {3, SLOW | NETWORK, 0, 0},
-     SERVING_OLD_HOST,
+     SERVING_FORMAT_1,
      RIVAL_ATTEMPTS},
     {"slow CIB, 3 hosts and a witness, a voter is admitted",
      {3, SLOW | NETWORK | WITNESS | FENCING | DISKS, 0, 0},
@@ -445,7 +441,7 @@ static const struct row mutations[] = {
      "mark A, open A, receive C, listen A, write A, sync A"},
     {"an empty disk accepts any record",
      {3, DISKS | LOST_CIB, 2, TRUST_BLANK},
-     SERVING_OLD_HOST,
+     SERVING_FORMAT_1,
      "crash B, notice A B, leave A B, receive C, write A, replicate C, sync A, sync C, "
      "blackout, new-disk A, boot A, boot B 1"},
     /* Only B and C store B's generation.  C's new disk then gets the old record from A,

@@ -87,10 +87,6 @@ static const struct {
                 "loses its voter ID"},
     [REMOVE] = {"remove", on_remove, IS_OFF, PLAIN, REMOVALS, true,
                 "is removed from the cluster"},
-    [UPGRADE] = {"upgrade", on_upgrade, IS_OFF | IS_STOPPED, PLAIN, VERSIONS, false,
-                 "is upgraded"},
-    [DOWNGRADE] = {"downgrade", on_downgrade, IS_STOPPED, PLAIN, VERSIONS, true,
-                   "is downgraded to 0.1.0 and loses its record"},
     [PUSH] = {"push", on_push, 0, PLAIN, OLD_STATE, true,
               "the CIB gets the record of another cluster"},
     [REVERT] = {"revert", on_revert, IS_RUNNING, PLAIN, OLD_STATE, true,
@@ -140,7 +136,6 @@ static const struct {
     [DUTY_ADMIT] = {"admit", true},
     [DUTY_DISMISS] = {"dismiss", true},
     [DUTY_FORMAT_2] = {"format-2", false},
-    [DUTY_FORMAT_1] = {"format-1", false},
 };
 
 /*
@@ -261,7 +256,7 @@ bool world_step(const struct config *config, const struct world *world, struct s
 
 static void start_serving(struct world *world, uint8_t n, enum start start)
 {
-    const bool format_1 = start == SERVING_OLD_HOST;
+    const bool format_1 = start == SERVING_FORMAT_1;
     struct small_record record = {.generation = 1, .counter = 1, .active = 1};
     struct database database = {.marker = 1};
 
@@ -296,7 +291,6 @@ void world_start(const struct config *config, enum start start, struct world *wo
         world->host[h].on = world->host[h].id = 1;
         world->host[h].is_1_3 = start == SERVING_1_3;
     }
-    world->host[config->n - 1].old = start == SERVING_OLD_HOST;
     if (start == POPULATED) {
         world->written = world->protected_ = world->in_memory = 1;
         world->host[0].memory.write = world->host[0].disk.write = 1;
@@ -487,7 +481,7 @@ static void print_host(const struct host *host, unsigned h)
                                         "marked", "opened", "ACTIVE"};
     static const char *const daemons[] = {"", " stopping", " stopped", " dead"};
 
-    printf("#      %c:%u %s%s %s%s", 'A' + h, reported_id(host),
+    printf("#      %c:%u %s%s %s%s", 'A' + h, host->id,
            host->on ? roles[host->role] : "off", daemons[host->daemon],
            ovnha_standing_name(host->standing), host->unclean ? " peer-unclean" : "");
     printf("%s", host->is_1_3 ? " 1.3.0" : "");

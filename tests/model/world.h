@@ -68,7 +68,6 @@ struct host {
     uint8_t counter; /* the highest counter at the judgement */
     uint8_t on, role, daemon;
     uint8_t id;       /* voter ID */
-    uint8_t old;      /* runs 0.1.0: reports no ID and reads only format 1 */
     uint8_t met_all;  /* has seen every host since it booted (wait_for_all) */
     uint8_t standing; /* enum ovnha_standing */
     uint8_t gap;
@@ -186,7 +185,6 @@ enum option {
     STOPS = 1U << 6U,         /* clean stops */
     DISKS = 1U << 7U,         /* one disk or voter ID can be lost */
     REMOVALS = 1U << 8U,      /* one host can be removed from the cluster */
-    VERSIONS = 1U << 9U,      /* upgrades, and one downgrade to 0.1.0 */
     LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
     SYNCHRONOUS = 1U << 11U,
     STRICT = 1U << 12U, /* synchronous_strict */
@@ -238,8 +236,6 @@ enum event {
     NEW_DISK,
     NEW_ID,
     REMOVE,
-    UPGRADE,
-    DOWNGRADE,
     PUSH,
     REVERT,
     AWAIT,
@@ -269,7 +265,7 @@ struct step {
 enum start {
     SERVING,          /* A is active, and the others are voters and in sync */
     SERVING_NEW_HOST, /* the same, but the last host is empty and not yet a voter */
-    SERVING_OLD_HOST, /* the same in format 1, because the last host runs 0.1.0 */
+    SERVING_FORMAT_1, /* the same in format 1, as 0.1.0 stored it */
     SERVING_1_3,      /* the same without an identity, because all hosts run 1.3.0 */
     EMPTY,            /* no host has a record or data */
     POPULATED,        /* no host has a record, and A has data */

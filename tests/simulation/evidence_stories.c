@@ -360,7 +360,86 @@ static void stopped_view_is_replaced_before_the_role_is_given_up(void **state)
     }
 }
 
+/*
+ * Unsupported versions.
+ */
+
+static void install(struct host *host, const char *version)
+{
+    host->version = version;
+    replace_daemon(host);
+}
+
+static void assert_names_as_unsupported(const struct host *old)
+{
+    json_auto_t *status = ask_helper(active, "ovnha/status", "");
+    const json_t *unsupported = json_object_get(status, "unsupported");
+
+    assert_string_equal(json_string_value(json_object_get(unsupported, old->name)),
+                        old->version);
+    assert_int_equal(json_object_size(unsupported), 1);
+}
+
+static void older_replica_is_out_of_sync_until_it_is_upgraded(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= 3; n++) {
+        start_in(ASYNCHRONOUS, n);
+        install(replica, "1.3.0");
+        assert_names_as_unsupported(replica);
+        assert_false(is_in_sync(active, replica));
+        assert_keeps_role(10000);
+        assert_true(acknowledges_within(1000));
+        install(replica, "1.4.0");
+        assert_all_is_well();
+    }
+}
+
+static void older_replica_is_not_off_even_after_its_fencing(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    install(replica, "1.3.0");
+    fence_replica();
+    assert_false(counts_replica_as_off(active));
+    replace_daemon(active);
+    assert_false(counts_replica_as_off(active));
+    replica->version = nullptr;
+    boot(replica);
+    assert_all_is_well();
+    assert_int_equal(age_of_loss(the_active(), ovnha_now() + 1), 0);
+}
+
+static void two_nodes_serve_beside_an_older_one(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    install(replica, "1.2.0");
+    assert_true(acknowledges_within(SETTLE_MS));
+    kill_server(active, 0);
+    pass(SETTLE_MS);
+    assert_ptr_not_equal(the_active(), replica);
+    assert_true(acknowledges_within(1000));
+}
+
+static void replica_does_not_take_over_from_an_older_active_node_alone(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    install(active, "1.3.0");
+    lose_host(active);
+    pass(SETTLE_MS);
+    assert_false(accepts_writes(replica));
+    active->version = nullptr;
+    boot(active);
+    assert_all_is_well();
+}
+
 static const struct CMUnitTest stories[] = {
+    STORY(older_replica_is_out_of_sync_until_it_is_upgraded),
+    STORY(older_replica_is_not_off_even_after_its_fencing),
+    STORY(two_nodes_serve_beside_an_older_one),
+    STORY(replica_does_not_take_over_from_an_older_active_node_alone),
     STORY(refresh_of_an_absent_active_node_is_no_fencing),
     STORY(replica_without_pacemaker_is_not_off),
     STORY(earlier_fencing_does_not_count_again),

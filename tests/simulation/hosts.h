@@ -185,9 +185,9 @@ struct host {
     bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */
     bool has_failed_sync;                                /* of its first database */
     const struct ovnha_step *failing_step; /* each step of this kind and database fails */
-    bool is_old;                           /* its helper says what version 0.1.0 says */
-    int protocol;                          /* ... or speaks another one; 0: it does not */
-    bool ignores_witness;                  /* its heartbeats do, like those of 1.3.0 */
+    const char *version;                   /* that its daemon reports, or NULL for ours */
+    int protocol;                          /* likewise, or 0 */
+    bool ignores_witness;                  /* its heartbeats do not mention one */
     pid_t pid[DATABASES];
     unsigned session[DATABASES]; /* counts those of a replica, and ... */
     pid_t source[DATABASES];     /* ... with whom the last one is */

@@ -579,23 +579,6 @@ static void lag_crash_does_not_move_the_role_to_a_stalled_replica(void **state)
     assert_ptr_equal(the_active(), active);
 }
 
-static void lag_older_version_is_not_kept(void **state)
-{
-    struct host *others[2], *active = start(others);
-
-    (void)state;
-    others[0]->is_old = true;
-    kill_helper(others[0]);
-    assert_all_is_well();
-    restart_unfollowed(active, others);
-    assert_false(is_in_sync(active, others[0]));
-    refuse(others, false);
-    assert_all_is_well();
-    refuse(others, true);
-    pass(2500);
-    assert_false(is_in_sync(active, others[0]));
-}
-
 static void lag_unusable_replica_does_not_hide_the_awaited_node(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -677,7 +660,6 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_stalled_replica_does_not_displace_a_lagging_one),
     STORY(lag_crash_does_not_move_the_role_to_a_stalled_replica),
     STORY(lag_accept_loss_does_not_call_a_lagging_replica_complete),
-    STORY(lag_older_version_is_not_kept),
     STORY(lag_unusable_replica_does_not_hide_the_awaited_node),
 };
 

@@ -387,20 +387,6 @@ static void promotion_that_fails_once_does_not_yield_to_a_lagging_replica(void *
     assert_ptr_equal(the_active(), active);
 }
 
-static void promotion_does_not_list_an_older_version_as_lagging(void **state)
-{
-    (void)state;
-    start_in(SYNCHRONOUS, 3);
-    others[1]->is_old = true;
-    kill_helper(others[1]);
-    assert_all_is_well();
-    struct host *chosen = begin_promotion(false);
-
-    PASS_UNTIL(has_opened(chosen));
-    assert_true(is_in_sync(chosen, active));
-    assert_false(is_in_sync(chosen, others[1]));
-}
-
 /* A directory in the note's place can be neither read nor replaced. */
 static void forbid_note(const struct host *host)
 {
@@ -731,7 +717,6 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_is_repeated_at_once_if_no_other_node_can_take_over),
     STORY(promotion_failure_does_not_let_a_rebooted_replica_win),
     STORY(promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
-    STORY(promotion_does_not_list_an_older_version_as_lagging),
     STORY(promotion_stands_if_a_server_becomes_busy),
     STORY(promotion_counts_before_the_daemon_has_seen_the_servers),
     STORY(promotion_waits_for_a_server_that_is_busy_at_any_moment),

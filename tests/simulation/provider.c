@@ -160,18 +160,6 @@ static void deliver(void *aux)
     free(message);
 }
 
-/* What version 0.1.0 does not know, it does not say. */
-static void leave_out_news(json_t *json)
-{
-    static const char *const news[] = {"candidate",  "version",    "unreadable",
-                                       "member",     "leaving",    "offered",
-                                       "unwritable", "kept-power", "ranks-lagging"};
-
-    for (size_t i = 0; i < sizeof news / sizeof news[0]; i++) {
-        json_object_del(json, news[i]);
-    }
-}
-
 static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
                                     struct ovnha_err *err)
 {
@@ -184,8 +172,8 @@ static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
         ovnha_repl_exists(&full)) {
         assert_is_on_disk(&full);
     }
-    if (here->is_old) {
-        leave_out_news(json);
+    if (record && here->version) {
+        json_object_set_new(json, "version", json_string(here->version));
     }
     if (here->ignores_witness) {
         json_object_del(json_object_get(json, "beat"), "witness");

@@ -355,21 +355,6 @@ static void a_record_that_cannot_be_read_promotes_nobody(void **state)
     assert_false(is_in_sync(others[1], others[0]));
 }
 
-/* Records have no members then. */
-static void a_host_still_has_the_first_version(void **state)
-{
-    struct host *others[2], *active = start(others);
-
-    (void)state;
-    others[0]->is_old = true;
-    power_off(active);
-    assert_all_is_well();
-    power_on(active);
-    assert_all_is_well();
-    others[0]->is_old = false;
-    assert_all_is_well();
-}
-
 /*
  * The saved configuration of another cluster.
  */
@@ -478,7 +463,6 @@ static const struct CMUnitTest stories[] = {
     STORY(what_the_active_still_records_ends_a_promotion),
     STORY(without_quorum_a_promotion_is_not_opened),
     STORY(a_record_that_cannot_be_read_promotes_nobody),
-    STORY(a_host_still_has_the_first_version),
     STORY(a_foreign_record_does_not_disturb_the_service),
     STORY(a_foreign_record_does_not_prevent_a_failover),
     STORY(a_foreign_record_does_not_prevent_a_restart),

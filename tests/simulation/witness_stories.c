@@ -306,8 +306,8 @@ static void a_resource_that_requires_fencing_needs_no_shared_session(void **stat
     }
 }
 
-/* That version would not notice that it has been away. */
-static void a_peer_with_an_earlier_version_is_not_outvoted(void **state)
+/* Such a peer would not notice that it has been away. */
+static void a_peer_that_reports_no_witness_is_not_outvoted(void **state)
 {
     (void)state;
     start_witness_site();
@@ -586,7 +586,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_device_is_added_to_a_running_cluster),
     STORY(a_resource_that_requires_fencing_waits_for_it),
     STORY(a_resource_that_requires_fencing_needs_no_shared_session),
-    STORY(a_peer_with_an_earlier_version_is_not_outvoted),
+    STORY(a_peer_that_reports_no_witness_is_not_outvoted),
     STORY(an_asynchronous_northbound_waits_for_fencing),
     STORY(an_outdated_replica_wakes_alone),
     STORY(an_outdated_active_node_wakes_alone),

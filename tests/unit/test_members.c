@@ -315,19 +315,16 @@ static void a_renamed_host_is_the_same_member(void **state)
     assert_string_equal(members(), "acB");
 }
 
-/* Helpers of an earlier version refuse a record that names members. */
-static void members_are_named_once_all_know_what_that_is(void **state)
+static void members_are_named_once_all_have_reported(void **state)
 {
     (void)state;
     facts.record.voters.n = 0;
     all_keep_it();
-    partner[0].id[0] = '\0';
+    ovnha_voters_put(&facts.candidates, "d", "");
     assert_string_equal(go_on(), "");
-    ovnha_text_copy(partner[0].id, OVNHA_UUID_SIZE, "id-b");
+    ovnha_voters_remove(&facts.candidates, "d");
     assert_string_equal(go_on(), "name-members");
     assert_string_equal(members(), "abc");
-    partner[1].id[0] = '\0'; /* it went back to that version */
-    assert_int_equal(ovnha_next_duty(&facts).kind, OVNHA_DUTY_FORGET_MEMBERS);
 }
 
 /* A witness was a member by format 1: it counts once more. */
@@ -398,7 +395,7 @@ int main(void)
         TEST(half_is_enough_when_the_others_are_off),
         TEST(a_new_disk_is_a_new_member),
         TEST(a_renamed_host_is_the_same_member),
-        TEST(members_are_named_once_all_know_what_that_is),
+        TEST(members_are_named_once_all_have_reported),
         TEST(a_witness_is_no_member),
         TEST(two_records_in_one_place_need_what_both_need),
         TEST(a_record_is_read_as_it_was_written),

@@ -278,10 +278,6 @@ static void the_first_record_names_its_members(void **state)
     report("b", "id-b");
     ovnha_promotion_first_voters(&facts, &first);
     assert_int_equal(first.voters.n, 2);
-    report("c", "");
-    first.voters.n = 0;
-    ovnha_promotion_first_voters(&facts, &first);
-    assert_int_equal(first.voters.n, 0);
 }
 
 /*

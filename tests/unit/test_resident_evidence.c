@@ -469,6 +469,61 @@ static void an_invalid_file_is_no_evidence(void **state)
     assert_evidence("fenced");
 }
 
+/*
+ * Unsupported versions.
+ */
+
+static void refuse_c(void)
+{
+    hear_state("c", &site, "{'version':'1.3.0'}");
+    assert_evidence("unsupported");
+    assert_false(ovnha_resident_is_there(r, "c"));
+}
+
+static void only_versions_before_the_last_release_are_refused(void **state)
+{
+    static const char *const refused[] = {
+        "{'version':'0.1.0','member':null}", "{'version':null}", "{'version':''}",
+        "{'version':'0.10.0'}", "{'version':'1.3.9','protocol':4}",
+        "{'version':'1.3.0','stopped':true}"};
+    static const char *const accepted[] = {"{'version':'1.4.0'}", "{'version':'1.10.0'}",
+                                           "{}"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++) {
+        hear_state("c", &site, refused[i]);
+        assert_evidence("unsupported");
+        hear_state("c", &site, accepted[i % (sizeof accepted / sizeof accepted[0])]);
+        assert_evidence("heard");
+        lose_daemon("c", true);
+    }
+}
+
+static void a_refused_node_never_counts_as_off(void **state)
+{
+    (void)state;
+    refuse_c();
+    assert_read_gives(started, "unsupported");
+    lose_daemon("c", true);
+    assert_read_gives(stopped(1, 200), "unsupported");
+    cut_off_c();
+    assert_read_gives(reset, "unsupported");
+    assert_read_gives(unfenced, "unsupported");
+    restart_daemon();
+    assert_read_gives(stopped(2, 300), "unsupported");
+    assert_false(ovnha_peers_instance_is_off(r, "c"));
+}
+
+static void a_refusal_ends_an_earlier_report_of_a_stop(void **state)
+{
+    (void)state;
+    hear_state("c", &site, "{'stopped':true}");
+    lose_daemon("c", true);
+    assert_evidence("stop-reported");
+    refuse_c();
+    assert_false(ovnha_resident_peer(r, "c")->stopped);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -495,6 +550,9 @@ int main(void)
         DAEMON_TEST(a_lost_daemon_has_no_session),
         DAEMON_TEST(evidence_lasts_until_the_host_reboots),
         DAEMON_TEST(a_new_token_ends_the_evidence_of_an_earlier_daemon),
+        DAEMON_TEST(only_versions_before_the_last_release_are_refused),
+        DAEMON_TEST(a_refused_node_never_counts_as_off),
+        DAEMON_TEST(a_refusal_ends_an_earlier_report_of_a_stop),
         DAEMON_TEST(evidence_that_cannot_be_updated_is_removed),
         DAEMON_TEST(a_stop_from_before_the_last_report_stays_spent),
         DAEMON_TEST(a_fencing_from_before_the_last_report_stays_spent),

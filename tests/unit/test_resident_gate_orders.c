@@ -419,7 +419,7 @@ static void complete_switchover(void)
     r->roles->promotion = r->sync->record;
     ovnha_text_copy(r->roles->promotion.active, OVNHA_NODE_SIZE, "b");
     ovnha_text_copy(replica->version, sizeof replica->version, PACKAGE_VERSION);
-    replica->state.present = replica->ranks_lagging = replica->report.unbroken = true;
+    replica->state.present = replica->report.unbroken = true;
     opened.in_sync.n = 1;
     ovnha_resident_carry_replicas(r, false, "barrier", &opened);
 }

@@ -112,14 +112,6 @@ static void an_absent_replica_cannot_hear_its_lag(void **state)
     assert_false(is_within_lag());
 }
 
-static void an_earlier_version_cannot_use_a_lagging_entry(void **state)
-{
-    (void)state;
-    lose_session();
-    hear_state("c", &site, "{'version':'0.2.0'}");
-    assert_false(is_within_lag());
-}
-
 static void an_unmeasured_lag_is_too_large(void **state)
 {
     (void)state;
@@ -215,9 +207,9 @@ static void a_switchover_proves_nothing_about_files_that_have_changed(void **sta
 {
     (void)state;
     assert_false(is_provisional_after_switchover(
-        "{'ranks-lagging':true,'completed':'last','unbroken':true}"));
+        "{'completed':'last','unbroken':true}"));
     assert_true(is_provisional_after_switchover(
-        "{'ranks-lagging':true,'completed':'last','unbroken':false}"));
+        "{'completed':'last','unbroken':false}"));
 }
 
 int main(void)
@@ -227,7 +219,6 @@ int main(void)
         DAEMON_TEST(the_replica_is_told_its_lag),
         DAEMON_TEST(an_inherited_lag_ends_with_the_first_write),
         DAEMON_TEST(an_absent_replica_cannot_hear_its_lag),
-        DAEMON_TEST(an_earlier_version_cannot_use_a_lagging_entry),
         DAEMON_TEST(an_unmeasured_lag_is_too_large),
         DAEMON_TEST(time_without_a_daemon_counts_after_a_write),
         DAEMON_TEST(the_next_daemon_continues_the_lag),

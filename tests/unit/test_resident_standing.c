@@ -526,25 +526,14 @@ static void a_file_in_another_format_gives_no_listing(void **state)
     assert_standing("intact");
 }
 
-/* An earlier version would not have removed the file at a removal. */
-static void a_daemon_without_a_standing_leaves_no_listing(void **state)
-{
-    (void)state;
-    become_current();
-    ovnha_helper_note_replacement(r->context, true);
-    assert_standing("current");
-    ovnha_helper_note_replacement(r->context, false);
-    assert_int_equal(stored_claims(), LOST_NOTHING);
-}
-
 /* Pacemaker may have been stopped while an administrator ran the agent. */
 static void only_an_operation_of_pacemaker_is_a_replacement(void **state)
 {
     (void)state;
-    ovnha_helper_note_replacement(r->context, true);
+    ovnha_helper_note_replacement();
     assert_null(getenv(OVNHA_REPLACES_VARIABLE));
     setenv("OCF_RESKEY_CRM_meta_on_node", "b", 1);
-    ovnha_helper_note_replacement(r->context, true);
+    ovnha_helper_note_replacement();
     assert_non_null(getenv(OVNHA_REPLACES_VARIABLE));
     unsetenv("OCF_RESKEY_CRM_meta_on_node");
     unsetenv(OVNHA_REPLACES_VARIABLE);
@@ -1019,7 +1008,6 @@ int main(void)
         DAEMON_TEST(an_unknown_pid_is_not_the_same),
         DAEMON_TEST(a_torn_file_ends_the_listing),
         DAEMON_TEST(a_file_in_another_format_gives_no_listing),
-        DAEMON_TEST(a_daemon_without_a_standing_leaves_no_listing),
         DAEMON_TEST(only_an_operation_of_pacemaker_is_a_replacement),
         DAEMON_TEST(a_listing_that_cannot_be_updated_is_removed),
         DAEMON_TEST(a_replica_is_not_promoted_while_it_is_behind),

@@ -11,7 +11,7 @@
  * {DATABASE: {first, last, date, chain, inode, written}}.  One file, so that one write a second
  * does for all. */
 
-/* Versions before 0.3.0 ignore these members and drop them when they write.  0 stands for
+/* A file from before 0.3.0 lacks these members.  0 stands for
  * unknown.  In the functions below, 'identities' may be NULL. */
 struct ovnha_file_identity {
     uint64_t chain; /* see database_file.h */

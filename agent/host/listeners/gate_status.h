@@ -11,7 +11,7 @@ struct gate_session {
     json_int_t id; /* 0: there is no such session */
     bool awaited, caught_up, backlogged;
     json_int_t confirmed, late_ms;
-    json_int_t rounds, waited_ms, lost_packets; /* 0 from the gates of older versions */
+    json_int_t rounds, waited_ms, lost_packets;
 };
 
 struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t id);

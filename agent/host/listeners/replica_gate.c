@@ -64,7 +64,6 @@ enum ovnha_result ovnha_replica_gate_check_start(const struct ovnha_context *con
     return result;
 }
 
-/* The gate of an earlier version has no probe. */
 static enum ovnha_replica_repair check_process(const struct ovnha_context *context,
                                                size_t i, ovnha_msec deadline)
 {
@@ -76,9 +75,8 @@ static enum ovnha_replica_repair check_process(const struct ovnha_context *conte
         return shares_gate_with_clients(context, i) ? OVNHA_REPLICAS_INTACT
                                                     : OVNHA_REPLICAS_NEED_PROBE;
     }
-    const json_t *probe = json_object_get(status, "probe_ms");
-    const bool differs =
-        probe && json_integer_value(probe) != context->params.settings.replica_probe_ms;
+    const json_int_t probe_ms = json_integer_value(json_object_get(status, "probe_ms"));
+    const bool differs = probe_ms != context->params.settings.replica_probe_ms;
 
     json_decref(status);
     return differs ? OVNHA_REPLICAS_NEED_PROBE : OVNHA_REPLICAS_INTACT;

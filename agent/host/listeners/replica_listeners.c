@@ -34,8 +34,7 @@ bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
     char backend[OVNHA_BACKEND_REMOTE_SIZE];
 
     ovnha_replica_listeners_remote(context, i, backend);
-    return strcmp(remote, backend) == 0 ||
-           strcmp(remote, OVNHA_LEGACY_LISTENERS_REMOTE) == 0;
+    return strcmp(remote, backend) == 0;
 }
 
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,

@@ -10,17 +10,13 @@
  *
  * `first` is the passive method on the first link. */
 
-/* A server that was promoted before version 1.3.0 has its listeners in this database. */
-#define OVNHA_LEGACY_LISTENERS_DB     "OVNHA_Listeners"
-#define OVNHA_LEGACY_LISTENERS_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_LEGACY_LISTENERS_DB)
-
 #define OVNHA_BACKEND_REMOTE_SIZE (OVNHA_PATH_SIZE + sizeof "punix:")
 
 /* The server's remote for the backend. */
 void ovnha_replica_listeners_remote(const struct ovnha_context *context, size_t i,
                                     char remote[OVNHA_BACKEND_REMOTE_SIZE]);
 
-/* Whether `remote` is that one, or that of an earlier version. */
+/* Whether `remote` is that one. */
 bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
                                  const char *remote);
 

@@ -11,7 +11,7 @@
 
 #define REMOVE_REMOTE "ovsdb-server/remove-remote"
 
-/* Also closes bare TCP remotes, which an earlier version or an administrator opened. */
+/* Also closes bare TCP remotes, which the stock agent or an administrator opened. */
 enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
                                                struct ovnha_err *err)
 {
@@ -20,13 +20,11 @@ enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
     const struct ovnha_unixctl_command commands[] = {
         {"ovsdb-server/list-remotes", {NULL}},
         {REMOVE_REMOTE, {backend}},
-        {REMOVE_REMOTE, {OVNHA_LEGACY_LISTENERS_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_LEGACY_LISTENERS_DB}},
     };
     char *reply;
 
     ovnha_replica_listeners_remote(x->context, db, backend);
-    enum ovnha_result result = ovnha_execute_send(x, commands, 4, &reply, err);
+    enum ovnha_result result = ovnha_execute_send(x, commands, 2, &reply, err);
     char *rest = reply;
 
     for (char *line = strsep(&rest, "\n"); line && result == OVNHA_OK;

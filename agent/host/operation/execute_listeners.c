@@ -110,7 +110,7 @@ static enum ovnha_result reopen_replicas(struct step_run *s, struct ovnha_err *e
     if (check_new_gate(s->x, &obstacle) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "%s: the gate cannot serve the replication port: %s",
                   ovnha_execute_database(s->x)->name, obstacle.text);
-        return OVNHA_OK; /* the listeners of an earlier version keep working */
+        return OVNHA_OK; /* the present listeners keep working */
     }
     const enum ovnha_result result = ovnha_substep_attach_replicas(s, err);
 

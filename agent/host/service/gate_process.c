@@ -300,7 +300,6 @@ enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i
                                    json_t *config, ovnha_msec deadline,
                                    struct ovnha_err *err)
 {
-    ovnha_start_settings_note_gate(context, i, true);
     (void)forget(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
     const enum ovnha_result result =
         store(context, OVNHA_STATE_GATE_ARGUMENTS, i, config, err);
@@ -343,9 +342,6 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
     const bool was_wanted = forget(context, OVNHA_STATE_GATE_ARGUMENTS, i);
     const enum ovnha_result result = end_process(context, i, deadline, err);
 
-    if (was_wanted) {
-        ovnha_start_settings_note_gate(context, i, false);
-    }
     /* The gate lacks the permission to remove its socket. */
     if (was_wanted && !ovnha_socket_is_bound(context->paths.socket[i])) {
         (void)unlink(strchr(context->paths.socket[i], '/'));

@@ -11,7 +11,7 @@ struct ovnha_service ovnha_server_service(const struct ovnha_context *context, s
 struct ovnha_service ovnha_northd_service(const struct ovnha_context *context);
 
 /* Applies ovnha_service_prepare_start() to this process and to those of the services that
- * already run, which another agent or an older version may have started. */
+ * already run, which another agent may have started. */
 void ovnha_ovn_services_adopt(const struct ovnha_context *context);
 
 #endif

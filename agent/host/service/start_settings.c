@@ -102,7 +102,7 @@ void ovnha_start_settings_store(const struct ovnha_context *context,
     }
 }
 
-/* The log levels are recorded for log_levels.h, and for version 0.3.0. */
+/* The log levels are recorded for log_levels.h. */
 void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
@@ -248,20 +248,3 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
     return OVNHA_OK;
 }
 
-/* Version 0.3.0 compares every parameter in the record, so it finds this one changed. */
-void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
-                                    bool has_gate)
-{
-    const struct ovnha_database *database = context->params.settings.db[i].database;
-    json_t *record = ovnha_start_settings_load(context, database);
-    json_t *values = json_object_get(record, "parameters");
-    const int failed = has_gate
-                           ? json_object_set_new(values, "synchronous",
-                                                 json_string("on the default socket"))
-                           : json_object_del(values, "synchronous");
-
-    if (!failed) {
-        ovnha_start_settings_store(context, database, record);
-    }
-    json_decref(record);
-}

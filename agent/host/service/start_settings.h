@@ -36,9 +36,4 @@ void ovnha_start_settings_keep_directories(const struct ovnha_invocation *invoca
 enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invocation,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Records whether a gate has the default socket of server `i`.  Version 0.3.0 cannot take
- * it back, so after a downgrade its monitor must fail, which restarts the server. */
-void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
-                                    bool has_gate);
-
 #endif

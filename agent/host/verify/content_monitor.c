@@ -105,7 +105,7 @@ enum ovnha_result ovnha_content_schema(const char *method, const char *database,
     {
         json_object_set_new(columns, name, persistent_columns(table));
     }
-    /* Version 0.4.0 counts dangling references, so its sums prove no difference. */
+    /* 1.4.0 compares these summaries as a whole, with "ignores-dangling". */
     *summary = json_pack("{s:O?,s:o,s:b}", "version", json_object_get(schema, "version"),
                          "columns", columns, "ignores-dangling", true);
     json_decref(schema);

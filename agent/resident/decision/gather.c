@@ -57,14 +57,10 @@ static void gather_holder(const struct resident *r, struct ovnha_holder_facts *f
     }
 }
 
-/* Earlier versions report `ineligible` only while they are not lagging, or not at all. */
 static void gather_peer(const struct resident *r, size_t p,
                         struct ovnha_peer_facts *facts)
 {
     const struct resident_peer *peer = ovnha_peers_at(r, p);
-    const bool lags_silently =
-        !peer->ranks_lagging &&
-        ovnha_repl_is_lagging(ovnha_sync_record(r), peer->state.node);
 
     facts->name = peer->state.node;
     facts->is_present = peer->state.present;
@@ -75,8 +71,7 @@ static void gather_peer(const struct resident *r, size_t p,
     facts->lacks_proof = peer->beat.lacks_proof;
     facts->has_reported = peer->looked || ovnha_repl_exists(&peer->state.kept);
     facts->is_candidate = peer->report.candidate;
-    facts->is_ineligible = lags_silently ? !peer->offered : peer->beat.ineligible;
-    facts->is_legacy = !ovnha_peer_supports_lag(peer);
+    facts->is_ineligible = peer->beat.ineligible;
 }
 
 static void gather_cluster(struct resident *r, struct ovnha_role_facts *facts)

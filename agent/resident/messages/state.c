@@ -60,6 +60,7 @@ void ovnha_resident_tell(struct resident *r)
         {"not-ready", json_boolean(ovnha_takeover_readiness(r) & OVNHA_IS_NOT_READY)},
         {"failures", ovnha_peers_failures_to_json(r)},
         {"schemas", ovnha_peers_schemas_to_json(r)},
+        /* 1.4.0 still asks for these two. */
         {"ranks-lagging", json_true()},
         {"answers-feeders", json_true()},
         {NULL, NULL}});

@@ -437,11 +437,10 @@ static void take_role(struct resident *r, struct resident_peer *peer, const json
     peer->beat.claim = claim;
 }
 
-/* An earlier version gives no proof, and is trusted without one. */
 static void take_proof(struct resident *r, struct resident_peer *peer, const json_t *beat)
 {
     const bool asks = json_is_true(json_object_get(beat, "asks-proof"));
-    const bool lacks_proof = json_is_false(json_object_get(beat, "proof"));
+    const bool lacks_proof = !json_is_true(json_object_get(beat, "proof"));
 
     if (asks != peer->beat.asks_for_proofs || (peer->beat.lacks_proof && !lacks_proof)) {
         ovnha_resident_wake(r);

@@ -306,6 +306,12 @@ void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer)
     judge_all(r);
 }
 
+void ovnha_peers_note_refused(struct resident *r, struct resident_peer *peer)
+{
+    ovnha_liveness_refused(&peer->knowledge);
+    judge_all(r);
+}
+
 void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
                            bool has_exited)
 {

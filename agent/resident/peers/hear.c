@@ -19,17 +19,39 @@
 #define TEXT(member, key) ovnha_text_copy(member, sizeof(member), ovnha_json_string_or_empty(message, key))
 #define FLAG(key) json_is_true(json_object_get(message, key))
 
-/* Older daemons do not send the other members.  Without `candidate`, a node outranks no
- * other; without `version`, it cannot be asked for its status; without `member`, it reads
- * only records without voters. */
 static bool is_valid(json_t *message)
 {
     return json_integer_value(json_object_get(message, "protocol")) == RESIDENT_PROTOCOL &&
+           ovnha_json_string_or_empty(message, "member")[0] &&
            json_unpack_ex(message, NULL, JSON_VALIDATE_ONLY,
                           "{s:s,s:s,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s}", "node",
                           "record", "serving", "stopped", "unbroken", "looked", "populated",
                           "content", "attachment", "confirmed", "barrier", "barrier-seen",
                           "tails", "completed") == 0;
+}
+
+/* The node gets no vote and cannot be in sync.  Its heartbeats still count: they can only
+ * keep this node from serving beside it, or from being promoted with too little data. */
+static void refuse(struct resident *r, uint32_t nodeid, const char *node, const char *version)
+{
+    struct resident_peer *peer = ovnha_resident_add_peer(r, node);
+
+    if (!peer) {
+        return;
+    }
+    if (strncmp(peer->version, version, sizeof peer->version - 1) != 0) {
+        qb_log(LOG_ERR,
+               "%s runs ovnha %s, which is not supported beside " PACKAGE_VERSION
+               ": install " RESIDENT_OLDEST_PEER " or " PACKAGE_VERSION " on that node",
+               node, version);
+    }
+    ovnha_resident_learn_name(r, nodeid, node);
+    ovnha_text_copy(peer->version, sizeof peer->version, version);
+    peer->nodeid = nodeid;
+    peer->state.present = false;
+    peer->state.leaves = false;
+    peer->stopped = false;
+    ovnha_peers_note_refused(r, peer);
 }
 
 static void take_in(struct resident_peer *peer, json_t *message,
@@ -50,12 +72,12 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->stopped = FLAG("stopped");
     peer->looked = FLAG("looked");
     peer->offered = FLAG("offered");
-    peer->ranks_lagging = FLAG("ranks-lagging");
     peer->answers_feeders = FLAG("answers-feeders");
-    peer->votes = json_object_get(message, "votes") ? FLAG("votes") : !FLAG("unwritable");
+    peer->votes = FLAG("votes");
     peer->report.was_barrier_missed = FLAG("final-barrier-missed");
     peer->report.populated = FLAG("populated");
     peer->report.unbroken = FLAG("unbroken");
+    peer->state.may_be_awaited = peer->report.unbroken;
     peer->report.kept_power = FLAG("kept-power");
     peer->report.candidate = FLAG("candidate");
     peer->report.serves = FLAG("serving");
@@ -118,8 +140,16 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     struct resident_peer *peer;
     struct ovnha_err err;
     const char *node = ovnha_json_string(message, "node");
+    const char *version = ovnha_json_string(message, "version");
 
     if (nodeid == r->peers->group->self) {
+        return;
+    }
+    if (!version) {
+        version = "(unknown)";
+    }
+    if (node && strverscmp(version, RESIDENT_OLDEST_PEER) < 0) {
+        refuse(r, nodeid, node, version);
         return;
     }
     if (!is_valid(message)) {
@@ -140,7 +170,6 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     if (peer) {
         peer->nodeid = nodeid;
         take_in(peer, message, &record);
-        peer->state.may_be_awaited = ovnha_peers_may_await(r, peer);
         take_drained(r, &peer->drained, json_object_get(message, "drained"));
         forget_former_name(r, peer);
         ovnha_peers_note_heard(r, peer);

@@ -26,9 +26,6 @@
  * seconds behind. */
 #define STALL_MIN_MS 3000
 
-/* Earlier versions cannot use a lagging entry, and display it as in sync. */
-#define FIRST_VERSION "0.3.0"
-
 /* For Pacemaker to stop and start an instance, plus several times its load time. */
 #define RECOVERY_MS        30000
 #define RECOVERY_MS_PER_MB (UINT64_C(5) * OVNHA_LOAD_MS_PER_MB)
@@ -117,11 +114,6 @@ static ovnha_msec largest_lag(const struct resident *r, const struct resident_pe
     return ms > 0 && peer->lag.is_inherited ? ms + ovnha_resident_stall_limit(r) : ms;
 }
 
-bool ovnha_peer_supports_lag(const struct resident_peer *peer)
-{
-    return strverscmp(peer->version, FIRST_VERSION) >= 0;
-}
-
 int ovnha_peers_recovery_ms(const struct resident *r)
 {
     uint64_t bytes = 0;
@@ -139,9 +131,9 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
     const ovnha_msec lag = largest_lag(r, peer);
 
     if (!ovnha_synchronous_is_on(r)) {
-        return peer->lag.entry[0] && ovnha_peer_supports_lag(peer) && lag < max_lag;
+        return peer->lag.entry[0] && lag < max_lag;
     }
-    if (!peer->ranks_lagging || !ovnha_resident_is_cluster_member(r, peer->nodeid)) {
+    if (!ovnha_resident_is_cluster_member(r, peer->nodeid)) {
         return false;
     }
     return ovnha_peers_lag_never_bars(r) ||
@@ -337,10 +329,7 @@ static bool acknowledges_without_gate(const struct resident *r)
 }
 
 /* Until this node serves, every node that could be promoted before still can.  Those
- * that may lack an acknowledged write, or are not running, are provisional.
- *
- * Earlier versions would let a lagging node that lost power win over one that did not, so
- * they stay only under the rules that they know. */
+ * that may lack an acknowledged write, or are not running, are provisional. */
 static void carry(struct resident *r, struct resident_peer *peer, bool continues,
                   const char *barrier, struct ovnha_repl_state *opened)
 {
@@ -348,16 +337,17 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
     const struct ovnha_member *entry =
         ovnha_members_find(&parent->in_sync, peer->state.node);
     const bool is_running = peer->state.present && !peer->state.leaves;
-    const bool is_known = entry && is_running && ovnha_peer_supports_lag(peer) &&
+    const bool is_known = entry && is_running &&
                           (continues ? survives_restart(r, peer, entry)
                                      : completed_switchover(r, peer, barrier));
     const bool stays = ovnha_synchronous_is_on(r)
                            ? is_running && peer->state.may_be_awaited
                            : is_known && r->context->params.max_lag_ms > 0;
+    const bool is_refused = peer->state.evidence == OVNHA_EVIDENCE_UNSUPPORTED;
+    const bool may_miss_writes = !is_known && acknowledges_without_gate(r);
 
     peer->state.provisional = false;
-    if (!entry || !(peer->ranks_lagging || stays) ||
-        (!is_known && acknowledges_without_gate(r))) {
+    if (!entry || is_refused || may_miss_writes) {
         peer->lag.entry[0] = '\0';
         return;
     }

@@ -80,9 +80,6 @@ enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i)
 /* Whether that effect is OVNHA_LAG_BARS for no database. */
 bool ovnha_peers_lag_never_bars(const struct resident *r);
 
-/* The value of the peer's `may_be_awaited`. */
-bool ovnha_peers_may_await(const struct resident *r, const struct resident_peer *peer);
-
 /* lag_file.c */
 void ovnha_peers_save_lags(const struct resident *r);
 /* Returns false if the previous daemon has not measured that entry. */
@@ -97,6 +94,7 @@ bool ovnha_peers_streams_differ(const struct resident *r);
 
 /* evidence.c.  Call them after the peer's state has been updated. */
 void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer);
+void ovnha_peers_note_refused(struct resident *r, struct resident_peer *peer);
 void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
                            bool has_exited);
 

@@ -41,17 +41,6 @@ void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
     peer->beat.stays_away = stays_away;
 }
 
-/* A lagging replica of an earlier version would wait for this node after a power loss,
- * while this node waits for it.  Strict mode has no alternative. */
-bool ovnha_peers_may_await(const struct resident *r, const struct resident_peer *peer)
-{
-    if (!peer->report.unbroken || !peer->ranks_lagging) {
-        return false;
-    }
-    return r->context->params.synchronous_strict ||
-           strverscmp(peer->version, OVNHA_STANDING_VERSION) >= 0;
-}
-
 int64_t ovnha_peers_waiting_gate(const struct resident *r)
 {
     const struct resident_peer *active = ovnha_peers_active(r);

@@ -319,7 +319,6 @@ bool ovnha_reachability_has_given_way(const struct resident *r, const char *node
     return peer && ovnha_reachability_peer_trial(r, index_of(r, peer)).turn > 0;
 }
 
-/* The release and "tls-doubt" both came with version 1.0.0. */
 bool ovnha_reachability_can_release(const struct resident *r, const char *node)
 {
     const struct resident_peer *peer = ovnha_resident_peer(r, node);
@@ -329,7 +328,7 @@ bool ovnha_reachability_can_release(const struct resident *r, const char *node)
                ovnha_decision(r)->is_withheld;
     }
     return !peer->offered && ovnha_reachability_is_withheld(r, index_of(r, peer)) &&
-           json_object_get(fresh_report(r, index_of(r, peer)), "tls-doubt");
+           fresh_report(r, index_of(r, peer));
 }
 
 struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,

@@ -2,9 +2,8 @@
 /* A person asks one helper how all nodes are (`ovnha status`).
  *
  * The question goes over the group, and each helper answers with what it knows of its own
- * node (answer.c).  Question and answers travel beside a beat: a helper of an
- * older version takes the beat, and knows nothing of the rest.  So whoever does not say
- * which version it has is not waited for, and nobody for longer than a second. */
+ * node (answer.c).  Question and answers travel beside a heartbeat, so they can be
+ * dropped.  No answer is awaited for longer than a second. */
 
 #include "private.h"
 
@@ -53,11 +52,11 @@ void ovnha_resident_forget_inquiry(struct resident *r)
 
 static bool is_awaited(const struct resident *r, const struct resident_peer *peer)
 {
-    return peer->state.present && peer->version[0] &&
+    return peer->state.present &&
            !json_object_get(r->reporting->inquiry.answers, peer->state.node);
 }
 
-/* Who was asked and says nothing has a null; an older helper, which was not, nothing. */
+/* A node that has not answered has a null. */
 static void add_silent(struct resident *r)
 {
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
@@ -92,6 +91,21 @@ static json_t *note_departures(struct resident *r)
     return unreachable;
 }
 
+/* {NODE: VERSION}.  The version is "" if only the previous daemon has heard the node. */
+static json_t *list_unsupported(const struct resident *r)
+{
+    json_t *nodes = json_object();
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        if (peer->state.evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+            json_object_set_new(nodes, peer->state.node, json_string(peer->version));
+        }
+    }
+    return nodes;
+}
+
 static char *take_report(struct resident *r)
 {
     json_t *unreachable = note_departures(r), *report;
@@ -103,6 +117,7 @@ static char *take_report(struct resident *r)
         "resource", ovnha_instance_settings(r)->resource, "node", ovnha_instance_node(r),
         "judged", r->reporting->inquiry.judged, "nodes", r->reporting->inquiry.answers);
     json_object_set_new(report, "unreachable", unreachable);
+    json_object_set_new(report, "unsupported", list_unsupported(r));
     r->reporting->inquiry.judged = r->reporting->inquiry.answers = NULL;
     text = json_dumps(report, JSON_COMPACT);
     json_decref(report);

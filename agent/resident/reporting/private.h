@@ -46,7 +46,7 @@ void ovnha_relay_clients_tell_again(struct resident *r);
 void ovnha_relay_clients_close(struct resident *r);
 
 struct resident_clients {
-    /* A separate group, because version 0.1.0 takes every message in the main group for a
+    /* A separate group, because the main group's unknown messages are taken for a
      * node's state.  NULL: not joined. */
     struct ovnha_group *group;
     struct ovnha_loop_timer *timer; /* for the next step of notifications */

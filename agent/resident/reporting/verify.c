@@ -16,8 +16,6 @@
 #include "agent/resident/storage.h"
 #include "libovnha/base/json_member.h"
 
-#define FIRST_VERSION "0.3.0" /* of daemons that take part */
-
 #define REPEAT_MS 1000
 #define LEASE_MS  10000 /* a session without a step for this long has ended */
 #define ANSWER_MS 1000  /* beyond a step's time limit, for its answer to arrive */
@@ -250,15 +248,9 @@ static void reply(struct resident *r, const json_t *answers)
 /* What stands for the answer of a node that is not worth waiting for; or NULL. */
 static json_t *excuse(const struct resident *r, const char *node)
 {
-    const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
     if (!ovnha_resident_is_there(r, node)) {
         return json_pack("{s:s}", "skipped",
                          "the node is offline, or the resource is stopped there");
-    }
-    if (peer && strverscmp(peer->version, FIRST_VERSION) < 0) {
-        return json_pack("{s:s}", "skipped",
-                         "the node runs a version of ovnha before " FIRST_VERSION);
     }
     return NULL;
 }

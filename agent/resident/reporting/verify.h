@@ -7,9 +7,9 @@
 /* Relays the steps of `ovnha verify` (host/verify_steps.h) to all daemons, and their
  * answers back.  The command makes the decisions; a child on each node does the work.
  *
- * Steps and answers travel beside a beat, which older daemons take while ignoring the
- * rest.  Beats can be lost, so a step is repeated until it is answered.  One session runs
- * at a time: corosync delivers messages in one order, so all daemons pick the same. */
+ * Steps and answers travel beside a beat.  Beats can be lost, so a step is repeated until
+ * it is answered.  One session runs at a time: corosync delivers messages in one order, so
+ * all daemons pick the same. */
 
 /* The control command "ovnha/verify".  `text` is a step, which goes to the nodes in its
  * array "nodes", or to all if there is none; the op "end" ends the session.  The reply is

@@ -148,8 +148,7 @@ void ovnha_resident_update_gates(struct resident *r)
     }
 }
 
-/* A lagging replica has every write too, but earlier versions rank it below this node
- * after a power loss. */
+/* A lagging replica has every write too, but it ranks below a current one. */
 static bool removes_last_replica(const struct ovnha_duty_facts *facts,
                                  const struct ovnha_duty *task)
 {

@@ -120,8 +120,8 @@ void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file 
                                 bool value);
 bool ovnha_gate_hangs(const struct resident_gate *gate);
 
-/* Whether the gate was started with another value of synchronous_durable, as by an
- * earlier version, or before a change for which Pacemaker has not restarted it. */
+/* Whether the gate was started with another value of synchronous_durable, before a
+ * change for which Pacemaker has not restarted it. */
 bool ovnha_gate_has_wrong_mode(const struct resident_gate *gate);
 
 void ovnha_gate_disconnect(struct resident_gate *gate);

@@ -33,7 +33,7 @@ static void bind_sessions(struct resident_gate *gate)
     }
 }
 
-/* Without gate/release, clients wait for the replica all the same. */
+/* A gate that has lost its file watch releases nothing, so clients wait all the same. */
 static bool lacks_nothing(const struct resident_gate *gate, size_t p)
 {
     return ovnha_gate_status_flag(gate->connection.status, "releases") &&

@@ -52,19 +52,18 @@ static bool is_taking_over(const struct resident *r, const char *node)
                                     ovnha_now())));
 }
 
-/* A lagging node of an earlier version would keep waiting for this one. */
 static unsigned of_data(const struct resident *r, const struct resident_peer *peer)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
     const char *node = peer->state.node;
-    const bool may_lag = ovnha_repl_is_lagging(record, node) && peer->ranks_lagging;
+    const bool is_lagging = ovnha_repl_is_lagging(record, node);
     const bool has_lost_more = !peer->report.unbroken && ovnha_sync_has_kept_power(r);
     /* A switchover without the gate would leave every replica out of the in-sync set. */
     const bool awaits_gate =
         ovnha_resident_is_serving(r) && ovnha_synchronous_is_recovering(r);
 
     return ovnha_impediment_if(!ovnha_repl_is_current(record, node),
-                               may_lag ? OVNHA_IS_LAGGING : OVNHA_IS_OUT_OF_SYNC) |
+                               is_lagging ? OVNHA_IS_LAGGING : OVNHA_IS_OUT_OF_SYNC) |
            ovnha_impediment_if(peer->state.late || peer->state.slow || awaits_gate,
                                OVNHA_IS_SLOW) |
            ovnha_impediment_if(peer->beat.ineligible || has_lost_more,

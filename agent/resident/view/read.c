@@ -85,8 +85,7 @@ static bool requires_quorum(const struct ovnha_provider *p)
     return strcasecmp(value, "quorum") == 0;
 }
 
-/* The versions are read first, so that they are not newer than the rest.  The proxies of
- * earlier releases lack the properties that begin with '#'. */
+/* The versions are read first, so that they are not newer than the rest. */
 static enum ovnha_result read_view(const struct ovnha_provider *p,
                                    const struct view_request *request,
                                    struct resident_view *view, struct ovnha_err *err)
@@ -99,7 +98,6 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     if (result == OVNHA_OK) {
         result = p->ops->get_property(p, OVNHA_CIB_VERSION, view->version,
                                       sizeof view->version, err);
-        result = result == OVNHA_ERR_INVALID ? OVNHA_OK : result;
     }
     if (result == OVNHA_OK) {
         result = p->ops->get_property(p, "no-quorum-policy", view->no_quorum_policy,

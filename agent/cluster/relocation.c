@@ -12,12 +12,11 @@ enum usefulness {
 
 static enum usefulness usefulness(const struct ovnha_repl_state *record, const char *node)
 {
-    if (ovnha_members_find(&record->in_sync, node)) {
+    if (ovnha_repl_is_listed(record, node)) {
         return IN_SYNC;
     }
     if (ovnha_voters_find(&record->voters, node) ||
-        ovnha_voters_find(&record->before, node) ||
-        ovnha_members_find(&record->leaving, node) ||
+        ovnha_voters_find(&record->before, node) || ovnha_repl_is_leaving(record, node) ||
         strcmp(record->attempt_node, node) == 0) {
         return AWAITED;
     }

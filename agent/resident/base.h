@@ -104,9 +104,9 @@ static inline const struct ovnha_repl_state *ovnha_sync_record(const struct resi
 }
 
 /* This node's entry in the in-sync set, or NULL. */
-static inline const struct ovnha_member *ovnha_sync_own_entry(const struct resident *r)
+static inline const char *ovnha_sync_own_entry(const struct resident *r)
 {
-    return ovnha_members_find(&r->base->record->in_sync, ovnha_instance_node(r));
+    return ovnha_repl_entry(r->base->record, ovnha_instance_node(r));
 }
 
 static inline bool ovnha_synchronous_is_on(const struct resident *r)

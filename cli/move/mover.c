@@ -231,7 +231,7 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
         /* The record may still name one that was stopped; its own score says that its
          * copy counts now.  Without a record, the score shows that it replicates. */
         if (!node || node->pending_op[0] || !ovnha_cli_role_runs(node->role) ||
-            (is_guarded ? !ovnha_members_find(&record->in_sync, nodes[i]) ||
+            (is_guarded ? !ovnha_repl_is_listed(record, nodes[i]) ||
                               !node->score[0] || node->score[0] == '-'
                         : ovnha_cli_score(node->score) <= OVNHA_SCORE_HELD)) {
             snprintf(why, 300, "%s is not in sync yet", nodes[i]);
@@ -324,7 +324,7 @@ static bool await_others(struct ovnha_cli_work *work,
         const struct ovnha_cli_node *node = &cluster->node[i];
 
         if (ovnha_cli_role_runs(node->role) && strcmp(node->name, leaving) != 0 &&
-            ovnha_members_find(&cluster->record.in_sync, node->name)) {
+            ovnha_repl_is_listed(&cluster->record, node->name)) {
             nodes[n++] = node->name;
         }
     }

@@ -295,7 +295,7 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         const struct ovnha_cli_node *other = &cluster->node[i];
 
         left += strcmp(other->name, node) != 0 && other->online &&
-                ovnha_members_find(&cluster->record.in_sync, other->name);
+                ovnha_repl_is_listed(&cluster->record, other->name);
     }
     const struct ovnha_cli_node *remaining = ovnha_cli_cluster_node(cluster, server);
     const bool has_path = remaining && remaining->path == OVNHA_PATH_PRESUMED;

@@ -54,7 +54,7 @@ void ovnha_restart_remove(struct ovnha_restart_queue *queue,
 static bool is_out_of_sync(const struct ovnha_cli_cluster *cluster, const char *node)
 {
     return ovnha_repl_exists(&cluster->record) &&
-           !ovnha_members_find(&cluster->record.in_sync, node);
+           !ovnha_repl_is_listed(&cluster->record, node);
 }
 
 bool ovnha_restart_lacks_database(const struct ovnha_cli_cluster *cluster,

@@ -362,7 +362,7 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
      */
     for (size_t i = 0; i < o->n_nodes && code == OVNHA_REASON_NOT_IN_SYNC; i++) {
         if (o->cluster.record.in_sync.n == 1 &&
-            ovnha_members_find(&o->cluster.record.in_sync, o->node[i].name) &&
+            ovnha_repl_is_listed(&o->cluster.record, o->node[i].name) &&
             ovnha_reason_command(o->node[i].reason_code) == OVNHA_BY_ACCEPT_LOSS) {
             node = o->node[i].name;
             reason = o->node[i].reason;

@@ -120,7 +120,7 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
     /* A lagging replica is promotable, but no command may take it for one in sync. */
     cluster->record.in_sync.n = 0;
     for (size_t i = 0; i < record.in_sync.n; i++) {
-        if (!ovnha_entry_lags(&record.in_sync.member[i])) {
+        if (ovnha_repl_is_current(&record, record.in_sync.member[i].node)) {
             cluster->record.in_sync.member[cluster->record.in_sync.n++] =
                 record.in_sync.member[i];
         }

@@ -246,7 +246,7 @@ static bool blocks_restart(const struct ovnha_cli_cluster *cluster,
     }
     return ovnha_has_quorum_device(cluster) &&
            ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF &&
-           ovnha_members_find(&cluster->record.leaving, node->name);
+           ovnha_repl_is_leaving(&cluster->record, node->name);
 }
 
 bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -580,7 +580,7 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
 {
     const struct ovnha_repl_state *record = &cluster->record;
 
-    if (!ovnha_repl_exists(record) || ovnha_members_find(&record->in_sync, node)) {
+    if (!ovnha_repl_exists(record) || ovnha_repl_is_listed(record, node)) {
         return false;
     }
     /* "is not in sync with generation ..." would only repeat the finding. */

@@ -100,10 +100,8 @@ static void judge_slow_replicas(struct ovnha_findings *f,
 void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severity,
                             const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    const struct ovnha_members *in_sync = &cluster->record.in_sync;
-
-    if (ovnha_cli_is_strict(cluster->db) && in_sync->n == 2 &&
-        ovnha_members_find(in_sync, node)) {
+    if (ovnha_cli_is_strict(cluster->db) && cluster->record.in_sync.n == 2 &&
+        ovnha_repl_is_listed(&cluster->record, node)) {
         ovnha_say(f, severity,
                   "synchronous_strict is set, and no replica is in sync without %s: "
                   "writes would be held while that node is stopped",

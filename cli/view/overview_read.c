@@ -744,8 +744,8 @@ void ovnha_overview_complete(struct ovnha_overview *overview)
     for (size_t i = 0; i < overview->n_nodes; i++) {
         struct ovnha_overview_node *node = &overview->node[i];
 
-        node->in_sync = ovnha_members_find(&record->in_sync, node->name) != NULL;
-        node->leaving = ovnha_members_find(&record->leaving, node->name) != NULL;
+        node->in_sync = ovnha_repl_is_listed(record, node->name);
+        node->leaving = ovnha_repl_is_leaving(record, node->name);
         if (node->lacks_sbd && node->seen->needs_sbd) {
             overview->cluster.node[node->seen - overview->cluster.node].fencing_gap.kind =
                 OVNHA_GAP_NO_SBD;

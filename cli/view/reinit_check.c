@@ -11,7 +11,7 @@
 
 static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    return ovnha_members_find(&cluster->record.in_sync, node) != NULL;
+    return ovnha_repl_is_listed(&cluster->record, node);
 }
 
 static bool check_active(const struct ovnha_cli_cluster *cluster,

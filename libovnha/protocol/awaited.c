@@ -11,16 +11,15 @@
 void ovnha_awaited_update(struct ovnha_awaited *awaited,
                           const struct ovnha_duty_facts *facts)
 {
-    const struct ovnha_members *leaving = &facts->record.leaving;
     struct ovnha_members *released = &awaited->released;
     size_t n = 0;
 
     if (ovnha_repl_is_committed(facts)) {
-        *released = *leaving;
+        *released = facts->record.leaving;
         return;
     }
     for (size_t i = 0; i < released->n; i++) {
-        if (ovnha_members_find(leaving, released->member[i].node)) {
+        if (ovnha_repl_is_leaving(&facts->record, released->member[i].node)) {
             released->member[n++] = released->member[i];
         }
     }
@@ -31,9 +30,10 @@ void ovnha_awaited_update(struct ovnha_awaited *awaited,
 bool ovnha_awaited_requires(const struct ovnha_awaited *awaited,
                             const struct ovnha_repl_state *record, const char *node)
 {
-    return ovnha_members_find(&record->in_sync, node) ||
-           (ovnha_members_find(&record->leaving, node) &&
-            !ovnha_members_find(&awaited->released, node));
+    if (ovnha_repl_is_leaving(record, node)) {
+        return !ovnha_members_find(&awaited->released, node);
+    }
+    return ovnha_repl_is_listed(record, node);
 }
 
 static bool has_session(const struct ovnha_gate_replica *replicas, size_t n,

@@ -79,7 +79,7 @@ static bool stores(const struct ovnha_partner *partner,
 static bool has_heard_removal(const struct ovnha_partner *partner,
                               const struct ovnha_repl_state *record)
 {
-    if (ovnha_members_find(&record->in_sync, partner->node)) {
+    if (ovnha_repl_is_listed(record, partner->node)) {
         return false;
     }
     return partner->removal.generation[0] &&
@@ -209,15 +209,18 @@ static enum ovnha_gate_coverage coverage(const struct ovnha_duty_facts *facts,
     return OVNHA_GATE_COVERED;
 }
 
+static bool is_attached(const struct ovnha_duty_facts *facts,
+                        const struct ovnha_partner *partner)
+{
+    return ovnha_repl_lists_attachment(&facts->record, partner->node,
+                                       partner->attachment);
+}
+
 static bool is_current(const struct ovnha_duty_facts *facts,
                        const struct ovnha_partner *partner)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&facts->record.in_sync, partner->node);
-
-    return member && partner->present && !partner->late &&
-           coverage(facts, partner) != OVNHA_GATE_STALLED &&
-           strcmp(partner->attachment, member->attachment) == 0;
+    return is_attached(facts, partner) && partner->present && !partner->late &&
+           coverage(facts, partner) != OVNHA_GATE_STALLED;
 }
 
 /* In synchronous mode, any current replica releases the clients that are waiting. */
@@ -238,7 +241,7 @@ static bool has_substitute(const struct ovnha_duty_facts *facts,
 {
     for (size_t i = 0; i < facts->n_partners; i++) {
         const struct ovnha_partner *other = facts->partner[i];
-        const bool is_listed = ovnha_members_find(&facts->record.in_sync, other->node);
+        const bool is_listed = ovnha_repl_is_listed(&facts->record, other->node);
         const bool works = other->present && coverage(facts, other) != OVNHA_GATE_STALLED;
 
         if (other != partner && is_listed && works) {
@@ -257,14 +260,14 @@ static bool has_substitute(const struct ovnha_duty_facts *facts,
 static bool may_lag(const struct ovnha_duty_facts *facts,
                     const struct ovnha_partner *partner)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&facts->record.in_sync, partner->node);
-
-    if (!member || !partner->present || !partner->within_lag || partner->leaves) {
+    if (!ovnha_repl_is_listed(&facts->record, partner->node)) {
+        return false;
+    }
+    if (!partner->present || !partner->within_lag || partner->leaves) {
         return false;
     }
     if (!facts->synchronous) {
-        return strcmp(partner->attachment, member->attachment) != 0;
+        return !is_attached(facts, partner);
     }
     const bool is_needed = facts->strict && !has_substitute(facts, partner);
     const bool is_awaited = is_needed || coverage(facts, partner) != OVNHA_GATE_STALLED;
@@ -344,8 +347,7 @@ static bool stores_generation(const struct ovnha_duty_facts *facts,
 static bool is_confirmed(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&facts->record.in_sync, partner->node);
+    const char *entry = ovnha_repl_entry(&facts->record, partner->node);
 
     /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
@@ -353,7 +355,7 @@ static bool is_confirmed(const struct ovnha_duty_facts *facts,
            coverage(facts, partner) == OVNHA_GATE_COVERED &&
            stores_generation(facts, partner) &&
            (has_format_1(facts) || is_voter(facts, partner)) &&
-           !(member && ovnha_lag_same_id(member->attachment, partner->attachment));
+           !(entry && ovnha_lag_same_id(entry, partner->attachment));
 }
 
 static bool lacks_token(const struct ovnha_duty_facts *facts,
@@ -371,9 +373,9 @@ static bool lacks_token(const struct ovnha_duty_facts *facts,
 static bool should_admit(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
-    return partner->present && partner->attachment[0] &&
-           !partner->leaves && !partner->has_failed_disk &&
-           stores_generation(facts, partner) && !is_voter(facts, partner);
+    return partner->present && partner->attachment[0] && !partner->leaves &&
+           !partner->has_failed_disk && stores_generation(facts, partner) &&
+           !is_voter(facts, partner);
 }
 
 /* Whether the other voters could complete the removal of 'partner'.  One that they

@@ -11,13 +11,13 @@
 /* Another node, from its daemon's last report and from the cluster. */
 struct ovnha_partner {
     char node[OVNHA_NODE_SIZE];
-    char id[OVNHA_UUID_SIZE];     /* "": unknown */
-    bool present;                 /* its daemon is in the group */
-    bool blank;                   /* ... and has no record of this history */
-    bool leaves;                  /* it is stopping cleanly, or has done so */
-    bool has_failed_disk;         /* it can store no record until that is repaired */
-    bool removed;                 /* absent, and no longer in the cluster */
-    enum ovnha_evidence evidence; /* whether it is off, and why */
+    char id[OVNHA_UUID_SIZE];         /* "": unknown */
+    bool present;                     /* its daemon is in the group */
+    bool blank;                       /* ... and has no record of this history */
+    bool leaves;                      /* it is stopping cleanly, or has done so */
+    bool has_failed_disk;             /* it can store no record until that is repaired */
+    bool removed;                     /* absent, and no longer in the cluster */
+    enum ovnha_evidence evidence;     /* whether it is off, and why */
     char attachment[OVNHA_UUID_SIZE]; /* its replication session, or "" */
     char token[OVNHA_UUID_SIZE];      /* the last token written for it */
     char confirmed[OVNHA_UUID_SIZE];  /* the token that it has read back */
@@ -67,14 +67,14 @@ struct ovnha_duty_facts {
 
 enum ovnha_duty_kind {
     OVNHA_DUTY_NOTHING,
-    OVNHA_DUTY_LEAVE,          /* remove `node` from the in-sync set */
-    OVNHA_DUTY_WRITE_TOKEN,    /* write the token of `node` to every database */
-    OVNHA_DUTY_JOIN,           /* add `node` to the in-sync set */
-    OVNHA_DUTY_SETTLE,         /* complete the pending changes */
-    OVNHA_DUTY_ADMIT,          /* add `node` to the voters */
-    OVNHA_DUTY_DISMISS,        /* remove `node` from the voters */
-    OVNHA_DUTY_NAME_MEMBERS,   /* change to format 2: all voter IDs are known */
-    OVNHA_DUTY_LAG,            /* mark `node` as lagging (lag.h) */
+    OVNHA_DUTY_LEAVE,        /* remove `node` from the in-sync set */
+    OVNHA_DUTY_WRITE_TOKEN,  /* write the token of `node` to every database */
+    OVNHA_DUTY_JOIN,         /* add `node` to the in-sync set */
+    OVNHA_DUTY_SETTLE,       /* complete the pending changes */
+    OVNHA_DUTY_ADMIT,        /* add `node` to the voters */
+    OVNHA_DUTY_DISMISS,      /* remove `node` from the voters */
+    OVNHA_DUTY_NAME_MEMBERS, /* change to format 2: all voter IDs are known */
+    OVNHA_DUTY_LAG,          /* mark `node` as lagging (lag.h) */
 };
 
 struct ovnha_duty {

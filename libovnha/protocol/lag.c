@@ -2,6 +2,7 @@
 /* The lag rule: lagging entries of the record, and how far a replica is behind. */
 #include "lag.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -14,9 +15,17 @@
  * Entries of the record.
  */
 
+static constexpr char TOKEN_PREFIX = '~';
+static constexpr char GENERATION_PREFIX = '^';
+
+bool ovnha_entry_lags(const char *entry)
+{
+    return entry[0] == TOKEN_PREFIX || entry[0] == GENERATION_PREFIX;
+}
+
 static const char *without_prefix(const char *id)
 {
-    return id + (id[0] == OVNHA_LAG_TOKEN || id[0] == OVNHA_LAG_GENERATION);
+    return ovnha_entry_lags(id) ? id + 1 : id;
 }
 
 bool ovnha_lag_same_id(const char *a, const char *b)
@@ -24,45 +33,61 @@ bool ovnha_lag_same_id(const char *a, const char *b)
     return a[0] && strncmp(without_prefix(a), without_prefix(b), ID_LENGTH) == 0;
 }
 
+bool ovnha_entry_is_withdrawn(const char *entry, const char *withdrawn)
+{
+    if (entry[0] == TOKEN_PREFIX) {
+        return ovnha_lag_same_id(entry, withdrawn);
+    }
+    return strcmp(entry, withdrawn) == 0;
+}
+
 bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
                                     const char *self)
 {
     for (size_t i = 0; i < record->in_sync.n; i++) {
-        const struct ovnha_member *entry = &record->in_sync.member[i];
+        const char *node = record->in_sync.member[i].node;
 
-        if (!ovnha_entry_lags(entry) && strcmp(entry->node, self) != 0) {
+        if (ovnha_repl_is_current(record, node) && strcmp(node, self) != 0) {
             return true;
         }
     }
     return false;
 }
 
-static void put_lagging(struct ovnha_repl_state *record, struct ovnha_member entry,
-                        const char *parent)
+/* `source` lists the node, and may be `record` itself. */
+static void put_lagging(struct ovnha_repl_state *record,
+                        const struct ovnha_repl_state *source, const char *node)
 {
-    const bool has_token = entry.attachment[0] != '\0';
+    const char *entry = ovnha_repl_entry(source, node);
     char id[OVNHA_UUID_SIZE];
 
-    snprintf(id, sizeof id, "%c%.*s", has_token ? OVNHA_LAG_TOKEN : OVNHA_LAG_GENERATION,
-             ID_LENGTH, has_token ? entry.attachment : parent);
-    ovnha_repl_join(record, entry.node, ovnha_entry_lags(&entry) ? entry.attachment : id);
+    assert(entry);
+    if (ovnha_entry_lags(entry)) {
+        ovnha_text_copy(id, sizeof id, entry);
+    } else if (entry[0]) {
+        snprintf(id, sizeof id, "%c%.*s", TOKEN_PREFIX, ID_LENGTH, entry);
+    } else {
+        snprintf(id, sizeof id, "%c%.*s", GENERATION_PREFIX, ID_LENGTH,
+                 source->generation.uuid);
+    }
+    ovnha_repl_join(record, node, id);
 }
 
 void ovnha_repl_lag(struct ovnha_repl_state *record, const char *node)
 {
-    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
+    const char *entry = ovnha_repl_entry(record, node);
 
-    if (entry && entry->attachment[0]) {
-        put_lagging(record, *entry, "");
+    if (entry && entry[0]) {
+        put_lagging(record, record, node);
     }
 }
 
-void ovnha_repl_carry(struct ovnha_repl_state *opened, const struct ovnha_member *entry,
-                      const char *parent)
+void ovnha_repl_carry(struct ovnha_repl_state *opened,
+                      const struct ovnha_repl_state *parent, const char *node)
 {
     const uint64_t revision = opened->revision;
 
-    put_lagging(opened, *entry, parent);
+    put_lagging(opened, parent, node);
     opened->revision = revision;
 }
 
@@ -101,7 +126,7 @@ bool ovnha_lag_covers(const struct ovnha_repl_state *newest,
                       const struct ovnha_attachments *own, const char *entry,
                       const struct ovnha_copy_marks *marks)
 {
-    if (entry[0] == OVNHA_LAG_TOKEN) {
+    if (entry[0] == TOKEN_PREFIX) {
         return is_same_or_later(own, entry, marks->attachment);
     }
     return ovnha_lag_same_id(entry, marks->generation) ||

@@ -22,32 +22,12 @@
  * Entries of the record.
  */
 
-#define OVNHA_LAG_TOKEN      '~'
-#define OVNHA_LAG_GENERATION '^'
+/* For repl_state.c.  Other code asks ovnha_repl_listing(). */
+bool ovnha_entry_lags(const char *entry);
 
-static inline bool ovnha_entry_lags(const struct ovnha_member *entry)
-{
-    return entry->attachment[0] == OVNHA_LAG_TOKEN ||
-           entry->attachment[0] == OVNHA_LAG_GENERATION;
-}
-
-/* Whether the node is in the in-sync set and not lagging. */
-static inline bool ovnha_repl_is_current(const struct ovnha_repl_state *record,
-                                         const char *node)
-{
-    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
-
-    return entry && !ovnha_entry_lags(entry);
-}
-
-/* Whether the node is in the in-sync set and lagging. */
-static inline bool ovnha_repl_is_lagging(const struct ovnha_repl_state *record,
-                                         const char *node)
-{
-    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
-
-    return entry && ovnha_entry_lags(entry);
-}
+/* Whether a withdrawal of the attachment or entry `withdrawn` applies to `entry`.  It
+ * also applies to the lagging entry that replaces its token. */
+bool ovnha_entry_is_withdrawn(const char *entry, const char *withdrawn);
 
 /* Whether a node other than `self` is in the in-sync set and not lagging. */
 bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
@@ -59,9 +39,9 @@ bool ovnha_lag_same_id(const char *a, const char *b);
 /* The next revision, in which the replica `node` is lagging. */
 void ovnha_repl_lag(struct ovnha_repl_state *record, const char *node);
 
-/* Add `entry` of the generation `parent` to a record that was just opened, as lagging. */
-void ovnha_repl_carry(struct ovnha_repl_state *opened, const struct ovnha_member *entry,
-                      const char *parent);
+/* Adds `node`, which `parent` lists, to a record that was just opened, as lagging. */
+void ovnha_repl_carry(struct ovnha_repl_state *opened,
+                      const struct ovnha_repl_state *parent, const char *node);
 
 /*
  * On the replica.

@@ -260,9 +260,9 @@ static const char *find_id(const struct ovnha_repl_state *record, const char *na
     if (strcmp(record->active, name) == 0) {
         return record->generation.uuid;
     }
-    const struct ovnha_member *member = ovnha_members_find(&record->in_sync, name);
+    const char *entry = ovnha_repl_entry(record, name);
 
-    return member ? member->attachment : "";
+    return entry ? entry : "";
 }
 
 /* A node can return and leave again while this one is cut off or has no daemon.  If it

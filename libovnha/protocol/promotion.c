@@ -383,11 +383,10 @@ static bool has_markers(const struct ovnha_promotion_facts *facts,
     return true;
 }
 
-static bool has_tokens(const struct ovnha_promotion_facts *facts,
-                       const struct ovnha_member *member)
+static bool has_tokens(const struct ovnha_promotion_facts *facts, const char *entry)
 {
-    for (size_t i = 0; i < facts->n_dbs && member->attachment[0]; i++) {
-        if (strcmp(facts->marks[i].attachment, member->attachment) != 0) {
+    for (size_t i = 0; i < facts->n_dbs && entry[0]; i++) {
+        if (strcmp(facts->marks[i].attachment, entry) != 0) {
             return false;
         }
     }
@@ -451,7 +450,7 @@ static int integrity(const struct ovnha_node_report *report)
 bool ovnha_promotion_is_rival(const struct ovnha_promotion_facts *facts,
                               const struct ovnha_repl_state *record, const char *node)
 {
-    if (strcmp(node, facts->self) == 0 || !ovnha_members_find(&record->in_sync, node)) {
+    if (strcmp(node, facts->self) == 0 || !ovnha_repl_is_listed(record, node)) {
         return false;
     }
     return facts->is_synchronous || ovnha_repl_is_current(record, node) ||
@@ -512,7 +511,7 @@ static void check_rank(const struct evaluation *e,
     for (size_t i = 0; i < e->facts->n_reports; i++) {
         const struct ovnha_node_report *other = &e->facts->report[i];
 
-        if (!ovnha_members_find(&e->newest->in_sync, other->node)) {
+        if (!ovnha_repl_is_listed(e->newest, other->node)) {
             continue;
         }
         if (other->unbroken && other->candidate && !(own && own->unbroken)) {
@@ -561,28 +560,19 @@ static void check_outsider(const struct evaluation *e,
     }
 }
 
-/* A withdrawal also applies to the lagging entry that replaces its token. */
-static bool has_withdrawn(const struct ovnha_promotion_facts *facts, const char *entry)
-{
-    if (entry[0] == OVNHA_LAG_TOKEN) {
-        return ovnha_lag_same_id(entry, facts->withdrawn);
-    }
-    return strcmp(entry, facts->withdrawn) == 0;
-}
-
 /* A divergence or a lag applies to any entry, because the revision that admitted this
  * replica may be known only to other nodes. */
 static enum ovnha_withdrawal_cause
 find_withdrawal(const struct ovnha_promotion_facts *facts,
                 const struct ovnha_repl_state *newest)
 {
-    const struct ovnha_member *member = ovnha_members_find(&newest->in_sync, facts->self);
+    const char *entry = ovnha_repl_entry(newest, facts->self);
 
     /* The last active node has no token, and its data defines the generation. */
-    if (member && !member->attachment[0]) {
+    if (entry && !entry[0]) {
         return OVNHA_NOT_WITHDRAWN;
     }
-    if (member && has_withdrawn(facts, member->attachment)) {
+    if (entry && ovnha_entry_is_withdrawn(entry, facts->withdrawn)) {
         return facts->withdrawal_cause ? facts->withdrawal_cause
                                        : OVNHA_WITHDRAWN_UNKNOWN;
     }
@@ -595,23 +585,22 @@ find_withdrawal(const struct ovnha_promotion_facts *facts,
 
 /* Its remedy needs an active node, so one that is not listed names the missing ones
  * first. */
-static bool is_diverged(const struct evaluation *e, const struct ovnha_member *member)
+static bool is_diverged(const struct evaluation *e, const char *entry)
 {
     if (!e->facts->divergence[0]) {
         return false;
     }
-    return member ? member->attachment[0] != '\0' : has_listed_reporter(e);
+    return entry ? entry[0] != '\0' : has_listed_reporter(e);
 }
 
 /* From "not-diverged" to "power". */
 static void check_databases(const struct evaluation *e,
                             struct ovnha_candidacy_verdict *verdict)
 {
-    const struct ovnha_member *member =
-        ovnha_members_find(&e->newest->in_sync, e->facts->self);
+    const char *entry = ovnha_repl_entry(e->newest, e->facts->self);
     const enum ovnha_withdrawal_cause withdrawal = find_withdrawal(e->facts, e->newest);
 
-    if (is_diverged(e, member)) {
+    if (is_diverged(e, entry)) {
         blame(e, OVNHA_NEEDS_NOT_DIVERGED);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DIVERGED, "%s",
                  e->facts->divergence);
@@ -619,7 +608,7 @@ static void check_databases(const struct evaluation *e,
         blame(e, OVNHA_NEEDS_READABLE);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE,
                  "its databases cannot be read: see the ovsdb-server logs on that node");
-    } else if (!member) {
+    } else if (!entry) {
         blame(e, OVNHA_NEEDS_IN_SYNC);
         check_outsider(e, verdict);
     } else if (e->facts->replaced) {
@@ -637,7 +626,7 @@ static void check_databases(const struct evaluation *e,
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
                  "its databases lack the marker of generation %.8s",
                  e->newest->generation.uuid);
-    } else if (!has_tokens(e->facts, member)) {
+    } else if (!has_tokens(e->facts, entry)) {
         blame(e, OVNHA_NEEDS_MARKS);
         conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
                  "its databases are older than when it was confirmed to be in sync");
@@ -931,19 +920,19 @@ static void explain_conflict(const struct evaluation *e,
 static bool adjust_marks(const struct ovnha_repl_state *newest,
                          struct ovnha_promotion_facts *facts)
 {
-    const struct ovnha_member *entry = ovnha_members_find(&newest->in_sync, facts->self);
+    const char *entry = ovnha_repl_entry(newest, facts->self);
     bool is_behind = false;
 
-    if (!entry || !ovnha_entry_lags(entry)) {
+    if (!ovnha_repl_is_lagging(newest, facts->self)) {
         return false;
     }
     for (size_t i = 0; i < facts->n_dbs; i++) {
         struct ovnha_copy_marks *marks = &facts->marks[i];
 
         is_behind = is_behind || strcmp(marks->generation, newest->generation.uuid) != 0;
-        if (ovnha_lag_covers(newest, &facts->attachments, entry->attachment, marks)) {
+        if (ovnha_lag_covers(newest, &facts->attachments, entry, marks)) {
             ovnha_text_copy(marks->generation, OVNHA_UUID_SIZE, newest->generation.uuid);
-            ovnha_text_copy(marks->attachment, OVNHA_UUID_SIZE, entry->attachment);
+            ovnha_text_copy(marks->attachment, OVNHA_UUID_SIZE, entry);
         }
     }
     return is_behind;
@@ -976,8 +965,10 @@ static void await_current_nodes(const struct evaluation *e,
     struct ovnha_promotion_grounds other_grounds = *e->grounds;
 
     for (size_t i = 0; i < e->newest->in_sync.n; i++) {
-        if (ovnha_entry_lags(&e->newest->in_sync.member[i])) {
-            ovnha_repl_leave(&current, e->newest->in_sync.member[i].node);
+        const char *node = e->newest->in_sync.member[i].node;
+
+        if (ovnha_repl_is_lagging(e->newest, node)) {
+            ovnha_repl_leave(&current, node);
         }
     }
     if (current.revision != e->newest->revision) {
@@ -1032,8 +1023,8 @@ ovnha_promotion_judge(const struct ovnha_promotion_facts *facts,
     } else {
         evaluate(&e, verdict);
     }
-    if (verdict->candidacy == OVNHA_MAY_NOT &&
-        !facts->lagging_is_offered && !ovnha_repl_is_current(&newest, facts->self)) {
+    if (verdict->candidacy == OVNHA_MAY_NOT && !facts->lagging_is_offered &&
+        !ovnha_repl_is_current(&newest, facts->self)) {
         await_current_nodes(&e, verdict);
     }
     /* A replica that has reloaded every database has more data. */

@@ -16,8 +16,8 @@ struct ovnha_reinit_state ovnha_reinit_summarize(const char *node, const char *p
         .is_known = true,
         .promotion_is_complete = strcmp(record->active, promoted) == 0 &&
                                  !record->attempt_node[0] &&
-                                 ovnha_members_find(&record->in_sync, promoted),
-        .self_is_in_sync = ovnha_members_find(&record->in_sync, node) != NULL};
+                                 ovnha_repl_is_listed(record, promoted),
+        .self_is_in_sync = ovnha_repl_is_listed(record, node)};
 }
 
 const char *ovnha_reinit_objection(const char *node, const char *promoted,

@@ -6,6 +6,8 @@
 
 #include <ovnha/text.h>
 
+#include "lag.h"
+
 /*
  * Sets of members.
  */
@@ -72,6 +74,33 @@ static const struct ovnha_generation *last_attempt(const struct ovnha_repl_state
 uint64_t ovnha_repl_counter(const struct ovnha_repl_state *record)
 {
     return last_attempt(record)->counter;
+}
+
+const char *ovnha_repl_entry(const struct ovnha_repl_state *record, const char *node)
+{
+    const struct ovnha_member *member = ovnha_members_find(&record->in_sync, node);
+
+    return member ? member->attachment : nullptr;
+}
+
+enum ovnha_listing ovnha_repl_listing(const struct ovnha_repl_state *record,
+                                      const char *node)
+{
+    const char *entry = ovnha_repl_entry(record, node);
+
+    if (entry) {
+        return ovnha_entry_lags(entry) ? OVNHA_LISTING_LAGGING : OVNHA_LISTING_CURRENT;
+    }
+    return ovnha_members_find(&record->leaving, node) ? OVNHA_LISTING_LEAVING
+                                                      : OVNHA_LISTING_ABSENT;
+}
+
+bool ovnha_repl_lists_attachment(const struct ovnha_repl_state *record, const char *node,
+                                 const char *attachment)
+{
+    const char *entry = ovnha_repl_entry(record, node);
+
+    return entry && strcmp(entry, attachment) == 0;
 }
 
 bool ovnha_repl_has_only(const struct ovnha_repl_state *record, const char *node)

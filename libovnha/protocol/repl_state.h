@@ -52,6 +52,50 @@ bool ovnha_repl_exists(const struct ovnha_repl_state *record);
 /* The counter of the last promotion, whether or not it opened its generation. */
 uint64_t ovnha_repl_counter(const struct ovnha_repl_state *record);
 
+/* How a record lists a node. */
+enum ovnha_listing {
+    OVNHA_LISTING_ABSENT,
+    OVNHA_LISTING_LEAVING, /* its removal from the in-sync set is pending */
+    OVNHA_LISTING_LAGGING, /* in that set, but its attachment has ended (lag.h) */
+    OVNHA_LISTING_CURRENT,
+};
+
+enum ovnha_listing ovnha_repl_listing(const struct ovnha_repl_state *record,
+                                      const char *node);
+
+static inline bool ovnha_repl_is_current(const struct ovnha_repl_state *record,
+                                         const char *node)
+{
+    return ovnha_repl_listing(record, node) == OVNHA_LISTING_CURRENT;
+}
+
+static inline bool ovnha_repl_is_lagging(const struct ovnha_repl_state *record,
+                                         const char *node)
+{
+    return ovnha_repl_listing(record, node) == OVNHA_LISTING_LAGGING;
+}
+
+static inline bool ovnha_repl_is_leaving(const struct ovnha_repl_state *record,
+                                         const char *node)
+{
+    return ovnha_repl_listing(record, node) == OVNHA_LISTING_LEAVING;
+}
+
+/* Whether the node is in the in-sync set, as current or as lagging. */
+static inline bool ovnha_repl_is_listed(const struct ovnha_repl_state *record,
+                                        const char *node)
+{
+    return ovnha_repl_listing(record, node) >= OVNHA_LISTING_LAGGING;
+}
+
+/* The ID under which the in-sync set has the node: "" for the active node, and NULL if
+ * the node is not listed.  Compare two IDs with ovnha_lag_same_id(). */
+const char *ovnha_repl_entry(const struct ovnha_repl_state *record, const char *node);
+
+/* Whether the node is current under this attachment. */
+bool ovnha_repl_lists_attachment(const struct ovnha_repl_state *record, const char *node,
+                                 const char *attachment);
+
 /* Whether only `node` is in sync, and no removal is pending. */
 bool ovnha_repl_has_only(const struct ovnha_repl_state *record, const char *node);
 

@@ -130,7 +130,7 @@ static void decide_verdict(struct turn *t)
     struct ovnha_candidacy_verdict *verdict = &t->out->verdict;
     const enum ovnha_candidacy data = verdict->candidacy;
     const enum ovnha_reason code = t->out->grounds.code;
-    const bool is_listed = ovnha_members_find(&f->record->in_sync, f->replication->self);
+    const bool is_listed = ovnha_repl_is_listed(f->record, f->replication->self);
     const struct row *row = first((const struct row[]){
         {"files-not-loaded", f->needs_restart, OVNHA_MAY_NOT,
          "its servers have not loaded the present database files, and must be restarted",
@@ -626,7 +626,7 @@ static void find_better_node(struct turn *t, bool is_promotable)
 static bool has_lagging_entry(const struct ovnha_repl_state *record)
 {
     for (size_t i = 0; i < record->in_sync.n; i++) {
-        if (ovnha_entry_lags(&record->in_sync.member[i])) {
+        if (ovnha_repl_is_lagging(record, record->in_sync.member[i].node)) {
             return true;
         }
     }

@@ -83,15 +83,11 @@ enum ovnha_withdrawal_cause ovnha_withdrawal_parse(const char *text,
     return OVNHA_WITHDRAWN_UNKNOWN;
 }
 
-void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal,
-                            const struct ovnha_members *in_sync, const char *self,
+void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal, const char *entry,
                             const char *attachment, bool active_is_serving)
 {
-    const struct ovnha_member *entry = ovnha_members_find(in_sync, self);
-    const char *ended =
-        active_is_serving && entry && strcmp(entry->attachment, attachment) != 0
-            ? entry->attachment
-            : "";
+    const bool has_ended = entry && strcmp(entry, attachment) != 0;
+    const char *ended = active_is_serving && has_ended ? entry : "";
 
     if (strcmp(withdrawal->attachment, ended) != 0) {
         withdrawal->beats = 0;
@@ -112,7 +108,7 @@ bool ovnha_withdrawal_is_due(struct ovnha_withdrawal *withdrawal,
     const bool active_is_serving =
         !facts->is_gated && (is_tracked || facts->untracked_at);
 
-    ovnha_withdrawal_count(withdrawal, facts->in_sync, facts->self, facts->attachment,
+    ovnha_withdrawal_count(withdrawal, facts->entry, facts->attachment,
                            active_is_serving);
     if (!withdrawal->attachment[0]) {
         return false;

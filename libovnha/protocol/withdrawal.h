@@ -69,8 +69,7 @@ enum ovnha_withdrawal_cause ovnha_withdrawal_parse(const char *text,
 struct ovnha_own_beat_facts {
     ovnha_msec now;
     ovnha_msec beat_ms, max_lag_ms;
-    const struct ovnha_members *in_sync;
-    const char *self;
+    const char *entry;      /* ovnha_repl_entry() of this replica */
     const char *attachment; /* the current one, or "" */
 
     /* The active node. */
@@ -86,10 +85,9 @@ struct ovnha_own_beat_facts {
 bool ovnha_withdrawal_is_due(struct ovnha_withdrawal *withdrawal,
                              const struct ovnha_own_beat_facts *facts);
 
-/* Its first step.  Counts the consecutive heartbeats for which `in_sync` has listed an
+/* Its first step.  Counts the consecutive heartbeats for which `entry` has been an
  * attachment that has ended. */
-void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal,
-                            const struct ovnha_members *in_sync, const char *self,
+void ovnha_withdrawal_count(struct ovnha_withdrawal *withdrawal, const char *entry,
                             const char *attachment, bool active_is_serving);
 
 #endif

@@ -188,8 +188,10 @@ static bool set_standing(struct ovnha_repl_state *record, char *word)
     } else if (strcmp(word, "in-sync") == 0) {
         ovnha_repl_join(record, entry.node, "");
     } else if (strcmp(word, "lagging") == 0) {
+        struct ovnha_repl_state parent = {.in_sync = {1, {entry}}};
+
         ovnha_repl_leave(record, entry.node);
-        ovnha_repl_carry(record, &entry, "g0");
+        ovnha_repl_carry(record, &parent, entry.node);
     } else if (strcmp(word, "voter") == 0) {
         ovnha_voters_put(&record->voters, entry.node, "");
     } else if (strcmp(word, "previous-voter") == 0) {

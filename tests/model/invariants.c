@@ -278,9 +278,8 @@ static bool is_undisturbed(const struct config *config, const struct world *befo
             return false;
         }
     }
-    return !is_interrupted(step) &&
-           protocol_record(before->host[step.a].file)->voters ==
-               protocol_record(after->host[step.a].file)->voters;
+    return !is_interrupted(step) && protocol_record(before->host[step.a].file)->voters ==
+                                        protocol_record(after->host[step.a].file)->voters;
 }
 
 /* `step.b` stands for a daemon that knows the versions of the replicas, and that they

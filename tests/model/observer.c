@@ -197,8 +197,7 @@ static bool store_carried_entry(struct pair *p)
         *record = parent;
         ovnha_repl_attempt(record, "observer", "child");
         ovnha_repl_open(record);
-        ovnha_repl_carry(record, ovnha_members_find(&parent.in_sync, "peer"),
-                         parent.generation.uuid);
+        ovnha_repl_carry(record, &parent, "peer");
     }
     return store(p, record);
 }

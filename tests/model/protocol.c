@@ -111,16 +111,16 @@ static void name_id(char *text, unsigned host, unsigned id)
 static void name_entry(char *text, unsigned entry)
 {
     if (entry > ID_MAX) {
-        *text++ = entry & LAGS_BY_TOKEN ? OVNHA_LAG_TOKEN : OVNHA_LAG_GENERATION;
+        *text++ = entry & LAGS_BY_TOKEN ? '~' : '^';
     }
     name(text, entry & LAGS_BY_GENERATION ? 'g' : 't', entry & ID_MAX);
 }
 
 static uint8_t entry_named(const char *text)
 {
-    return text[0] == OVNHA_LAG_TOKEN        ? LAGS_BY_TOKEN | number(text + 1)
-           : text[0] == OVNHA_LAG_GENERATION ? LAGS_BY_GENERATION | number(text + 1)
-                                             : number(text);
+    return text[0] == '~'   ? LAGS_BY_TOKEN | number(text + 1)
+           : text[0] == '^' ? LAGS_BY_GENERATION | number(text + 1)
+                            : number(text);
 }
 
 /*
@@ -303,7 +303,7 @@ static record_id make_open(const struct call *call)
         const struct ovnha_member *entry = &parent->in_sync.member[i];
 
         if (has(call->x, host_named(entry->node))) {
-            ovnha_repl_carry(&one, entry, parent->generation.uuid);
+            ovnha_repl_carry(&one, parent, entry->node);
         }
     }
     return shrink(&one, records[call->a].line);

@@ -99,20 +99,20 @@ static void name(char *text, char prefix, unsigned id)
 
 static void expand_record(const struct world *w, struct ovnha_repl_state *record)
 {
-    struct ovnha_member entry = {.node = "B"};
-    char parent[OVNHA_UUID_SIZE];
+    static struct ovnha_repl_state parent = {.in_sync = {1, {{.node = "B"}}}};
+    char *token = parent.in_sync.member[0].attachment;
 
     name(record->generation.uuid, 'g', w->generation);
     record->generation.counter = w->generation;
     record->revision = record->in_sync.n = 0;
     strcpy(record->active, "A");
     ovnha_repl_join(record, "A", "");
-    name(entry.attachment, 't', w->entry == LAGS_BY_GENERATION ? 0 : w->entry_id);
-    name(parent, 'g', w->entry_id);
+    name(token, 't', w->entry == LAGS_BY_GENERATION ? 0 : w->entry_id);
+    name(parent.generation.uuid, 'g', w->entry_id);
     if (w->entry == CURRENT) {
-        ovnha_repl_join(record, "B", entry.attachment);
+        ovnha_repl_join(record, "B", token);
     } else if (w->entry != OUT) {
-        ovnha_repl_carry(record, &entry, parent);
+        ovnha_repl_carry(record, &parent, "B");
     }
 }
 

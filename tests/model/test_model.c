@@ -299,9 +299,9 @@ static const struct row slow_cib[] = {
 #define BOTH_ARE_CHOSEN                                                                  \
     A_IS_CHOSEN ", " PROMOTE("A") ", power-off A, boot B 1, accept-loss B"
 #define B_SERVES_DISCARDED A_IS_CHOSEN ", power-off A, boot B 1, " PROMOTE("B")
-#define B_TAKES_OVER       "receive A, begin B, attempt B, receive A, mark B, open B, receive A"
-#define B_IS_GONE          "write A, sync A, power-off B, leave A B, settle A"
-#define C_IS_OFF           "power-off C, leave A C, receive B, settle A, receive B"
+#define B_TAKES_OVER "receive A, begin B, attempt B, receive A, mark B, open B, receive A"
+#define B_IS_GONE    "write A, sync A, power-off B, leave A B, settle A"
+#define C_IS_OFF     "power-off C, leave A C, receive B, settle A, receive B"
 #define A_WAS_ALONE_IN_1_3                                                               \
     "power-off B, switch B, " RESTART("A") ", " RESTART("A") ", power-off A, switch A"
 

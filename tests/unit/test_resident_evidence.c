@@ -482,10 +482,12 @@ static void refuse_c(void)
 
 static void only_versions_before_the_last_release_are_refused(void **state)
 {
-    static const char *const refused[] = {
-        "{'version':'0.1.0','member':null}", "{'version':null}", "{'version':''}",
-        "{'version':'0.10.0'}", "{'version':'1.3.9','protocol':4}",
-        "{'version':'1.3.0','stopped':true}"};
+    static const char *const refused[] = {"{'version':'0.1.0','member':null}",
+                                          "{'version':null}",
+                                          "{'version':''}",
+                                          "{'version':'0.10.0'}",
+                                          "{'version':'1.3.9','protocol':4}",
+                                          "{'version':'1.3.0','stopped':true}"};
     static const char *const accepted[] = {"{'version':'1.4.0'}", "{'version':'1.10.0'}",
                                            "{}"};
 

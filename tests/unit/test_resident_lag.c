@@ -206,10 +206,8 @@ static bool is_provisional_after_switchover(const char *report)
 static void a_switchover_proves_nothing_about_files_that_have_changed(void **state)
 {
     (void)state;
-    assert_false(is_provisional_after_switchover(
-        "{'completed':'last','unbroken':true}"));
-    assert_true(is_provisional_after_switchover(
-        "{'completed':'last','unbroken':false}"));
+    assert_false(is_provisional_after_switchover("{'completed':'last','unbroken':true}"));
+    assert_true(is_provisional_after_switchover("{'completed':'last','unbroken':false}"));
 }
 
 int main(void)

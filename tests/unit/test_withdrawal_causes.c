@@ -320,8 +320,7 @@ static int count_beats(struct ovnha_own_beat_facts beat)
     beat.now = 100000;
     beat.beat_ms = 1000;
     beat.max_lag_ms = 5000;
-    beat.in_sync = &record.in_sync;
-    beat.self = "b";
+    beat.entry = ovnha_repl_entry(&record, "b");
     beat.attachment = beat.attachment ? beat.attachment : "";
     for (int n = 1; n <= 20; n++) {
         if (ovnha_withdrawal_is_due(&withdrawal, &beat)) {

@@ -367,7 +367,7 @@ static bool has_the_only_data(const struct ovnha_context *context, const char *s
 
     return context->params.settings.guard &&
            ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK &&
-           ovnha_members_find(&record.in_sync, self) && record.in_sync.n == 1;
+           ovnha_repl_is_listed(&record, self) && record.in_sync.n == 1;
 }
 
 /* A server that another program has started may have loaded any file. */

@@ -247,4 +247,3 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
     }
     return OVNHA_OK;
 }
-

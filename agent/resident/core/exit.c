@@ -32,8 +32,7 @@ static bool is_named(const struct resident *r)
 {
     const char *node = ovnha_instance_node(r);
 
-    return ovnha_members_find(&ovnha_sync_record(r)->in_sync, node) ||
-           ovnha_members_find(&ovnha_sync_record(r)->leaving, node) ||
+    return ovnha_repl_listing(ovnha_sync_record(r), node) != OVNHA_LISTING_ABSENT ||
            ovnha_voters_find_id(&ovnha_sync_record(r)->voters,
                                 ovnha_membership_voter_id(r)) ||
            ovnha_voters_find_id(&ovnha_sync_record(r)->before,

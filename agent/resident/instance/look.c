@@ -55,11 +55,10 @@ static void look_for_tokens(struct resident *r, size_t i, json_t *results)
 static const char *known_attachment(const struct resident *r)
 {
     const char *former = ovnha_resident_former_name(r);
-    const struct ovnha_member *member = ovnha_members_find(
-        &ovnha_sync_record(r)->in_sync, *former ? former : r->instance->facts.self);
+    const char *entry =
+        ovnha_repl_entry(ovnha_sync_record(r), *former ? former : ovnha_instance_node(r));
 
-    return member && !ovnha_instance_attachment(r)[0] ? member->attachment
-                                                      : ovnha_instance_attachment(r);
+    return entry && !ovnha_instance_attachment(r)[0] ? entry : ovnha_instance_attachment(r);
 }
 
 /* A host that was renamed has its token under its old name, and another host's may be

@@ -47,7 +47,7 @@ static void list_in_sync(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
     const struct ovnha_members *members = &ovnha_sync_record(r)->in_sync;
 
     for (size_t i = 0; i < members->n && ovnha_resident_is_serving(r); i++) {
-        if (!ovnha_entry_lags(&members->member[i])) {
+        if (ovnha_repl_is_current(ovnha_sync_record(r), members->member[i].node)) {
             add_name(text, members->member[i].node);
         }
     }

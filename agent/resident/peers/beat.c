@@ -193,8 +193,7 @@ static void count_own_beat(struct resident *r)
         .now = ovnha_now(),
         .beat_ms = BEAT_MS,
         .max_lag_ms = ovnha_resident_stall_limit(r),
-        .in_sync = &ovnha_sync_record(r)->in_sync,
-        .self = ovnha_instance_node(r),
+        .entry = ovnha_sync_own_entry(r),
         .attachment = ovnha_instance_attachment(r),
         .untracked_at = ovnha_decision(r)->holder_untracked_at};
 
@@ -216,14 +215,16 @@ static void count_own_beat(struct resident *r)
  * to be confirmed. */
 static void notice_exclusion(struct resident *r)
 {
-    const struct ovnha_member *member = ovnha_sync_own_entry(r);
-    const bool is_member = member && ovnha_instance_attachment(r)[0] &&
-                           strcmp(member->attachment, ovnha_instance_attachment(r)) == 0;
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const char *self = ovnha_instance_node(r);
+    const char *attachment = ovnha_instance_attachment(r);
+    const bool is_member =
+        attachment[0] && ovnha_repl_lists_attachment(record, self, attachment);
 
-    if (r->peers->beat.was_member && !member) {
+    if (r->peers->beat.was_member && !ovnha_repl_is_listed(record, self)) {
         end_attachment(r, "the active node removed this replica from the in-sync set");
-    } else if (member && ovnha_entry_lags(member) &&
-               ovnha_lag_same_id(member->attachment, ovnha_instance_attachment(r))) {
+    } else if (ovnha_repl_is_lagging(record, self) &&
+               ovnha_lag_same_id(ovnha_repl_entry(record, self), attachment)) {
         end_attachment(r, "the active node has recorded this replica as disconnected");
     }
     r->peers->beat.was_member = is_member;
@@ -294,12 +295,10 @@ static bool a_replica_keeps_up(const struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         const struct ovnha_partner *peer = &r->peers->peer[i].state;
-        const struct ovnha_member *entry =
-            ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->node);
+        const bool is_attached =
+            ovnha_repl_lists_attachment(ovnha_sync_record(r), peer->node, peer->attachment);
 
-        if (entry && peer->present && !peer->slow &&
-            strcmp(entry->attachment, peer->attachment) == 0 &&
-            !ovnha_decision(r)->is_impeded[i]) {
+        if (is_attached && peer->present && !peer->slow && !ovnha_decision(r)->is_impeded[i]) {
             return true;
         }
     }
@@ -400,14 +399,14 @@ static void take_lateness(struct resident *r, json_t *late)
 {
     const char *attachment =
         json_string_value(json_object_get(late, ovnha_instance_node(r)));
-    const struct ovnha_member *member = ovnha_sync_own_entry(r);
+    const bool is_lagging =
+        ovnha_repl_is_lagging(ovnha_sync_record(r), ovnha_instance_node(r));
 
     if (attachment && ovnha_instance_is_confirmed(r) &&
         strcmp(attachment, ovnha_instance_attachment(r)) == 0) {
         /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
-        ovnha_sync_withdraw(
-            r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
-            OVNHA_WITHDRAWN_LATE);
+        ovnha_sync_withdraw(r, is_lagging ? ovnha_sync_own_entry(r) : attachment,
+                            OVNHA_WITHDRAWN_LATE);
         end_attachment(r, ovnha_withdrawal_explain(OVNHA_WITHDRAWN_LATE));
     }
 }

@@ -224,25 +224,25 @@ static void step(const struct resident *r, struct resident_peer *peer, bool atta
 
 static void measure(const struct resident *r, struct resident_peer *peer, bool is_beat)
 {
-    const struct ovnha_member *entry =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->state.node);
+    const char *entry = ovnha_repl_entry(ovnha_sync_record(r), peer->state.node);
+    const bool is_lagging = ovnha_repl_is_lagging(ovnha_sync_record(r), peer->state.node);
 
-    peer->state.provisional = peer->state.provisional && entry &&
-                              ovnha_entry_lags(entry) && ovnha_resident_is_recorded(r);
+    peer->state.provisional =
+        peer->state.provisional && is_lagging && ovnha_resident_is_recorded(r);
     if (!entry || !ovnha_resident_is_cluster_member(r, peer->nodeid) ||
         !is_measuring(r)) {
         peer->lag.entry[0] = '\0';
         return;
     }
-    const bool attached = strcmp(entry->attachment, peer->state.attachment) == 0;
+    const bool attached = strcmp(entry, peer->state.attachment) == 0;
 
-    if (!ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
-        !ovnha_peers_recall_lag(r, peer, entry->attachment)) {
+    if (!ovnha_lag_same_id(peer->lag.entry, entry) &&
+        !ovnha_peers_recall_lag(r, peer, entry)) {
         peer->lag.entry[0] = '\0';
         if (!attached || !ovnha_resident_may_acknowledge(r)) {
             return;
         }
-        begin(r, peer, entry->attachment, false);
+        begin(r, peer, entry, false);
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         if (ovnha_instance_facts(r)->server[i].presence == OVNHA_PRESENCE_ABSENT) {
@@ -290,7 +290,7 @@ void ovnha_peers_report_lags(const struct resident *r, json_t *beat)
  */
 
 static bool survives_restart(const struct resident *r, struct resident_peer *peer,
-                             const struct ovnha_member *entry)
+                             const char *entry)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         struct ovnha_lag *lag = &peer->lag.db[i];
@@ -299,8 +299,7 @@ static bool survives_restart(const struct resident *r, struct resident_peer *pee
             ovnha_lag_resume(lag, ovnha_peers_stamp(r, i));
         }
     }
-    return ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
-           is_within_limit(r, peer);
+    return ovnha_lag_same_id(peer->lag.entry, entry) && is_within_limit(r, peer);
 }
 
 /* The former active, and the replicas that completed the same handover as this node, have
@@ -334,8 +333,7 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
                   const char *barrier, struct ovnha_repl_state *opened)
 {
     const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
-    const struct ovnha_member *entry =
-        ovnha_members_find(&parent->in_sync, peer->state.node);
+    const char *entry = ovnha_repl_entry(parent, peer->state.node);
     const bool is_running = peer->state.present && !peer->state.leaves;
     const bool is_known = entry && is_running &&
                           (continues ? survives_restart(r, peer, entry)
@@ -351,11 +349,10 @@ static void carry(struct resident *r, struct resident_peer *peer, bool continues
         peer->lag.entry[0] = '\0';
         return;
     }
-    ovnha_repl_carry(opened, entry, parent->generation.uuid);
+    ovnha_repl_carry(opened, parent, peer->state.node);
     peer->state.provisional = !stays;
     if (!is_known || !continues) {
-        begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
-              true);
+        begin(r, peer, ovnha_repl_entry(opened, peer->state.node), true);
         peer->lag.is_inherited = !is_known;
     }
     /* It may lack writes that the previous gate had not released. */

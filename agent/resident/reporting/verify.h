@@ -8,8 +8,8 @@
  * answers back.  The command makes the decisions; a child on each node does the work.
  *
  * Steps and answers travel beside a beat.  Beats can be lost, so a step is repeated until
- * it is answered.  One session runs at a time: corosync delivers messages in one order, so
- * all daemons pick the same. */
+ * it is answered.  One session runs at a time: corosync delivers messages in one order,
+ * so all daemons pick the same. */
 
 /* The control command "ovnha/verify".  `text` is a step, which goes to the nodes in its
  * array "nodes", or to all if there is none; the op "end" ends the session.  The reply is

@@ -131,7 +131,7 @@ static void carry_replicas(struct resident *r, bool was_handed_over,
 /* A gate awaits every listed node, and this one has lost nothing since. */
 static bool has_all_confirmed(const struct resident *r)
 {
-    return ovnha_members_find(&r->roles->promotion.in_sync, ovnha_instance_node(r)) &&
+    return ovnha_repl_is_listed(&r->roles->promotion, ovnha_instance_node(r)) &&
            ovnha_sync_is_unbroken(r) && !ovnha_storage_is_replaced(r);
 }
 
@@ -181,7 +181,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     ovnha_history_add_ancestor(&fresh, ovnha_instance_marks(r)[0].barrier);
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */
-    assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));
+    assert(fresh.in_sync.n == 1 && ovnha_repl_is_listed(&fresh, fresh.active));
     ovnha_sync_note_opening(r);
     carry_replicas(r, was_handed_over, &fresh);
     if (fresh.in_sync.n > 1) {

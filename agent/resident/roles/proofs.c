@@ -93,11 +93,10 @@ static bool follow_sessions(struct resident *r, size_t p, bool is_new_check,
 {
     struct resident_proofs *proofs = &r->roles->handover.proofs;
     const struct resident_peer *peer = ovnha_peers_at(r, p);
-    const struct ovnha_member *entry =
-        ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->state.node);
+    const char *entry = ovnha_repl_entry(ovnha_sync_record(r), peer->state.node);
     bool is_complete = true;
 
-    if (!entry->attachment[0] || strcmp(entry->attachment, peer->state.attachment) != 0) {
+    if (!entry[0] || strcmp(entry, peer->state.attachment) != 0) {
         return false;
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
@@ -133,16 +132,16 @@ static bool follow_sessions(struct resident *r, size_t p, bool is_new_check,
 static struct tally follow_replicas(struct resident *r)
 {
     struct resident_proofs *proofs = &r->roles->handover.proofs;
-    const struct ovnha_members *in_sync = &ovnha_sync_record(r)->in_sync;
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
     const bool is_new_check = proofs->checked_at != ovnha_instance_checked_at(r);
-    struct tally tally = {
-        .replicas = in_sync->n - !!ovnha_members_find(in_sync, ovnha_instance_node(r))};
+    const bool lists_self = ovnha_repl_is_listed(record, ovnha_instance_node(r));
+    struct tally tally = {.replicas = record->in_sync.n - lists_self};
 
     proofs->checked_at = ovnha_instance_checked_at(r);
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const struct resident_peer *peer = ovnha_peers_at(r, p);
 
-        if (!ovnha_members_find(in_sync, peer->state.node)) {
+        if (!ovnha_repl_is_listed(record, peer->state.node)) {
             continue;
         }
         if (!r->roles->handover.tails.known && !ovnha_proofs_cover(r, peer->state.node)) {

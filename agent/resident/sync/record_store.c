@@ -171,7 +171,7 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_stat
     if (r->sync->unreadable[0] || !ovnha_repl_supersedes(record, newest, served)) {
         return;
     }
-    const bool is_removal = !ovnha_members_find(&record->in_sync, ovnha_instance_node(r));
+    const bool is_removal = !ovnha_repl_is_listed(record, ovnha_instance_node(r));
     const bool is_news = !ovnha_repl_same(record, &store->received);
 
     ban_if_reverted(r, record);

@@ -63,9 +63,9 @@ void ovnha_sync_withdraw(struct resident *r, const char *attachment,
 
 void ovnha_resident_withdraw(struct resident *r, enum ovnha_withdrawal_cause cause)
 {
-    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
+    const char *entry = ovnha_sync_own_entry(r);
 
-    ovnha_sync_withdraw(r, entry ? entry->attachment : "", cause);
+    ovnha_sync_withdraw(r, entry ? entry : "", cause);
 }
 
 static bool has_same_server(const struct resident *r)
@@ -133,10 +133,8 @@ void ovnha_sync_quorum_changed(struct resident *r)
 static bool lists_attachment(const struct resident *r,
                              const struct ovnha_repl_state *record)
 {
-    const struct ovnha_member *entry =
-        ovnha_members_find(&record->in_sync, ovnha_instance_node(r));
-
-    return entry && strcmp(entry->attachment, ovnha_instance_attachment(r)) == 0;
+    return ovnha_repl_lists_attachment(record, ovnha_instance_node(r),
+                                       ovnha_instance_attachment(r));
 }
 
 bool ovnha_sync_is_confirmed_in_record(const struct resident *r)

@@ -57,9 +57,9 @@ bool ovnha_sync_is_unbroken(const struct resident *r)
 
 bool ovnha_sync_has_withdrawn(const struct resident *r)
 {
-    const struct ovnha_member *entry = ovnha_sync_own_entry(r);
+    const char *entry = ovnha_sync_own_entry(r);
 
-    return entry && ovnha_lag_same_id(entry->attachment, r->sync->standing.withdrawn);
+    return entry && ovnha_lag_same_id(entry, r->sync->standing.withdrawn);
 }
 
 /* A node that is active or being promoted by its own file could go on all the same. */
@@ -68,7 +68,7 @@ json_t *ovnha_sync_removal_to_json(const struct resident *r)
     const struct ovnha_repl_state *heard = &r->sync->store.received;
     const char *self = ovnha_instance_node(r);
 
-    if (!ovnha_repl_exists(heard) || ovnha_members_find(&heard->in_sync, self)) {
+    if (!ovnha_repl_exists(heard) || ovnha_repl_is_listed(heard, self)) {
         return NULL;
     }
     if (r->sync->standing.stored & OVNHA_CLAIM_LISTING) {

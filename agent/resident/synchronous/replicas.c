@@ -16,8 +16,7 @@ static struct gate_session session_of(const struct resident_gate *gate, size_t p
 
 static bool is_in_sync(const struct resident *r, size_t p)
 {
-    return ovnha_members_find(&ovnha_sync_record(r)->in_sync,
-                              ovnha_peers_at(r, p)->state.node);
+    return ovnha_repl_is_listed(ovnha_sync_record(r), ovnha_peers_at(r, p)->state.node);
 }
 
 /* A session stays bound while it is open, because it still confirms when the replica's

@@ -92,7 +92,7 @@ static const char *find_obstacle(const struct resident *r, size_t p)
         if (!session.id && is_returning(r, p)) {
             return "replica";
         }
-        if (!session.id || !ovnha_members_find(&record->in_sync, node)) {
+        if (!session.id || !ovnha_repl_is_listed(record, node)) {
             return "removal";
         }
         if (session.late_ms >= OVNHA_GATE_LATE_MS) {

@@ -104,7 +104,7 @@ AS_IF([test $enable_hardening = yes], [
 ])
 
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
-PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4])
+PKG_CHECK_MODULES([NETTLE], [nettle >= 3.5])
 AC_CHECK_FUNC([close_range], [],
   [AC_MSG_ERROR([the C library lacks close_range(): ovnha needs glibc 2.34 or later, as in Debian 12, Enterprise Linux 9 and Ubuntu 22.04])])
 PKG_CHECK_MODULES([LIBQB], [libqb >= 2.0])

@@ -39,7 +39,7 @@ BuildRequires:  pkgconfig(libquorum) >= 3.0
 BuildRequires:  pkgconfig(libvotequorum) >= 3.0
 BuildRequires:  pkgconfig(libxml-2.0) >= 2.9
 BuildRequires:  pkgconfig(libssl) >= 1.1.1
-BuildRequires:  pkgconfig(nettle) >= 3.4
+BuildRequires:  pkgconfig(nettle) >= 3.5
 BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.2
 BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.2
 BuildRequires:  pkgconfig(uuid)

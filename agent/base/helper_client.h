@@ -44,7 +44,7 @@ void ovnha_helper_let_go(const struct ovnha_context *context);
 enum ovnha_result ovnha_helper_run(const struct ovnha_spawn *spawn, ovnha_msec deadline,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* A word in the argument of ovnha/exit, which versions without feeders do not send. */
+/* A word in the argument of ovnha/exit.  Without it, a replica gives up its feeders. */
 #define OVNHA_EXIT_KEEPS_FEEDERS "keep-feeders"
 
 /* A word in that argument which lets the daemon outlive its instance to vote.  If it does,

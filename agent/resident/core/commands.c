@@ -79,8 +79,8 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
                                                : "{\"ready\":true}");
 }
 
-/* The argument, if any, is the time in ms that the caller can spare.  After a
- * downgrade, the next daemon would not know that it must remove the exclusions. */
+/* The argument, if any, is the time in ms that the caller can spare.  The stock agent,
+ * which may take over, would not know that it must remove the exclusions. */
 static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
     r->core->exit.keeps_feeders = patience && strstr(patience, OVNHA_EXIT_KEEPS_FEEDERS);

@@ -86,8 +86,8 @@ for agent in ovndb-servers ovn-northd ovn-relay cluster-proxy; do
 		"$(if grep -q '<action name="reload-agent"' "$work/metadata"; then grep -c 'reloadable="1"' "$work/metadata"; else echo 0; fi)"
 done
 
-is "libovnha(3) has every public header that is not deprecated" \
+is "libovnha(3) has every installed header" \
 	"$(section "$library_page" HEADERS | sed -n 's/\\-/-/g;s|^\.B ovnha/||p' | LC_ALL=C sort)" \
-	"$(cd "$OVNHA_SRCDIR/libovnha/ovnha" && grep -L '^/\* Deprecated outside ovnha' -- *.h | LC_ALL=C sort)"
+	"$(sed -n 's|^ovnhainclude_HEADERS = ||p' "$OVNHA_SRCDIR/libovnha/automake.mk" | xargs basename -a)"
 
 finish

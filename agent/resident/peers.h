@@ -98,7 +98,6 @@ struct resident_peer {
     unsigned impediments;                /* of its host: libovnha/rules/takeover.h */
     bool votes;                          /* it can store the record */
     bool offered;                        /* its score lets Pacemaker promote it */
-    bool answers_feeders;                /* its version does */
     char schema[OVNHA_DB_MAX][RESIDENT_VERSION_SIZE];
     ovnha_msec replaced_at; /* its promotion failed, and another node then served; or 0 */
     struct resident_peer_beat beat;

@@ -55,9 +55,7 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     assert_flag(peer->offered, state, "offered");
     assert_flag(peer->impediments & OVNHA_IS_UNWRITABLE, state, "unwritable");
     assert_flag(peer->report.kept_power, state, "kept-power");
-    assert_flag(peer->ranks_lagging, state, "ranks-lagging");
     assert_flag(peer->impediments & OVNHA_LACKS_CARRIER, state, "no-carrier");
-    assert_flag(peer->answers_feeders, state, "answers-feeders");
     assert_flag(peer->impediments & OVNHA_IS_NOT_READY, state, "not-ready");
     assert_text(peer->drained.barrier, json_object_get(state, "drained"), "barrier");
     assert_flag(peer->state.has_failed_disk, state, "state-failed");

@@ -389,7 +389,7 @@ static void older_replica_is_out_of_sync_until_it_is_upgraded(void **state)
         assert_names_as_unsupported(replica);
         assert_false(is_in_sync(active, replica));
         assert_keeps_role(10000);
-        assert_true(acknowledges_within(1000));
+        assert_true(accepts_writes(active));
         install(replica, "1.4.0");
         assert_all_is_well();
     }

@@ -519,6 +519,7 @@ static void a_refused_node_never_counts_as_off(void **state)
 static void a_refusal_ends_an_earlier_report_of_a_stop(void **state)
 {
     (void)state;
+    start_c();
     hear_state("c", &site, "{'stopped':true}");
     lose_daemon("c", true);
     assert_evidence("stop-reported");

@@ -17,6 +17,7 @@
 #define MAX_LAG_BEATS 5
 
 static struct ovnha_repl_state record;
+static const char *self;
 static struct ovnha_own_beat_facts facts;
 static struct ovnha_withdrawal withdrawal;
 
@@ -29,10 +30,9 @@ static int set_up(void **state)
     ovnha_repl_attempt(&record, "a", "g1");
     ovnha_repl_open(&record);
     ovnha_repl_join(&record, "b", "tb");
+    self = "b";
     facts = (struct ovnha_own_beat_facts){.beat_ms = BEAT_MS,
                                           .max_lag_ms = MAX_LAG_BEATS * BEAT_MS,
-                                          .in_sync = &record.in_sync,
-                                          .self = "b",
                                           .attachment = "",
                                           .is_member = true,
                                           .serves = true};
@@ -44,6 +44,7 @@ static bool beats(unsigned n)
 {
     bool withdraws = false;
 
+    facts.entry = ovnha_repl_entry(&record, self);
     for (unsigned i = 0; i < n; i++) {
         withdraws = ovnha_withdrawal_is_due(&withdrawal, &facts) || withdraws;
     }
@@ -106,7 +107,7 @@ static void test_an_active_that_serves_nobody_is_no_reason(void **state)
 static void test_the_active_itself_never_withdraws(void **state)
 {
     (void)state;
-    facts.self = "a";
+    self = "a";
     assert_false(beats(100));
 }
 

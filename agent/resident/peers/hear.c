@@ -72,7 +72,6 @@ static void take_in(struct resident_peer *peer, json_t *message,
     peer->stopped = FLAG("stopped");
     peer->looked = FLAG("looked");
     peer->offered = FLAG("offered");
-    peer->answers_feeders = FLAG("answers-feeders");
     peer->votes = FLAG("votes");
     peer->report.was_barrier_missed = FLAG("final-barrier-missed");
     peer->report.populated = FLAG("populated");

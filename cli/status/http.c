@@ -1,86 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `ovnha metrics --listen`: as much of HTTP as Prometheus needs. */
+/* The HTTP server of `ovnha metrics --listen`. */
 #include "http.h"
 
-/* Each client has a process of its own, so that neither a slow look nor a slow client
- * holds up anybody else, and alarm() is all the patience there is.  They share the page:
- * one looks at a time, and those who have asked meanwhile take what it has made.  When
- * all places are taken, the client that has been silent for the longest time goes. */
+/* A child process collects the metrics, so that a hung cluster delays no other request.
+ * The requests that arrive meanwhile are suspended, and share its result. */
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <netinet/in.h>
+#include <poll.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <glib.h>
+#include <microhttpd.h>
+
 #include <ovnha/deadline.h>
-#include <ovnha/text.h>
 
 #include "libovnha/base/subprocess.h"
 
-#define REQUEST_SIZE 4096
-#define CLIENTS_MAX  8
-#define PATIENCE_S   5 /* with one that says nothing, or takes nothing */
-#define FRESH_MS     1000
-#define MAKING_S     45 /* more than all that is waited for in a look */
-#define PAGE_LIMIT   ((size_t)16 * 1024 * 1024)
-
-struct client {
-    pid_t pid; /* 0: the place is free */
-    ovnha_msec since;
-    bool reads; /* its request is not complete */
-};
-
-/* Of all processes. */
-struct shared {
-    struct client client[CLIENTS_MAX];
-    ovnha_msec made_at; /* 0: there is no page */
-    char page[PAGE_LIMIT];
-};
+static constexpr unsigned IDLE_S = 5;
+static constexpr unsigned COLLECT_S = 45; /* more than all timeouts of one collection */
+static constexpr ovnha_msec CACHE_MS = 1000;
+static constexpr unsigned CONNECTIONS_MAX = 256;
+static constexpr unsigned SILENT_MAX = 64;
 
 struct server {
-    const char *path, *type;
-    void (*make)(FILE *out, const struct ovnha_cli *cli);
+    ovnha_http_page *print;
     const struct ovnha_cli *cli;
-    int fd;     /* where it listens */
-    int memory; /* a file of the shared memory; who makes the page has it locked */
-    struct shared *shared;
+    struct ovnha_subprocess collector; /* its pid is 0 between two collections */
+    GString *output;                   /* of the last collector */
+    int wait_status;
+    ovnha_msec expires_at;
+    GQueue silent;    /* the connections without a complete request, oldest first */
+    GQueue suspended; /* those that wait for the collector */
 };
-
-/*
- * What is said.
- */
-
-enum ovnha_http_asks ovnha_http_asks(const char *request, const char *path)
-{
-    const char *line = strstr(request, "\r\n"), *target = strchr(request, ' ');
-    const size_t length = strlen(path);
-
-    if (!strstr(request, "\r\n\r\n")) {
-        return OVNHA_HTTP_MORE;
-    }
-    if (!target || target > line || target[1] != '/') {
-        return OVNHA_HTTP_NONSENSE;
-    }
-    const char *version = strchr(target + 1, ' ');
-
-    if (!version || version > line || strncmp(version, " HTTP/1.", 8) != 0) {
-        return OVNHA_HTTP_NONSENSE;
-    }
-    if (strncmp(request, "GET ", 4) != 0) {
-        return OVNHA_HTTP_NOT_ALLOWED;
-    }
-    return strncmp(target + 1, path, length) == 0 && strchr(" ?", target[1 + length])
-               ? OVNHA_HTTP_PAGE
-               : OVNHA_HTTP_NOT_FOUND;
-}
 
 enum ovnha_result ovnha_http_address(const char *text, bool wanted,
                                      char address[OVNHA_ADDR_SIZE], uint16_t *port,
@@ -116,218 +72,185 @@ enum ovnha_result ovnha_http_address(const char *text, bool wanted,
     return OVNHA_OK;
 }
 
-/*
- * A client's process.
- */
-
-/* What is said when its time is over; "": nothing. */
-static char last_word[512];
-static int client_fd;
-
-static void end_client(int signum)
+static int collect(int fd, void *aux)
 {
-    (void)signum;
-    _exit(write(client_fd, last_word, strlen(last_word)) < 0);
-}
+    const struct server *server = aux;
+    FILE *out = fdopen(fd, "w");
 
-#define ANSWER                                                                           \
-    "HTTP/1.0 %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"                         \
-    "Connection: close\r\n\r\n%s"
-
-/* NULL when it cannot be made.  It is new enough if it was so when the client asked: that
- * one may have waited for it. */
-static char *take_page(const struct server *server)
-{
-    const ovnha_msec asked = ovnha_now();
-    struct shared *shared = server->shared;
-    struct flock lock = {.l_type = F_WRLCK};
-
-    fcntl(server->memory, F_SETLKW, &lock);
-    if (shared->made_at == 0 || shared->made_at + FRESH_MS <= asked) {
-        FILE *out = fmemopen(shared->page, PAGE_LIMIT, "w");
-
-        shared->made_at = 0;
-        if (out) {
-            server->make(out, server->cli);
-            shared->made_at = fclose(out) == 0 ? ovnha_now() : 0;
-        }
+    if (!out) {
+        return EXIT_FAILURE;
     }
-    char *page = shared->made_at > 0 ? strdup(shared->page) : NULL;
-
-    lock.l_type = F_UNLCK;
-    fcntl(server->memory, F_SETLK, &lock);
-    return page;
-}
-
-static enum ovnha_http_asks read_request(const char *path)
-{
-    char request[REQUEST_SIZE] = "";
-    enum ovnha_http_asks asks = OVNHA_HTTP_MORE;
-
-    for (size_t n = 0; asks == OVNHA_HTTP_MORE && n < REQUEST_SIZE - 1;) {
-        const ssize_t got = read(client_fd, request + n, REQUEST_SIZE - 1 - n);
-
-        if (got <= 0) {
-            _exit(0);
-        }
-        n += (size_t)got;
-        asks = ovnha_http_asks(request, path);
-    }
-    return asks;
-}
-
-static _Noreturn void serve_client(const struct server *server, struct client *self)
-{
-    static const struct {
-        const char *status, *body;
-    } answers[] = {
-        [OVNHA_HTTP_MORE] = {"400 Bad Request", "request too long\n"},
-        [OVNHA_HTTP_PAGE] = {"500 Internal Server Error", "cannot collect metrics\n"},
-        [OVNHA_HTTP_NOT_FOUND] = {"404 Not Found", "only /metrics is available\n"},
-        [OVNHA_HTTP_NOT_ALLOWED] = {"405 Method Not Allowed", "only GET is supported\n"},
-        [OVNHA_HTTP_NONSENSE] = {"400 Bad Request", "invalid HTTP/1 request\n"},
-    };
-    static const char late[] = "timed out collecting metrics\n";
-
-    signal(SIGALRM, end_client);
-    alarm(PATIENCE_S);
-    const enum ovnha_http_asks asks = read_request(server->path);
-    const char *status = answers[asks].status, *body = answers[asks].body;
-
-    self->reads = false;
-    if (asks == OVNHA_HTTP_PAGE) {
-        snprintf(last_word, sizeof last_word, ANSWER, "503 Service Unavailable",
-                 server->type, strlen(late), late);
-        alarm(MAKING_S);
-        const char *page = take_page(server);
-
-        status = page ? "200 OK" : status;
-        body = page ? page : body;
-    }
-    alarm(PATIENCE_S);
-    last_word[0] = '\0';
-    dprintf(client_fd, ANSWER, status, server->type, strlen(body), body);
-    _exit(0);
-}
-
-/*
- * The server.
- */
-
-/* A descriptor, or -1 with errno. */
-static int listen_on(const char *text, uint16_t port)
-{
-    const bool ipv6 = strchr(text, ':') != NULL;
-    struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = htons(port)};
-    struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = htons(port)};
-    struct sockaddr *address = ipv6 ? (struct sockaddr *)&v6 : (struct sockaddr *)&v4;
-    socklen_t size = ipv6 ? sizeof v6 : sizeof v4;
-    const int one = 1;
-    const int fd = socket(address->sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-
-    inet_pton(AF_INET, text, &v4.sin_addr);
-    inet_pton(AF_INET6, text, &v6.sin6_addr);
-    if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof one) != 0 ||
-        bind(fd, address, size) != 0 || listen(fd, CLIENTS_MAX) != 0 ||
-        getsockname(fd, address, &size) != 0) {
-        return -1;
-    }
-    fprintf(stderr, "ovnha: listening on http://%s%s%s:%u\n", ipv6 ? "[" : "", text,
-            ipv6 ? "]" : "", ntohs(ipv6 ? v6.sin6_port : v4.sin_port));
-    return fd;
-}
-
-/* Whose client has ended, or has to end now; NULL: all wait for the page. */
-static struct client *find_place(struct client *all)
-{
-    struct client *silent = NULL;
-
-    for (struct client *one = all; one < all + CLIENTS_MAX; one++) {
-        if (one->pid == 0 || waitpid(one->pid, NULL, WNOHANG) != 0) {
-            return one;
-        }
-        if (one->reads && (!silent || one->since < silent->since)) {
-            silent = one;
-        }
-    }
-    if (silent) {
-        kill(silent->pid, SIGKILL);
-        waitpid(silent->pid, NULL, 0);
-    }
-    return silent;
-}
-
-struct connection {
-    const struct server *server;
-    struct client *place;
-};
-
-static int run_client(int no_channel, void *aux)
-{
-    const struct connection *connection = aux;
-
-    (void)no_channel;
     signal(SIGTERM, SIG_DFL);
     signal(SIGINT, SIG_DFL);
-    signal(SIGCHLD, SIG_DFL);
-    close(connection->server->fd);
-    serve_client(connection->server, connection->place);
-    return 0;
+    alarm(COLLECT_S);
+    server->print(out, server->cli);
+    return fclose(out) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
-static void accept_client(const struct server *server)
+/* Does nothing if a collector is running. */
+static bool start_collector(struct server *server)
 {
-    const struct ovnha_subprocess_options options = {.die_with_parent = true};
+    static const struct ovnha_subprocess_options options = {
+        .channel = OVNHA_CHANNEL_TO_PARENT, .close_fds = true, .die_with_parent = true};
 
-    client_fd = accept4(server->fd, NULL, NULL, SOCK_CLOEXEC);
-    if (client_fd < 0) {
+    if (server->collector.pid) {
+        return true;
+    }
+    g_string_truncate(server->output, 0);
+    return ovnha_subprocess_call(&options, collect, server, &server->collector) ==
+           OVNHA_SUBPROCESS_STARTED;
+}
+
+static void read_collector(struct server *server)
+{
+    char buffer[BUFSIZ];
+    const ssize_t length = read(server->collector.fd, buffer, sizeof buffer);
+
+    if (length > 0) {
+        g_string_append_len(server->output, buffer, length);
         return;
     }
-    struct client *place = find_place(server->shared->client);
-
-    if (place) {
-        struct connection connection = {.server = server, .place = place};
-        struct ovnha_subprocess child;
-
-        *place = (struct client){.since = ovnha_now(), .reads = true};
-        (void)ovnha_subprocess_call(&options, run_client, &connection, &child);
-        place->pid = child.pid;
+    close(server->collector.fd);
+    waitpid(server->collector.pid, &server->wait_status, 0);
+    server->collector = (struct ovnha_subprocess){.fd = -1};
+    server->expires_at = ovnha_deadline_after(ovnha_now(), CACHE_MS);
+    while (!g_queue_is_empty(&server->suspended)) {
+        MHD_resume_connection(g_queue_pop_head(&server->suspended));
     }
-    close(client_fd);
 }
 
-/* Clients end with their parent. */
-static void end(int signum)
+static enum MHD_Result respond(struct MHD_Connection *connection, unsigned status,
+                               const char *body)
 {
-    (void)signum;
+    struct MHD_Response *response = MHD_create_response_from_buffer(
+        strlen(body), (char *)body, MHD_RESPMEM_MUST_COPY);
+
+    if (!response) {
+        return MHD_NO;
+    }
+    MHD_add_response_header(response, MHD_HTTP_HEADER_CONNECTION, "close");
+    MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE,
+                            "application/openmetrics-text; version=1.0.0; charset=utf-8");
+    const enum MHD_Result result = MHD_queue_response(connection, status, response);
+
+    MHD_destroy_response(response);
+    return result;
+}
+
+/* A resumed connection comes here again, and then finds the result in the cache. */
+static enum MHD_Result handle_request(void *aux, struct MHD_Connection *connection,
+                                      const char *path, const char *method, const char *,
+                                      const char *, size_t *, void **)
+{
+    static const char failed[] = "cannot collect metrics\n";
+    struct server *server = aux;
+
+    g_queue_remove(&server->silent, connection);
+    if (strcmp(method, MHD_HTTP_METHOD_GET) != 0) {
+        return respond(connection, MHD_HTTP_METHOD_NOT_ALLOWED,
+                       "only GET is supported\n");
+    }
+    if (strcmp(path, "/metrics") != 0) {
+        return respond(connection, MHD_HTTP_NOT_FOUND, "only /metrics is available\n");
+    }
+    if (ovnha_deadline_passed(server->expires_at, ovnha_now())) {
+        if (!start_collector(server)) {
+            return respond(connection, MHD_HTTP_INTERNAL_SERVER_ERROR, failed);
+        }
+        g_queue_push_tail(&server->suspended, connection);
+        MHD_suspend_connection(connection);
+        return MHD_YES;
+    }
+    if (server->wait_status == 0) {
+        return respond(connection, MHD_HTTP_OK, server->output->str);
+    }
+    if (WTERMSIG(server->wait_status) == SIGALRM) {
+        return respond(connection, MHD_HTTP_SERVICE_UNAVAILABLE,
+                       "timed out collecting metrics\n");
+    }
+    return respond(connection, MHD_HTTP_INTERNAL_SERVER_ERROR, failed);
+}
+
+/* A client that sends its request byte by byte is never idle.  If the oldest were not
+ * dropped, such clients could occupy all connections. */
+static void track_connection(void *aux, struct MHD_Connection *connection, void **,
+                             enum MHD_ConnectionNotificationCode event)
+{
+    struct server *server = aux;
+
+    if (event == MHD_CONNECTION_NOTIFY_CLOSED) {
+        g_queue_remove(&server->silent, connection);
+        return;
+    }
+    g_queue_push_tail(&server->silent, connection);
+    if (server->silent.length > SILENT_MAX) {
+        const union MHD_ConnectionInfo *oldest = MHD_get_connection_info(
+            g_queue_pop_head(&server->silent), MHD_CONNECTION_INFO_CONNECTION_FD);
+
+        shutdown(oldest->connect_fd, SHUT_RDWR);
+    }
+}
+
+/* Returns nullptr and sets errno if it cannot listen. */
+static struct MHD_Daemon *listen_on(const char *address, uint16_t port,
+                                    struct server *server)
+{
+    struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = htons(port)};
+    struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = htons(port)};
+    const bool is_ipv6 = inet_pton(AF_INET6, address, &v6.sin6_addr) == 1;
+
+    inet_pton(AF_INET, address, &v4.sin_addr);
+    struct MHD_Daemon *daemon = MHD_start_daemon(
+        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | (is_ipv6 ? MHD_USE_DUAL_STACK : 0),
+        port, nullptr, nullptr, handle_request, server, MHD_OPTION_SOCK_ADDR,
+        is_ipv6 ? (struct sockaddr *)&v6 : (struct sockaddr *)&v4,
+        MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_CONNECTION_LIMIT,
+        CONNECTIONS_MAX, MHD_OPTION_NOTIFY_CONNECTION, track_connection, server,
+        MHD_OPTION_END);
+
+    if (daemon) {
+        fprintf(stderr, "ovnha: listening on http://%s%s%s:%u\n", is_ipv6 ? "[" : "",
+                address, is_ipv6 ? "]" : "",
+                MHD_get_daemon_info(daemon, MHD_DAEMON_INFO_BIND_PORT)->port);
+    }
+    return daemon;
+}
+
+/* The collector ends with its parent. */
+static void end(int)
+{
     _exit(0);
 }
 
-void ovnha_http_serve(const char *address, uint16_t port, const char *path,
-                      const char *type,
-                      void (*make)(FILE *out, const struct ovnha_cli *cli),
+void ovnha_http_serve(const char *address, uint16_t port, ovnha_http_page *print,
                       const struct ovnha_cli *cli, struct ovnha_err *err)
 {
-    struct server server = {.path = path, .type = type, .make = make, .cli = cli};
+    g_autoptr(GString) output = g_string_new("");
+    struct server server = {
+        .print = print, .cli = cli, .collector.fd = -1, .output = output};
 
-    server.memory = memfd_create("ovnha-page", MFD_CLOEXEC);
-    if (server.memory >= 0 && ftruncate(server.memory, sizeof *server.shared) == 0) {
-        server.shared = mmap(NULL, sizeof *server.shared, PROT_READ | PROT_WRITE,
-                             MAP_SHARED, server.memory, 0);
-    }
-    if (!server.shared || server.shared == MAP_FAILED) {
-        (void)ovnha_fail_errno(err, errno, "cannot allocate memory for the metrics");
-        return;
-    }
-    server.fd = listen_on(address, port);
-    if (server.fd < 0) {
+    signal(SIGTERM, end);
+    signal(SIGINT, end);
+    signal(SIGCHLD,
+           SIG_DFL); /* if it were ignored, a failed collector would go unnoticed */
+    struct MHD_Daemon *daemon = listen_on(address, port, &server);
+
+    if (!daemon) {
         (void)ovnha_fail_errno(err, errno, "cannot listen on %s, port %u", address, port);
         return;
     }
-    signal(SIGTERM, end);
-    signal(SIGINT, end);
-    signal(SIGCHLD, SIG_IGN); /* nothing is left of those that end */
+    const int epoll_fd = MHD_get_daemon_info(daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd;
+
     for (;;) {
-        accept_client(&server);
+        struct pollfd fds[] = {{.fd = server.collector.fd, .events = POLLIN},
+                               {.fd = epoll_fd, .events = POLLIN}};
+        MHD_UNSIGNED_LONG_LONG ms;
+        const bool has_timeout = MHD_get_timeout(daemon, &ms) == MHD_YES;
+
+        poll(fds, G_N_ELEMENTS(fds), has_timeout ? (int)ms : -1);
+        if (fds[0].revents) {
+            read_collector(&server);
+        }
+        MHD_run(daemon);
     }
 }

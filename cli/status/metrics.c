@@ -9,8 +9,6 @@
 #include "cli/view/overview.h"
 #include "http.h"
 
-#define CONTENT_TYPE "application/openmetrics-text; version=1.0.0; charset=utf-8"
-
 static void print(FILE *out, const struct ovnha_cli *cli)
 {
     struct ovnha_overview *overview = ovnha_overview_gather(cli->resource, NULL);
@@ -33,7 +31,7 @@ int ovnha_cli_metrics(const struct ovnha_cli *cli)
     }
     if (ovnha_http_address(cli->listen, cli->is_public, address, &port, &err) ==
         OVNHA_OK) {
-        ovnha_http_serve(address, port, "/metrics", CONTENT_TYPE, print, cli, &err);
+        ovnha_http_serve(address, port, print, cli, &err);
     }
     fprintf(stderr, "ovnha: %s\n", err.text);
     return EXIT_UNKNOWN;

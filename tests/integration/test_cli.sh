@@ -52,7 +52,7 @@ fetch() { # REQUEST-LINE [PORT]: what the server says to it
 answers() { # STATUS TEXT REQUEST-LINE
 	local answer
 	answer=$(fetch "$3") || return
-	[[ $answer == "HTTP/1.0 $1"* && $answer == *"$2"* ]] || { echo "it says: $answer"; return 1; }
+	[[ $answer == "HTTP/1.1 $1"* && $answer == *"$2"* ]] || { echo "it says: $answer"; return 1; }
 }
 
 listens() {
@@ -76,7 +76,7 @@ ok "... and says which text it is" answers 200 "application/openmetrics-text; ve
 	"GET /metrics HTTP/1.1"
 ok "there is nothing else" answers 404 "only /metrics is available" "GET / HTTP/1.1"
 ok "nor another method" answers 405 "only GET is supported" "DELETE /metrics HTTP/1.1"
-ok "nonsense is refused" answers 400 "invalid HTTP/1 request" "hello"
+refused "nonsense gets no metrics" answers 200 "" "hello"
 exec 8<>"/dev/tcp/127.0.0.1/$port"
 ok "one that says nothing holds up nobody" answers 200 "# EOF" "GET /metrics HTTP/1.1"
 exec 8>&-

@@ -46,15 +46,19 @@ fetch() { # PATH: what the server says
 answers() { # STATUS TEXT PATH
 	local answer
 	answer=$(fetch "$3") || return
-	[[ $answer == "HTTP/1.0 $1"* && $answer == *"$2"* ]] || { echo "it says: $answer"; return 1; }
+	[[ $answer == "HTTP/1.1 $1"* && $answer == *"$2"* ]] || { echo "it says: $answer"; return 1; }
 }
 
 is_hung_up_on() { # what fd 6 is connected to says nothing, and ends
 	[[ ! $(timeout 60 cat <&6) ]]
 }
 
+is_dropped_at_once() { # FD
+	timeout 3 cat <&"$1"
+}
+
 is_refused() { # what fd 6 has asked
-	timeout 60 cat <&6 2>/dev/null | grep -q "^HTTP/1.0 400"
+	timeout 60 cat <&6 2>/dev/null | grep -q "^HTTP/1.1 414"
 }
 
 looks_now() {
@@ -88,16 +92,36 @@ is "it has looked once for both" "$(wc -l <"$work/looks")" 1
 # --- more clients than it has places for --------------------------------------------------------
 
 silent=()
-for ((i = 0; i < 8; i++)); do
+for ((i = 0; i < 300; i++)); do
 	exec {fd}<>"/dev/tcp/127.0.0.1/$port"
 	silent+=("$fd")
 done
-ok "eight that say nothing keep nobody out" answers 200 "# EOF" /metrics
+ok "the oldest of 300 silent clients is dropped before it is idle" is_dropped_at_once "${silent[0]}"
+ok "the others keep nobody out" answers 200 "# EOF" /metrics
 for fd in "${silent[@]}"; do exec {fd}>&-; done
 exec 6<>"/dev/tcp/127.0.0.1/$port"
-head -c 5000 /dev/zero | tr '\0' x >&6 || true
+{ printf 'GET /' && head -c 40000 /dev/zero | tr '\0' x; } >&6 || true
 ok "a request without end is refused" is_refused
 exec 6>&-
+
+# --- failures -----------------------------------------------------------------------------------
+
+is "a port that is in use is named" "$(ovnha metrics --listen "$port" 2>&1)" \
+	"ovnha: cannot listen on 127.0.0.1, port $port: Address already in use"
+
+interrupt_look() { # SIGNAL: prints the status line that a waiting client gets
+	touch "$work/wait"
+	: >"$work/looks"
+	sleep 1.1 # timer: the cached page expires
+	fetch /metrics | sed -n '1s/\r//p' &
+	wait_for 30 looks_now
+	kill "-$1" "$(pgrep -P "$server")"
+	wait $!
+	rm "$work/wait"
+}
+
+is "a look that times out is reported" "$(interrupt_look ALRM)" "HTTP/1.1 503 Service Unavailable"
+is "a look that is killed yields no page" "$(interrupt_look TERM)" "HTTP/1.1 500 Internal Server Error"
 
 # --- it ends at any time ------------------------------------------------------------------------
 

@@ -10,39 +10,6 @@
 
 #include "cli/status/http.h"
 
-static const struct {
-    const char *request;
-    enum ovnha_http_asks asks;
-} requests[] = {
-    {"", OVNHA_HTTP_MORE},
-    {"GET /metrics HTTP/1.1\r\n", OVNHA_HTTP_MORE},
-    {"GET /metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_PAGE},
-    {"GET /metrics HTTP/1.0\r\nHost: a\r\nAccept: */*\r\n\r\n", OVNHA_HTTP_PAGE},
-    {"GET /metrics?name[]=x HTTP/1.1\r\n\r\n", OVNHA_HTTP_PAGE},
-    {"GET / HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_FOUND},
-    {"GET /metric HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_FOUND},
-    {"GET /metricsx HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_FOUND},
-    {"GET /../metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_FOUND},
-    {"POST /metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_ALLOWED},
-    {"GETX /metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_NOT_ALLOWED},
-    {"GET metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_NONSENSE},
-    {"GET /metrics\r\n\r\n", OVNHA_HTTP_NONSENSE},
-    {"GET /metrics HTTP/2\r\n\r\n", OVNHA_HTTP_NONSENSE},
-    {"GET\r\nHost: /metrics HTTP/1.1\r\n\r\n", OVNHA_HTTP_NONSENSE},
-    {"\r\n\r\n", OVNHA_HTTP_NONSENSE},
-    {"\x16\x03\x01\r\n\r\n", OVNHA_HTTP_NONSENSE},
-};
-
-static void test_requests(void **state)
-{
-    (void)state;
-    for (size_t i = 0; i < sizeof requests / sizeof requests[0]; i++) {
-        if (ovnha_http_asks(requests[i].request, "/metrics") != requests[i].asks) {
-            fail_msg("case %zu: %s", i, requests[i].request);
-        }
-    }
-}
-
 /* NULL: refused, whatever is wanted. */
 static const struct {
     const char *text, *address;
@@ -97,7 +64,6 @@ static void test_addresses(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_requests),
         cmocka_unit_test(test_addresses),
     };
 

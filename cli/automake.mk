@@ -21,7 +21,17 @@ include cli/status/automake.mk
 include cli/view/automake.mk
 include cli/base/automake.mk
 
-dist_pkgdata_DATA = cli/ovnha.schema.json
+# sed joins adjacent strings, drops the last comma of a list, and gives each row its own line.
+schema_tables = $(srcdir)/agent/resident/reporting/answer_fields.h $(srcdir)/cli/view/finding_kinds.h
+EXTRA_DIST += cli/ovnha.schema.json.in
+CLEANFILES += cli/ovnha.schema.json
+pkgdata_DATA = cli/ovnha.schema.json
+cli/ovnha.schema.json: cli/ovnha.schema.json.in $(schema_tables)
+	$(AM_V_GEN)$(MKDIR_P) cli && $(CC) -E -P -x c $$(printf -- '-imacros %s ' $(schema_tables)) \
+		$(srcdir)/$@.in >$@.rows
+	$(AM_V_at)$(SED) -E -e '/^ *$$/d; s/" +"//g; s/, NEWLINE *]/]/; s/ NEWLINE *$$//' \
+		-e ':split' -e 's/^( *)(.*) NEWLINE +/\1\2\n\1/; t split' $@.rows >$@.new
+	$(AM_V_at)rm $@.rows && mv $@.new $@
 
 # To be copied where they are wanted: doc/monitoring.md.
 examplesdir = $(pkgdatadir)/examples

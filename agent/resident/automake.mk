@@ -101,6 +101,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting.h \
 	agent/resident/reporting/admit.c \
 	agent/resident/reporting/answer.c \
+	agent/resident/reporting/answer_fields.h \
 	agent/resident/reporting/client_wait.c \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/deciding_rows.c \

@@ -5,49 +5,7 @@
 #include <string.h>
 
 #include "agent/resident/accept.h"
-#include "libovnha/base/text_match.h"
 #include "libovnha/rules/step_facts.h"
-
-static bool starts_with_verb(const char *text)
-{
-    static const char *const verbs[] = {"is ",       "has ",   "may ",     "cannot ",
-                                        "detected ", "holds ", "carries ", "waits ",
-                                        "waits: ",   NULL};
-
-    return ovnha_starts_with_any(text, verbs);
-}
-
-/* The first match decides.  Each code has the command and the grammar of the texts that
- * it stands for, but may be less specific than the code of a newer daemon. */
-static const struct {
-    const char *phrase;
-    enum ovnha_reason predicate, sentence;
-} phrases[] = {
-    {"history split", OVNHA_REASON_SPLIT_BRAIN, OVNHA_REASON_HISTORY_SPLIT},
-    {"split brain", OVNHA_REASON_SPLIT_BRAIN, OVNHA_REASON_HISTORY_SPLIT},
-    {"ovnha reinit", OVNHA_REASON_DIVERGED, OVNHA_REASON_STATE_INVALID},
-    {"different data and no", OVNHA_REASON_DATA_DIFFERS, OVNHA_REASON_DATA_DIFFERS},
-    {" is damaged at offset ", OVNHA_REASON_FILE_DAMAGED, OVNHA_REASON_FILE_DAMAGED},
-    {"ovnha accept-loss", OVNHA_REASON_STATE_LOST, OVNHA_REASON_FILE_REPLACED},
-    {"not in sync with generation ", OVNHA_REASON_NOT_IN_SYNC, OVNHA_REASON_NOT_IN_SYNC},
-    {" sync with generation ", OVNHA_REASON_IN_SYNC, OVNHA_REASON_IN_SYNC},
-};
-
-enum ovnha_reason ovnha_reason_code(const char *name, const char *text)
-{
-    const enum ovnha_reason named = ovnha_reason_parse(name);
-    const bool is_predicate = starts_with_verb(text);
-
-    if (named != OVNHA_REASON_NONE || !text[0]) {
-        return named;
-    }
-    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
-        if (strstr(text, phrases[i].phrase)) {
-            return is_predicate ? phrases[i].predicate : phrases[i].sentence;
-        }
-    }
-    return is_predicate ? OVNHA_REASON_OTHER_PREDICATE : OVNHA_REASON_OTHER_SENTENCE;
-}
 
 bool ovnha_problem_is_replacement(const char *problem)
 {

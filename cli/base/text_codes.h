@@ -2,16 +2,9 @@
 #ifndef OVNHA_CLI_BASE_TEXT_CODES_H
 #define OVNHA_CLI_BASE_TEXT_CODES_H
 
-#include <stdbool.h>
-
-#include "libovnha/protocol/reason.h"
-
-/* Maps texts that arrive without a code to codes: those of older daemons, the refusals of
+/* Maps texts that arrive without a code to codes: stored damage reports, the refusals of
  * the control protocol, and the exit reasons in Pacemaker's history.  No other code may
  * search the wording of a message.  Pure. */
-
-/* The code called `name`.  If that is "" or unknown, the code that fits `text`. */
-enum ovnha_reason ovnha_reason_code(const char *name, const char *text);
 
 /* Whether the problem in a damage report without "replaced" is a replacement. */
 bool ovnha_problem_is_replacement(const char *problem);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The overview for programs: cli/ovnha.schema.json describes it. */
+/* The overview for programs: cli/ovnha.schema.json.in describes it. */
 
 #include "cli/view/overview.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tables of values that JSON and metrics have. */
+/* The values of the JSON output and the metrics. */
 #include "values.h"
 
 #include <string.h>
@@ -9,8 +9,7 @@
 
 #include "cli/view/durability.h"
 
-/* The metric of a word says whether it is the one that is looked for, if that is known.
- */
+/* A string, whose metric is `is_it` if that is `known`. */
 static struct ovnha_datum word(const char *value, bool known, bool is_it)
 {
     return (struct ovnha_datum){.type = value && value[0] ? JSON_STRING : JSON_NULL,
@@ -21,7 +20,7 @@ static struct ovnha_datum word(const char *value, bool known, bool is_it)
 
 static struct ovnha_datum text(const char *value)
 {
-    return word(value, false, false);
+    return word(value, value && value[0], true);
 }
 
 static struct ovnha_datum truth(bool known, bool value)
@@ -68,8 +67,7 @@ static struct ovnha_datum items(bool known, const struct ovnha_overview_list *of
     return list(known, of->item[0], sizeof of->item[0], of->n);
 }
 
-/* What was released: before the first promotion nobody is in sync for metrics, and
- * nothing is known for JSON. */
+/* For a metric that has a sample although the JSON value is null, or the reverse. */
 static struct ovnha_datum sampled(bool known, struct ovnha_datum datum)
 {
     datum.sampled = known;
@@ -99,6 +97,24 @@ static const struct ovnha_overview_node *find_last_backup(const struct ovnha_ove
 
 #define LENGTH(rows) (sizeof(rows) / sizeof(rows)[0])
 
+/* A row of answer_fields.h that has a status key.  Flags and lists are known only if the
+ * daemon has `answered`. */
+#define NODE_FIELD(type, member, key, value, ...)                                        \
+    __VA_OPT__(SHOW(type, node->member, __VA_ARGS__))
+#define DB_FIELD(type, member, key, value, ...)                                          \
+    __VA_OPT__(SHOW(type, db->member, __VA_ARGS__))
+#define SHOW(type, value, key, help, ...)                                                \
+    {key, DATUM_##type(value), (const char *){__VA_ARGS__}, help},
+
+#define DATUM_WORD        text
+#define DATUM_TEXT        text
+#define DATUM_MESSAGE     text
+#define DATUM_METHOD      text
+#define DATUM_FLAG(value) truth(answered, value)
+#define DATUM_NUMBER      number
+#define DATUM_MS          seconds
+#define DATUM_LIST(value) items(answered, &(value))
+
 size_t ovnha_values_of_all(const struct ovnha_overview *o,
                            const struct ovnha_findings *findings,
                            struct ovnha_value values[OVNHA_VALUES_MAX])
@@ -126,7 +142,7 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"sources.pacemaker.trouble", text(o->cluster_trouble), NO_METRIC},
         {"sources.helper.answered", truth(true, o->helper_known), "ovnha_helper_up",
          "Whether the local ovnha daemon responded."},
-        {"sources.helper.older", truth(true, o->helper_older), NO_METRIC},
+        {"sources.helper.older", truth(true, false), NO_METRIC},
         {"sources.helper.trouble", text(o->helper_trouble), NO_METRIC},
         {"cluster.quorate", truth(asked, cluster->quorate), "ovnha_quorate",
          "Whether this partition has quorum."},
@@ -271,21 +287,10 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
         {"failcount", number(here ? seen->failcount : -1), "ovnha_node_failcount",
          "Pacemaker's fail count of the resource on the node."},
         {"banned_by", text(node->banned), NO_METRIC},
-        {"version", word(node->version, node->version[0], true), "ovnha_node_info",
-         "Version of the node's ovnha daemon."},
-        {"copy", text(node->copy), NO_METRIC},
-        {"trouble", text(node->trouble), NO_METRIC},
-        {"serving", truth(answered, node->serving), NO_METRIC},
-        {"restarting", truth(answered, node->restarting), NO_METRIC},
-        {"down_interface", text(node->down_interface), NO_METRIC},
-        {"not_ready", word(node->not_ready, node->has_checked, !node->not_ready[0]),
+        {"not_ready", word(node->not_ready, answered, !node->not_ready[0]),
          "ovnha_node_ready",
          "Whether the node's ports, TLS files and directories would let it serve."},
-        {"candidacy", text(node->candidacy), NO_METRIC},
-        {"reason", text(node->reason), NO_METRIC},
         {"reason_code", text(ovnha_reason_name(node->reason_code)), NO_METRIC},
-        {"standing", text(node->standing), NO_METRIC},
-        {"standing_cause", text(node->standing_cause), NO_METRIC},
         {"history.id", text(history->identity.id), NO_METRIC},
         {"history.state",
          text(history->group ? ovnha_history_state_name(history->state) : ""), NO_METRIC},
@@ -312,25 +317,18 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
         {"decision.response.row", text(decision->response.name), NO_METRIC},
         {"decision.response.reason", text(decision->response.reason), NO_METRIC},
         {"decision.response.operation", text(decision->operation), NO_METRIC},
-        {"set_aside", number(node->set_aside), "ovnha_node_set_aside_copies",
-         "Number of old database files on the node that may hold lost writes and await "
-         "review with ovnha salvage."},
         {"northd",
          word(node->manages_northd ? node->northd : "", node->manages_northd,
               is(node->northd, "active")),
          "ovnha_northd_active", "Whether ovn-northd is active on the node."},
-        {"northd_stalled_seconds", seconds(node->northd_stalled_ms),
-         "ovnha_northd_stalled_seconds",
-         "Time for which ovn-northd has applied no change, if that is much longer than "
-         "usual; otherwise 0."},
-        {"northd_costly", truth(answered, node->northd_costly), NO_METRIC},
+        {"northd_costly", truth(answered, false), NO_METRIC},
         {"container", text(seen->container), NO_METRIC},
         {"synchronous_exclusions",
          number(node->synchronous.state[0] ? node->synchronous.exclusions : -1),
          "ovnha_node_synchronous_exclusions_total",
          "Number of times that the node excluded a replica for delaying clients."},
         {"databases", list(true, NULL, 0, node->n_dbs), NO_METRIC},
-    };
+        OVNHA_NODE_FIELDS(NODE_FIELD)};
 
     _Static_assert(LENGTH(rows) <= OVNHA_VALUES_MAX, "too many values");
     memcpy(values, rows, sizeof rows);
@@ -340,22 +338,16 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
 size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
                           struct ovnha_value values[OVNHA_VALUES_MAX])
 {
+    const bool answered = true; /* only a daemon's answer has databases */
     const bool follows = db->answered && is(db->state, "backup");
     const struct ovnha_overview_gate *gate = &db->gate;
     const bool gated = gate->configured && is(db->state, "active");
     const struct ovnha_value rows[] = {
-        {"name", text(db->name), NO_METRIC},
-        {"presence", text(db->presence), NO_METRIC},
-        {"answered", truth(true, db->answered), "ovnha_database_up",
-         "Whether the database server responded."},
-        {"stalled", text(db->stalled), NO_METRIC},
         {"state", word(db->state, db->answered, is(db->state, "active")),
          "ovnha_database_active", "Whether the server accepts writes."},
         {"link", word(db->link, follows, is(db->link, "replicating")),
          "ovnha_database_replicating",
          "Whether the replica is connected to the server that it replicates from."},
-        {"source", text(db->source), NO_METRIC},
-        {"clients", text(db->clients), NO_METRIC},
         {"service",
          word(db->service.state,
               db->service.state[0] && !is(db->service.state, "unknown"),
@@ -364,9 +356,6 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
          "Whether new clients are served on every client port; 1 also while the server "
          "is busy, for up to a minute without a new client."},
         {"service_error", text(db->service.error), NO_METRIC},
-        {"replicas", text(db->replicas), NO_METRIC},
-        {"trouble", text(db->trouble), NO_METRIC},
-        {"file_trouble", text(db->file_trouble), NO_METRIC},
         {"writable", truth(true, !db->unwritable), NO_METRIC},
         {"damaged_file", text(db->damage.file), NO_METRIC},
         {"damaged_offset", number(db->damage.file[0] ? db->damage.offset : -1),
@@ -374,30 +363,6 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
         {"damaged", truth(true, db->damage.file[0] && !db->damage.repaired),
          "ovnha_database_file_damaged",
          "Whether the database file is damaged and not yet repaired."},
-        {"verified_at", number(db->verified_at),
-         "ovnha_database_file_verified_timestamp_seconds",
-         "Time of the last complete checksum verification of the database file."},
-        {"pid", number(db->pid), NO_METRIC},
-        {"sessions", number(db->sessions), "ovnha_database_sessions",
-         "Number of sessions of the server."},
-        {"open_files", number(db->open_files), "ovnha_database_open_files",
-         "Number of open file descriptors of the server."},
-        {"open_files_limit", number(db->open_files_limit),
-         "ovnha_database_open_files_limit", "File descriptor limit of the server."},
-        {"file_bytes", number(db->bytes), "ovnha_database_file_bytes",
-         "Size of the database file."},
-        {"written_at", number(db->written_at), NO_METRIC},
-        {"synced_bytes", number(db->synced_bytes), "ovnha_database_synced_bytes",
-         "Bytes of the database file that are flushed to disk."},
-        {"unflushed_seconds", seconds(db->unflushed_ms),
-         "ovnha_database_unflushed_seconds",
-         "Age of the oldest data in the database file that is not flushed to disk."},
-        {"flushes", number(db->flushes), "ovnha_database_flushes_total",
-         "Number of flushes that durable mode has waited for."},
-        {"flush_seconds", seconds(db->flushing_ms), "ovnha_database_flush_seconds_total",
-         "Total time of the flushes that durable mode has waited for."},
-        {"compactions", number(db->compactions), "ovnha_database_compactions_total",
-         "Number of database compactions requested by the ovnha daemon."},
         {"lag_bytes", number(db->lag_bytes), "ovnha_database_lag_bytes",
          "Bytes sent by the active server that the replica has not read."},
         {"lag_seconds", seconds(db->lag_ms), "ovnha_database_lag_seconds",
@@ -416,7 +381,7 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
          "ovnha_database_bypassing_listeners",
          "Number of remotes that bypass the gate; should be 0."},
         {"not_served", items(gate->configured, &gate->unserved), NO_METRIC},
-    };
+        OVNHA_DB_FIELDS(DB_FIELD)};
 
     _Static_assert(LENGTH(rows) <= OVNHA_VALUES_MAX, "too many values");
     memcpy(values, rows, sizeof rows);

@@ -24,7 +24,7 @@ struct ovnha_value {
     const char *help;
 };
 
-#define OVNHA_VALUES_MAX 64
+#define OVNHA_VALUES_MAX 128
 
 /* How many there are. */
 size_t ovnha_values_of_all(const struct ovnha_overview *o,

@@ -17,7 +17,7 @@ const struct ovnha_severity_words ovnha_severities[] = {
     [OVNHA_NOT_KNOWN] = {3, "UNKNOWN", "fine", "warning"},
 };
 
-#define ROW(name, code, traits) [OVNHA_FINDING_##name] = {code, traits},
+#define ROW(name, code, traits, ...) [OVNHA_FINDING_##name] = {code, traits},
 
 static const struct {
     const char *code;

@@ -12,6 +12,7 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/err.h>
 
+#include "agent/resident/reporting/answer_fields.h"
 #include "cluster.h"
 #include "finding.h"
 #include "histories.h"
@@ -19,32 +20,33 @@
 #include "listeners.h"
 
 /* All that `ovnha status` and `ovnha metrics` show, gathered once: what Pacemaker says of
- * the cluster, and what the resident helpers say of each node.  Either may be missing.
+ * the cluster, and what the daemons say of each node.  Either may be missing.
  *
- * Texts are "" and numbers -1 where nothing is known.  States are in the words of the
- * helper's answer (agent/resident/reporting/answer.c), which are those of libovnha's _to_str(). */
+ * Texts are "" and numbers -1 where nothing is known.  The members that a daemon reports
+ * directly are the rows of answer_fields.h. */
 
 #define OVNHA_OVERVIEW_WORD     32
 #define OVNHA_OVERVIEW_TEXT     256
-
-/* The latest damage that was found in a database file. */
-struct ovnha_overview_damage {
-    char file[OVNHA_OVERVIEW_TEXT]; /* "": there is none */
-    int64_t offset;
-    char problem[OVNHA_OVERVIEW_TEXT];
-    char preserved[OVNHA_ERR_SIZE]; /* "": the file could not be preserved */
-    char report[OVNHA_ERR_SIZE];
-    bool replaced; /* by another file, rather than damaged: there is no offset */
-    bool repaired;
-    bool was_running; /* the server still had all the data */
-    char repair_error[OVNHA_OVERVIEW_TEXT]; /* of the last attempt, or "" */
-};
 
 #define OVNHA_OVERVIEW_ITEMS 4 /* more are not shown */
 
 struct ovnha_overview_list {
     size_t n;
     char item[OVNHA_OVERVIEW_ITEMS][OVNHA_OVERVIEW_TEXT];
+};
+
+#define OVNHA_MEMBER(type, member, ...) OVNHA_MEMBER_##type(member);
+#define OVNHA_MEMBER_WORD(member)       char member[OVNHA_OVERVIEW_WORD]
+#define OVNHA_MEMBER_TEXT(member)       char member[OVNHA_OVERVIEW_TEXT]
+#define OVNHA_MEMBER_MESSAGE(member)    char member[OVNHA_ERR_SIZE]
+#define OVNHA_MEMBER_METHOD(member)     char member[OVNHA_METHOD_SIZE]
+#define OVNHA_MEMBER_FLAG(member)       bool member
+#define OVNHA_MEMBER_NUMBER(member)     int64_t member
+#define OVNHA_MEMBER_MS(member)         int64_t member
+#define OVNHA_MEMBER_LIST(member)       struct ovnha_overview_list member
+
+struct ovnha_overview_damage {
+    OVNHA_DAMAGE_FIELDS(OVNHA_MEMBER)
 };
 
 /* A replica that slows down the writes of a gate. */
@@ -54,16 +56,9 @@ struct ovnha_overview_slow {
     bool loses_packets;
 };
 
-/* The gate of a synchronous database.  It runs only on the active node. */
 struct ovnha_overview_gate {
     bool configured; /* the database is synchronous; otherwise the rest is zero */
-    bool running;
-    bool tls_rejected; /* it uses older TLS files than those on disk */
-    int64_t restarts, clients;
-    int64_t held_ms;                         /* the age of the oldest held output */
-    struct ovnha_overview_list bypassing; /* remotes of the server itself */
-    struct ovnha_overview_list unserved;  /* users' Connection rows */
-    struct ovnha_overview_list unbound;   /* their addresses, each with an error */
+    OVNHA_GATE_FIELDS(OVNHA_MEMBER)
     size_t n_slow;
     struct ovnha_overview_slow slow[OVNHA_OVERVIEW_ITEMS];
 };
@@ -75,70 +70,28 @@ struct ovnha_overview_local_gate {
     bool is_shut; /* it releases nothing until a daemon gives it new orders */
 };
 
-/* The schema versions, if the installed OVN package has another schema; otherwise "". */
 struct ovnha_overview_package {
-    char installed[OVNHA_OVERVIEW_WORD], in_use[OVNHA_OVERVIEW_WORD];
-    bool is_upgrade;
+    OVNHA_PACKAGE_FIELDS(OVNHA_MEMBER)
 };
 
-/* What new clients get from the active node, on the port where they fare worst. */
 struct ovnha_overview_service {
-    char state[OVNHA_OVERVIEW_WORD]; /* "served", "busy", "not-served" or "unknown" */
-    char address[OVNHA_METHOD_SIZE];
-    char error[OVNHA_OVERVIEW_TEXT];
-    bool is_overloaded, is_relay, lacks_address; /* the known cause */
-    bool is_doubtful; /* connected clients are served, so the replicas may be at fault */
+    OVNHA_SERVICE_FIELDS(OVNHA_MEMBER)
 };
 
 /* One database on one node. */
 struct ovnha_overview_db {
-    char name[OVNHA_OVERVIEW_WORD];     /* "nb" */
-    char version[OVNHA_OVERVIEW_WORD];  /* of its server */
-    char presence[OVNHA_OVERVIEW_WORD]; /* "running", "absent", "foreign", "unknown" */
-    bool answered;                      /* its server has, at the last look */
-    char stalled[OVNHA_OVERVIEW_TEXT];  /* why not, in words for a sentence */
-    char state[OVNHA_OVERVIEW_WORD];    /* "active", "backup", "mixed", "unknown" */
-    char link[OVNHA_OVERVIEW_WORD];     /* "replicating", "connecting", "none" */
-    char source[OVNHA_METHOD_SIZE];     /* whom it follows */
-    char clients[OVNHA_METHOD_SIZE];    /* where it listens to clients */
-    char replicas[OVNHA_METHOD_SIZE];   /* ... and to replicas */
-    char trouble[OVNHA_ERR_SIZE];
-    char file_trouble[OVNHA_OVERVIEW_TEXT];
-    char gate_trouble[OVNHA_OVERVIEW_TEXT]; /* why the replication port is closed */
-    char mismatch[OVNHA_OVERVIEW_TEXT]; /* why the server needs a restart on its file */
-    bool unwritable; /* its server cannot write: that is what the trouble is */
-    int64_t pid, sessions, bytes, synced_bytes, compactions;
-    int64_t waiting_clients, progress_age_ms; /* while its server is busy */
-    int64_t unflushed_ms; /* the age of the oldest data that is not on disk */
-    int64_t flushes, flushing_ms, flush_stalled_ms; /* of a durable database */
-    bool has_failed_disk; /* it is unwritable, and needs a repair */
-    bool has_hung_disk;
-    int64_t open_files, open_files_limit;
-    struct ovnha_overview_damage damage;
-    struct ovnha_overview_package package;
-    char resume_problem[OVNHA_ERR_SIZE]; /* why it reloads instead of resuming */
-    bool lacks_log;
-    int64_t verified_at; /* last complete check of its file, in s since 1970 */
-    int64_t written_at; /* its last record, in s since 1970 */
-    char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */
-    int64_t read;
+    OVNHA_DB_FIELDS(OVNHA_MEMBER)
+    bool unwritable;   /* its server cannot write: that is what the trouble is */
     int64_t lag_bytes; /* sent by the active, and not read */
     int64_t lag_ms;    /* for how long it has not read what it was sent */
+    struct ovnha_overview_damage damage;
+    struct ovnha_overview_package package;
     struct ovnha_overview_gate gate;
     struct ovnha_overview_service service;
 };
 
-/* Synchronous mode on one node. */
 struct ovnha_overview_synchronous {
-    /* "synchronous", "degraded", "blocked" or "inactive"; "" if the mode is off there */
-    char state[OVNHA_OVERVIEW_WORD];
-    char reason[OVNHA_OVERVIEW_WORD]; /* for "blocked" */
-    struct ovnha_overview_list blocked_by;
-    bool strict, durable;
-    int64_t exclusions;
-    char untested_version[OVNHA_OVERVIEW_WORD];
-    char probe[OVNHA_ERR_SIZE]; /* why that version failed the ordering probe, or "" */
-    char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
+    OVNHA_SYNCHRONOUS_FIELDS(OVNHA_MEMBER)
 };
 
 /* The row that decided in one table of doc/development/decision.md. */
@@ -177,54 +130,22 @@ struct ovnha_overview_node {
     bool excluded;                    /* ... and the databases away from it altogether */
 
     enum ovnha_heard heard;
-    char version[OVNHA_OVERVIEW_WORD];
-    char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
-    char trouble[OVNHA_ERR_SIZE];
+    OVNHA_NODE_FIELDS(OVNHA_MEMBER)
+    enum ovnha_reason reason_code;
     char may_run[OVNHA_ERR_SIZE]; /* why a daemon cannot count it as off, or "" */
-    char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
-    char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
-    bool has_checked;               /* its version reports that */
-    char tls_trouble[OVNHA_ERR_SIZE];
     char certificate_ends[32]; /* read it through `seen` */
-    bool has_unfit_tls; /* replicas could not use its TLS files */
-    bool lacks_sbd;     /* it is known not to run there */
     bool doubts_witness; /* it follows the quorum, but has no confirmed session */
     bool doubts_peer;    /* it follows the quorum, but its peer does not */
-    bool withholds_quorum; /* its peer may have continued alone */
-    bool lacks_address; /* master_ip has never been on this host */
-    char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
-    bool gave_way_for_good;             /* until a switchover to it, or a restart */
-    bool gave_way_earlier; /* it is eligible again, but has not served since */
-    char stays[OVNHA_ERR_SIZE]; /* why it keeps the active role despite a fault, or "" */
-    char spare_port[OVNHA_OVERVIEW_TEXT]; /* which fails and has no client, and the error */
-    char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
-    bool has_lost_path;                  /* to the clients: it reaches no port at all */
-    bool serving, restarting;
-    bool unverified; /* it lacks the voter ID or the databases that were in sync */
-    char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
-    enum ovnha_reason reason_code;
-    char standing[OVNHA_OVERVIEW_WORD]; /* "": the daemon has reported none */
-    char standing_cause[OVNHA_OVERVIEW_WORD]; /* of its withdrawal, or "" */
-    struct ovnha_overview_decision decision;
-    struct ovnha_node_history history;
+    bool has_lost_path;  /* to the clients: it reaches no port at all */
+    bool in_container;
+    bool northd_costly;
     /* Since when it has waited without progress, in s since 1970; 0: unknown. */
     int64_t awaits_promotion_since, awaits_resync_since, awaits_mode_since;
-    char loss_objection[OVNHA_ERR_SIZE]; /* why its daemon refuses accept-loss, or "" */
-    int64_t set_aside; /* copies with rows that nobody has salvaged */
-    int64_t in_doubt;  /* those of them whose loss is not certain */
-    int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
-    int64_t flush_ms;  /* what its flushes to disk have taken lately; -1: unknown */
-    bool manages_northd, northd_costly;
-    char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
-    int64_t northd_stalled_ms; /* on the active node; 0 while changes are applied */
-    bool northd_is_failing;    /* its commits fail */
-    char northd_version[OVNHA_OVERVIEW_WORD];
-    int64_t time_ms; /* its clock's, when all were asked */
+    struct ovnha_overview_decision decision;
+    struct ovnha_node_history history;
+    struct ovnha_overview_synchronous synchronous;
     size_t n_dbs;
     struct ovnha_overview_db db[OVNHA_DB_MAX];
-    struct ovnha_overview_synchronous synchronous;
-    bool in_container;
-    struct ovnha_overview_list missing_capabilities, missing_mounts;
 };
 
 struct ovnha_overview {
@@ -255,7 +176,6 @@ struct ovnha_overview {
     bool helper_known;                   /* the helper of this node has answered */
     char helper_trouble[OVNHA_ERR_SIZE]; /* why not */
     bool helper_absent;                  /* nothing listens on its socket */
-    bool helper_older;                   /* it knows of this node only */
     bool may_ask;                        /* who runs this may ask it: is root */
     bool serving;
     bool holder_untracked; /* the recorded active node may serve, but has no daemon */
@@ -302,7 +222,7 @@ void ovnha_overview_take_cluster(struct ovnha_overview *overview,
 /* Replaces the name of the internal command in the daemon's refusal of a report. */
 void ovnha_overview_explain_refusal(struct ovnha_err *err);
 
-/* The helper's answer to ovnha/status, or an older one's to ovnha/judge. */
+/* The daemon's reply to ovnha/status, or to ovnha/judge, which covers only its node. */
 enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
                                              const char *text,
                                              struct ovnha_err *err) OVNHA_MUST_USE;

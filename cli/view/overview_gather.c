@@ -88,9 +88,6 @@ static void ask_helper(struct ovnha_overview *overview, const char *resource)
     if (result == OVNHA_OK) {
         result = ovnha_cli_ask(overview->resource, "ovnha/status", &reply, &err);
     }
-    if (result == OVNHA_ERR_REFUSED) { /* an older one judges, and knows of itself only */
-        result = ovnha_cli_ask(overview->resource, "ovnha/judge", &reply, &err);
-    }
     if (result == OVNHA_ERR_REFUSED) {
         ovnha_overview_explain_refusal(&err);
     } else if (result == OVNHA_OK) {

@@ -102,6 +102,8 @@ static const struct ovnha_cli_node not_seen = {.name = "",
                                                .score = "",
                                                .certificate_ends = ""};
 
+static void take_fields(struct ovnha_overview_node *to, const json_t *from);
+
 /* NULL when there are too many. */
 static struct ovnha_overview_node *add_node(struct ovnha_overview *overview,
                                             const char *name)
@@ -112,8 +114,8 @@ static struct ovnha_overview_node *add_node(struct ovnha_overview *overview,
         return node;
     }
     node = &overview->node[overview->n_nodes++];
-    *node = (struct ovnha_overview_node){
-        .set_aside = -1, .time_ms = -1, .northd_stalled_ms = -1, .seen = &not_seen};
+    *node = (struct ovnha_overview_node){.seen = &not_seen};
+    take_fields(node, nullptr); /* all are unknown */
     ovnha_text_copy(node->name, sizeof node->name, name);
     return node;
 }
@@ -229,114 +231,43 @@ void ovnha_overview_take_cluster(struct ovnha_overview *o,
 }
 
 /*
- * The helpers' part.  What an answer lacks is not known: its helper may be older, or
- * newer.
+ * The daemons' part.  What an answer lacks is not known.
  */
 
-static void word(json_t *object, const char *key, char *text, size_t size)
+/* The value at a `path` of keys such as "file.damage", or nullptr. */
+static json_t *value_at(const json_t *object, const char *path)
 {
-    ovnha_text_copy(text, size, ovnha_json_string_or_empty(object, key));
+    const char *dot = strchr(path, '.');
+    char key[OVNHA_OVERVIEW_TEXT];
+
+    if (!dot) {
+        return json_object_get(object, path);
+    }
+    snprintf(key, sizeof key, "%.*s", (int)(dot - path), path);
+    return value_at(json_object_get(object, key), dot + 1);
+}
+
+static void word(const json_t *object, const char *path, char *text, size_t size)
+{
+    const char *value = json_string_value(value_at(object, path));
+
+    ovnha_text_copy(text, size, value ? value : "");
     ovnha_make_printable(text);
 }
 
-static int64_t number(json_t *object, const char *key)
+static int64_t number(const json_t *object, const char *path)
 {
-    json_t *value = json_object_get(object, key);
+    const json_t *value = value_at(object, path);
 
     return json_is_integer(value) ? (int64_t)json_integer_value(value) : -1;
 }
 
-static bool flag(json_t *object, const char *key)
+static bool flag(const json_t *object, const char *path)
 {
-    return json_is_true(json_object_get(object, key));
+    return json_is_true(value_at(object, path));
 }
 
-#define WORD(object, key, field) word(object, key, field, sizeof(field))
-
-static enum ovnha_reason reason_code(json_t *from, const char *text)
-{
-    char name[OVNHA_OVERVIEW_WORD];
-
-    WORD(from, "reason-code", name);
-    return ovnha_reason_code(name, text);
-}
-
-static void take_package(struct ovnha_overview_package *package, json_t *from)
-{
-    WORD(from, "installed", package->installed);
-    WORD(from, "in-use", package->in_use);
-    package->is_upgrade = json_is_true(json_object_get(from, "upgrade"));
-}
-
-static void take_damage(struct ovnha_overview_damage *damage, json_t *from)
-{
-    WORD(from, "file", damage->file);
-    WORD(from, "problem", damage->problem);
-    WORD(from, "preserved", damage->preserved);
-    WORD(from, "report", damage->report);
-    WORD(from, "repair-error", damage->repair_error);
-    damage->replaced = json_object_get(from, "replaced")
-                           ? flag(from, "replaced")
-                           : ovnha_problem_is_replacement(damage->problem);
-    damage->offset = damage->replaced ? -1 : number(from, "offset");
-    damage->was_running = flag(from, "running");
-    damage->repaired = flag(from, "repaired");
-}
-
-static void take_db(struct ovnha_overview_db *db, json_t *from)
-{
-    json_t *file = json_object_get(from, "file");
-
-    memset(db, 0, sizeof *db);
-    WORD(from, "name", db->name);
-    WORD(from, "version", db->version);
-    WORD(from, "presence", db->presence);
-    db->answered = flag(from, "answered");
-    WORD(from, "stalled", db->stalled);
-    WORD(from, "state", db->state);
-    WORD(from, "link", db->link);
-    WORD(from, "source", db->source);
-    WORD(from, "clients", db->clients);
-    WORD(from, "replicas", db->replicas);
-    WORD(from, "stream", db->stream);
-    WORD(from, "trouble", db->trouble);
-    WORD(from, "gate-trouble", db->gate_trouble);
-    WORD(file, "trouble", db->file_trouble);
-    WORD(file, "mismatch", db->mismatch);
-    db->unwritable = json_is_false(json_object_get(file, "writable"));
-    db->has_failed_disk = flag(file, "failed");
-    db->has_hung_disk = flag(file, "hung");
-    WORD(json_object_get(from, "service"), "state", db->service.state);
-    WORD(json_object_get(from, "service"), "address", db->service.address);
-    WORD(json_object_get(from, "service"), "error", db->service.error);
-    db->service.is_overloaded = flag(json_object_get(from, "service"), "overloaded");
-    db->service.lacks_address = flag(json_object_get(from, "service"), "no-address");
-    db->service.is_relay = flag(json_object_get(from, "service"), "relay");
-    db->service.is_doubtful = flag(json_object_get(from, "service"), "doubtful");
-    db->pid = number(from, "pid");
-    db->sessions = number(from, "sessions");
-    db->waiting_clients = number(from, "waiting-clients");
-    db->progress_age_ms = number(from, "progress-age-ms");
-    db->open_files = number(from, "open-files");
-    db->open_files_limit = number(from, "open-files-limit");
-    db->bytes = number(from, "bytes");
-    db->read = number(from, "read");
-    db->synced_bytes = number(file, "synced");
-    db->unflushed_ms = number(file, "unflushed-ms");
-    db->flushes = number(file, "flushes");
-    db->flushing_ms = number(file, "flushing-ms");
-    db->flush_stalled_ms = number(file, "flush-stalled-ms");
-    db->compactions = number(file, "compactions");
-    db->written_at = number(file, "written");
-    db->verified_at = number(file, "verified");
-    take_damage(&db->damage, json_object_get(file, "damage"));
-    take_package(&db->package, json_object_get(from, "schema-mismatch"));
-    WORD(json_object_get(from, "resync"), "problem", db->resume_problem);
-    db->lacks_log = flag(json_object_get(from, "resync"), "no-log");
-    db->lag_bytes = db->lag_ms = -1;
-}
-
-static void take_list(struct ovnha_overview_list *list, json_t *from)
+static void take_list(struct ovnha_overview_list *list, const json_t *from)
 {
     for (size_t i = 0; i < json_array_size(from) && i < OVNHA_OVERVIEW_ITEMS; i++) {
         const char *item = json_string_value(json_array_get(from, i));
@@ -346,63 +277,74 @@ static void take_list(struct ovnha_overview_list *list, json_t *from)
     }
 }
 
-static void take_slow(struct ovnha_overview_gate *gate, json_t *from)
-{
-    for (size_t i = 0; i < json_array_size(from) && i < OVNHA_OVERVIEW_ITEMS; i++) {
-        json_t *one = json_array_get(from, i);
+#define WORD(object, key, field) word(object, key, field, sizeof(field))
 
-        WORD(one, "node", gate->slow[i].node);
-        gate->slow[i].mean_us = number(one, "mean-us");
-        gate->slow[i].loses_packets = flag(one, "loses-packets");
-        gate->n_slow = i + 1;
+/* Copies a row of answer_fields.h from the object `from` to the structure `to`. */
+#define TAKE(type, member, key, ...) TAKE_##type(to->member, key);
+#define TAKE_WORD(member, key)       WORD(from, key, member)
+#define TAKE_TEXT                    TAKE_WORD
+#define TAKE_MESSAGE                 TAKE_WORD
+#define TAKE_METHOD                  TAKE_WORD
+#define TAKE_FLAG(member, key)       member = flag(from, key)
+#define TAKE_NUMBER(member, key)     member = number(from, key)
+#define TAKE_MS                      TAKE_NUMBER
+#define TAKE_LIST(member, key)       take_list(&(member), value_at(from, key))
+
+static enum ovnha_reason reason_code(const json_t *from)
+{
+    return ovnha_reason_parse(ovnha_json_string_or_empty(from, "reason-code"));
+}
+
+static void take_package(struct ovnha_overview_package *to, const json_t *from)
+{
+    OVNHA_PACKAGE_FIELDS(TAKE)
+}
+
+static void take_service(struct ovnha_overview_service *to, const json_t *from)
+{
+    OVNHA_SERVICE_FIELDS(TAKE)
+}
+
+static void take_damage(struct ovnha_overview_damage *to, const json_t *from)
+{
+    OVNHA_DAMAGE_FIELDS(TAKE)
+    if (!json_object_get(from, "replaced")) { /* a stored report can lack this key */
+        to->replaced = ovnha_problem_is_replacement(to->problem);
+    }
+    if (to->replaced) {
+        to->offset = -1;
     }
 }
 
-static void take_gate(struct ovnha_overview_node *node, json_t *from)
+static void take_db(struct ovnha_overview_db *to, const json_t *from)
 {
-    struct ovnha_overview_db *db =
-        ovnha_overview_db(node, ovnha_json_string(from, "name"));
+    *to = (struct ovnha_overview_db){.lag_bytes = -1, .lag_ms = -1};
+    OVNHA_DB_FIELDS(TAKE)
+    to->unwritable = json_is_false(value_at(from, "file.writable"));
+    take_damage(&to->damage, value_at(from, "file.damage"));
+    take_package(&to->package, value_at(from, "schema-mismatch"));
+    take_service(&to->service, value_at(from, "service"));
+}
 
-    if (db) {
-        db->gate =
-            (struct ovnha_overview_gate){.configured = true,
-                                         .running = flag(from, "running"),
-                                         .tls_rejected = flag(from, "tls-rejected"),
-                                         .restarts = number(from, "restarts"),
-                                         .clients = number(from, "clients"),
-                                         .held_ms = number(from, "held-ms")};
-        take_list(&db->gate.bypassing, json_object_get(from, "bypass"));
-        take_list(&db->gate.unserved, json_object_get(from, "not-served"));
-        take_list(&db->gate.unbound, json_object_get(from, "unbound"));
-        take_slow(&db->gate, json_object_get(from, "slow"));
+static void take_gate(struct ovnha_overview_gate *to, const json_t *from)
+{
+    const json_t *slow = json_object_get(from, "slow");
+
+    *to = (struct ovnha_overview_gate){.configured = true};
+    OVNHA_GATE_FIELDS(TAKE)
+    for (size_t i = 0; i < json_array_size(slow) && i < OVNHA_OVERVIEW_ITEMS; i++) {
+        const json_t *one = json_array_get(slow, i);
+
+        WORD(one, "node", to->slow[i].node);
+        to->slow[i].mean_us = number(one, "mean-us");
+        to->slow[i].loses_packets = flag(one, "loses-packets");
+        to->n_slow = i + 1;
     }
 }
 
-static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
+static void take_synchronous(struct ovnha_overview_synchronous *to, const json_t *from)
 {
-    json_t *one;
-    size_t i;
-
-    WORD(from, "state", node->synchronous.state);
-    WORD(from, "reason", node->synchronous.reason);
-    WORD(from, "obstacle", node->synchronous.obstacle);
-    take_list(&node->synchronous.blocked_by, json_object_get(from, "blocked-by"));
-    WORD(from, "untested-version", node->synchronous.untested_version);
-    WORD(from, "probe", node->synchronous.probe);
-    node->synchronous.strict = flag(from, "strict");
-    node->synchronous.durable = flag(from, "durable");
-    node->synchronous.exclusions = number(from, "exclusions");
-    json_array_foreach(json_object_get(from, "databases"), i, one)
-    {
-        take_gate(node, one);
-    }
-}
-
-static void take_container(struct ovnha_overview_node *node, json_t *from)
-{
-    node->in_container = json_is_object(from);
-    take_list(&node->missing_capabilities, json_object_get(from, "missing-capabilities"));
-    take_list(&node->missing_mounts, json_object_get(from, "missing-mounts"));
+    OVNHA_SYNCHRONOUS_FIELDS(TAKE)
 }
 
 static void take_row(struct ovnha_overview_row *row, json_t *from)
@@ -418,81 +360,53 @@ static void take_decision(struct ovnha_overview_decision *decision, json_t *from
     take_row(&decision->score, json_object_get(from, "score"));
     take_row(&decision->publication, json_object_get(from, "publication"));
     take_row(&decision->response, json_object_get(from, "response"));
-    WORD(json_object_get(from, "verdict"), "condition", decision->condition);
-    WORD(json_object_get(from, "score"), "value", decision->score_value);
-    WORD(json_object_get(from, "response"), "operation", decision->operation);
+    WORD(from, "verdict.condition", decision->condition);
+    WORD(from, "score.value", decision->score_value);
+    WORD(from, "response.operation", decision->operation);
 }
 
-static void take_witness(struct ovnha_overview_node *node, json_t *from)
+static void take_fields(struct ovnha_overview_node *to, const json_t *from)
 {
-    const char *obstacle = json_string_value(json_object_get(from, "obstacle"));
-    const bool follows_quorum = obstacle && !obstacle[0];
-
-    node->doubts_witness = follows_quorum && !flag(from, "shared");
-    node->doubts_peer = follows_quorum && !flag(from, "peer-follows");
-    node->withholds_quorum = flag(from, "withholds-quorum");
+    OVNHA_NODE_FIELDS(TAKE)
 }
 
 static void take_answer(struct ovnha_overview_node *node, json_t *from)
 {
-    json_t *northd = json_object_get(from, "northd");
+    const char *obstacle = json_string_value(value_at(from, "witness.obstacle"));
+    const bool follows_quorum = obstacle && !obstacle[0];
     json_t *one;
     size_t i;
 
     node->heard = OVNHA_HEARD_ALL;
-    WORD(from, "version", node->version);
-    WORD(from, "copy", node->copy);
-    WORD(from, "trouble", node->trouble);
-    WORD(from, "candidacy", node->candidacy);
-    WORD(from, "reason", node->reason);
-    node->reason_code = reason_code(from, node->reason);
-    WORD(from, "standing", node->standing);
-    WORD(from, "standing-cause", node->standing_cause);
-    WORD(from, "loss-objection", node->loss_objection);
+    take_fields(node, from);
+    node->reason_code = reason_code(from);
+    node->has_lost_path = ovnha_client_path_parse(ovnha_json_string(
+                              from, "client-path")) == OVNHA_PATH_LOST;
+    node->doubts_witness = follows_quorum && !flag(from, "witness.shared");
+    node->doubts_peer = follows_quorum && !flag(from, "witness.peer-follows");
+    node->in_container = json_is_object(json_object_get(from, "container"));
     take_decision(&node->decision, json_object_get(from, "decision"));
-    WORD(northd, "status", node->northd);
-    WORD(northd, "version", node->northd_version);
-    node->time_ms = number(from, "time");
-    node->serving = flag(from, "serving");
-    node->unverified = flag(from, "unverified");
-    node->restarting = flag(from, "restarting");
-    WORD(from, "down-interface", node->down_interface);
-    WORD(from, "not-ready", node->not_ready);
-    node->has_checked = json_is_string(json_object_get(from, "not-ready"));
-    WORD(json_object_get(from, "tls"), "trouble", node->tls_trouble);
-    node->has_unfit_tls = flag(json_object_get(from, "tls"), "unfit");
-    node->northd_stalled_ms = number(json_object_get(from, "northd-stall"), "ms");
-    node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
-    WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);
-    node->gave_way_for_good = flag(json_object_get(from, "gave-way"), "final");
-    node->gave_way_earlier = flag(json_object_get(from, "gave-way"), "expired");
-    WORD(from, "stays", node->stays);
-    WORD(from, "spare-port", node->spare_port);
-    WORD(from, "lost-port", node->lost_port);
-    node->has_lost_path = ovnha_client_path_parse(json_string_value(json_object_get(
-                              from, "client-path"))) == OVNHA_PATH_LOST;
-    node->flush_ms = number(from, "flush-ms");
-    node->lacks_address = flag(from, "lacks-address");
-    node->lacks_sbd = flag(from, "lacks-sbd");
-    take_witness(node, json_object_get(from, "witness"));
-    node->set_aside = number(from, "set-aside");
-    node->in_doubt = number(from, "in-doubt");
-    node->backup_at = number(from, "last-backup");
-    node->manages_northd = flag(northd, "managed");
-    node->northd_costly = flag(northd, "costly");
+    take_synchronous(&node->synchronous, json_object_get(from, "synchronous"));
     json_array_foreach(json_object_get(from, "databases"), i, one)
     {
         if (node->n_dbs < OVNHA_DB_MAX) {
             take_db(&node->db[node->n_dbs++], one);
         }
     }
-    take_synchronous(node, json_object_get(from, "synchronous"));
-    take_container(node, json_object_get(from, "container"));
+    json_array_foreach(value_at(from, "synchronous.databases"), i, one)
+    {
+        struct ovnha_overview_db *db =
+            ovnha_overview_db(node, ovnha_json_string(one, "name"));
+
+        if (db) {
+            take_gate(&db->gate, one);
+        }
+    }
 }
 
 static void take_confirming(struct ovnha_overview *o, json_t *answer)
 {
-    json_t *awaited = json_object_get(json_object_get(answer, "synchronous"), "awaited");
+    json_t *awaited = value_at(answer, "synchronous.awaited");
 
     o->n_confirming = 0;
     for (size_t i = 0; i < json_array_size(awaited) && i < OVNHA_NODES_MAX; i++) {
@@ -630,11 +544,11 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     }
     WORD(judged, "candidacy", overview->candidacy);
     WORD(judged, "reason", overview->reason);
-    overview->reason_code = reason_code(judged, overview->reason);
+    overview->reason_code = reason_code(judged);
     WORD(judged, "node", overview->self);
     json_array_foreach(json_object_get(judged, "awaited"), i, one)
     {
-        /* Released daemons can name a node twice. */
+        /* A daemon can name a node twice. */
         if (overview->n_awaited < OVNHA_NODES_MAX && json_is_string(one) &&
             !ovnha_overview_awaits(overview, json_string_value(one))) {
             ovnha_text_copy(overview->awaited[overview->n_awaited++], OVNHA_NODE_SIZE,
@@ -679,7 +593,6 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
     const enum ovnha_result result = take_judgement(overview, judged, err);
     const char *name;
 
-    overview->helper_older = !of_all;
     overview->helper_known = result == OVNHA_OK;
     if (result == OVNHA_OK && of_all) {
         take_answers(overview, json_object_get(report, "nodes"));

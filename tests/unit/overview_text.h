@@ -11,7 +11,6 @@
 
 #include <ovnha/text.h>
 
-#include "cli/base/text_codes.h"
 #include "cli/view/overview.h"
 
 #define COPY(field, value) ovnha_text_copy(field, sizeof(field), value)
@@ -444,6 +443,30 @@ static bool change_one(struct ovnha_overview *o, const char *change)
     return node && rest ? change_node(node, rest) : change_all(o, copy, rest ? rest : "");
 }
 
+/* The code that a daemon sends with the reason `text`. */
+static enum ovnha_reason code_of_reason(const char *text)
+{
+    static const struct {
+        const char *phrase;
+        enum ovnha_reason code;
+    } codes[] = {
+        {"may lack writes", OVNHA_REASON_MAY_LACK_WRITES},
+        {"waiting for voters", OVNHA_REASON_AWAITS_VOTERS},
+        {"is waiting for", OVNHA_REASON_AWAITS_NODES},
+        {"split brain", OVNHA_REASON_SPLIT_BRAIN},
+        {"has diverged", OVNHA_REASON_DIVERGED},
+        {"cannot be read", OVNHA_REASON_DATABASES_UNREADABLE},
+        {"is in sync", OVNHA_REASON_IN_SYNC},
+    };
+
+    for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++) {
+        if (strstr(text, codes[i].phrase)) {
+            return codes[i].code;
+        }
+    }
+    return OVNHA_REASON_NONE;
+}
+
 static void change(struct ovnha_overview *o, const char *changes)
 {
     char copy[512], *rest = copy;
@@ -455,13 +478,9 @@ static void change(struct ovnha_overview *o, const char *changes)
             fail_msg("cannot understand '%s'", one);
         }
     }
-    const char *code = strstr(o->reason, "may lack writes")      ? "may-lack-writes"
-                       : strstr(o->reason, "waiting for voters") ? "awaits-voters"
-                                                                 : "";
-
-    o->reason_code = ovnha_reason_code(code, o->reason);
+    o->reason_code = code_of_reason(o->reason);
     for (size_t i = 0; i < o->n_nodes; i++) {
-        o->node[i].reason_code = ovnha_reason_code("", o->node[i].reason);
+        o->node[i].reason_code = code_of_reason(o->node[i].reason);
     }
     ovnha_overview_complete(o);
 }

@@ -27,8 +27,8 @@ status_fits() { # CHANGES [SED-SCRIPT]
 }
 
 with_schema() { # PYTHON: which has the definitions in `defs`
-	python3 -c 'import json, sys
-schema = json.load(open("cli/ovnha.schema.json"))
+	python3 -c 'import json, os, sys
+schema = json.load(open(os.environ["OVNHA_BUILDDIR"] + "/cli/ovnha.schema.json"))
 defs = schema["$defs"]'$'\n'"$1"
 }
 
@@ -61,6 +61,9 @@ refused "a finding without a description is rejected" status_fits "node3 offline
 is "every described key is printed" "$(unused_keys 2>&1)" ""
 is "the finding codes are those of the program" \
 	"$(differing_codes finding_code cli/view/finding_kinds.h 'X\([A-Z_]+, ')" ""
+is "a search for a finding's code yields just its description" \
+	"$(grep '"offline"' "$OVNHA_BUILDDIR/cli/ovnha.schema.json" | sed 's/^ *//')" \
+	'{"const": "offline", "description": "WARNING. A node is offline."},'
 is "the reason codes are those of the program" \
 	"$(differing_codes reason_code libovnha/protocol/reason.c '\[OVNHA_REASON_[A-Z_]+\] = \{')" ""
 finish

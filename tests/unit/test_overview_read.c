@@ -154,7 +154,6 @@ static void test_a_report(void **state)
     (void)state;
     take_report(report);
     assert_true(o->helper_known);
-    assert_false(o->helper_older);
     assert_string_equal(o->self, "node1");
     assert_string_equal(o->reason, "is in sync");
     assert_int_equal(o->cluster.record.generation.counter, 7);
@@ -243,11 +242,11 @@ static void test_the_last_change_is_of_the_active(void **state)
     assert_int_equal(o->changed_at, 1795279714);
 }
 
-static void test_an_older_helper_judges(void **state)
+static void test_a_judgement_without_answers(void **state)
 {
     (void)state;
     take_report("{" JUDGED "}");
-    assert_true(o->helper_known && o->helper_older);
+    assert_true(o->helper_known);
     assert_int_equal(node("node2")->heard, OVNHA_HEARD_OLDER);
     assert_true(node("node1")->in_sync);
 }
@@ -302,14 +301,10 @@ static void test_the_code_decides_whatever_the_text(void **state)
     (void)state;
     take_report("{\"judged\":{" JUDGED ",\"reason-code\":\"split-brain\"},\"nodes\":{"
                 "\"node1\":{\"reason\":\"reworded\",\"reason-code\":\"diverged\"},"
-                "\"node2\":{\"reason\":\"history split: two generations\"},"
                 "\"node3\":{\"reason\":\"is new\",\"reason-code\":\"from-later\"}}}");
     assert_int_equal(o->reason_code, OVNHA_REASON_SPLIT_BRAIN);
     assert_int_equal(ovnha_overview_node(o, "node1")->reason_code, OVNHA_REASON_DIVERGED);
-    assert_int_equal(ovnha_overview_node(o, "node2")->reason_code,
-                     OVNHA_REASON_HISTORY_SPLIT);
-    assert_int_equal(ovnha_overview_node(o, "node3")->reason_code,
-                     OVNHA_REASON_OTHER_PREDICATE);
+    assert_int_equal(ovnha_overview_node(o, "node3")->reason_code, OVNHA_REASON_NONE);
     for (int i = 0; i < OVNHA_N_REASONS; i++) {
         assert_int_equal(ovnha_reason_parse(ovnha_reason_name((enum ovnha_reason)i)), i);
     }
@@ -353,7 +348,7 @@ int main(void)
         TEST(test_lag),
         TEST(test_lag_of_another_session_is_not_known),
         TEST(test_the_last_change_is_of_the_active),
-        TEST(test_an_older_helper_judges),
+        TEST(test_a_judgement_without_answers),
         TEST(test_both),
         TEST(test_a_switchover_takes_the_daemons_in_sync_set),
         TEST(test_the_code_decides_whatever_the_text),

@@ -122,7 +122,8 @@ is_durable() {
 }
 
 prints_valid_json() { # HOST NAME-IN-THE-SCHEMA ARGUMENT...
-	{ ovnha "$1" --json "${@:3}" || true; } | "$SOURCE/tests/lib/json_schema.py" "$2"
+	{ ovnha "$1" --json "${@:3}" || true; } |
+		"$SOURCE/tests/lib/json_schema.py" "$2" <(on "$1" cat "$PREFIX/share/ovnha/ovnha.schema.json" </dev/null)
 }
 
 # Whether a preserved database has rows of the writer, and none that was acknowledged.

@@ -35,11 +35,15 @@
 #include "agent/resident/synchronous.h"
 #include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
+#include "answer_fields.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wall_clock.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100
+
+/* A row of answer_fields.h, as a struct ovnha_json_member. */
+#define MEMBER(type, member, key, value, ...) {key, value},
 
 /* The last word of "ovsdb-server (Open vSwitch) 3.1.0", which may have more lines. */
 static void add_version(json_t *to, const char *reply)
@@ -135,21 +139,18 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     const char *name = ovnha_instance_settings(r)->db[i].database->name;
     const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
     char clients[OVNHA_METHOD_SIZE] = "";
-    json_t *database;
 
     if (server->clients_open) {
         ovnha_source_clients_listener(ovnha_instance_facts(r), i, clients);
     }
-    database = json_pack(
-        "{s:s,s:s,s:I,s:b,s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:I,s:I,s:O?}", "name", name,
-        "presence", ovnha_presence_to_str(server->presence), "pid",
-        (json_int_t)server->pid, "answered", server->answered, "stalled",
-        ovnha_stall_verdict_to_str(server->stalled), "state",
-        ovnha_sync_state_to_str(server->sync.state), "link",
-        ovnha_sync_link_to_str(server->sync.link), "source", server->sync.source,
-        "clients", clients, "replicas", server->replicas_open, "trouble", server->trouble,
-        "sessions", (json_int_t)-1, "bytes", size_of(ovnha_storage_file(r, i)), "file",
-        json_object_get(files, name));
+    json_t *database = ovnha_json_object((const struct ovnha_json_member[]){
+        OVNHA_DB_FIELDS(MEMBER)
+        {"sessions", json_integer(-1)},
+        {"file", json_pack("O?", json_object_get(files, name))},
+        {"service", ovnha_reachability_describe(r, i)},
+        {"resync", ovnha_feeders_to_json(r, i)},
+        {NULL, NULL}});
+
     if (server->answered) {
         ask(r->context->paths.control[i], true, database);
     } else if (server->stalled == OVNHA_BUSY) {
@@ -163,10 +164,6 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     add_position(r, i, database);
     add_open_files(server->pid, database);
     add_schema_mismatch(r, i, database);
-    json_object_set_new(database, "gate-trouble",
-                        json_string(ovnha_replica_gate_trouble(r, i)));
-    json_object_set_new(database, "service", ovnha_reachability_describe(r, i));
-    json_object_set_new(database, "resync", ovnha_feeders_to_json(r, i));
     return database;
 }
 
@@ -226,8 +223,7 @@ static json_t *northd_to_json(const struct resident *r)
     char control[OVNHA_PATH_SIZE];
     json_t *northd = json_pack(
         "{s:b,s:s,s:b}", "managed", ovnha_instance_settings(r)->manage_northd, "status",
-        ovnha_northd_status_to_str(northd_status(r)), "costly",
-        ovnha_instance_facts(r)->northd_costly);
+        ovnha_northd_status_to_str(northd_status(r)), "costly", false);
 
     if (ovnha_instance_northd_pid(r) && !ovnha_instance_northd_unanswered(r)) {
         ovnha_run_northd_control(r->context, ovnha_instance_northd_pid(r), control);
@@ -254,10 +250,18 @@ static bool may_search_kept(const struct resident *r)
            !*ovnha_storage_state_failure(r);
 }
 
+static bool is_unverified(const struct resident *r)
+{
+    return !ovnha_resident_is_serving(r) &&
+           ovnha_promotion_is_unverified(ovnha_sync_judgement(r));
+}
+
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
     const struct ovnha_role_decision *decision = ovnha_decision(r);
     const struct ovnha_published_score *score = ovnha_pacemaker_published(r);
+    const bool is_judged = ovnha_instance_facts(r)->lineage.known;
+    const bool in_bundle = r->context->invocation->proxied;
     char trouble[OVNHA_ERR_SIZE];
     size_t in_doubt = 0;
     const size_t set_aside = ovnha_set_aside_waiting(r->context, &in_doubt);
@@ -269,61 +273,30 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_decref(files);
     ovnha_condition_explain(ovnha_instance_facts(r), trouble);
     json_t *answer = ovnha_json_object((const struct ovnha_json_member[]){
-        {"version", json_string(PACKAGE_VERSION)},
-        {"time", json_integer(ovnha_wall_clock_ms())},
-        {"copy", json_string(ovnha_condition_to_str(ovnha_instance_condition(r)))},
-        {"trouble", json_string(trouble)},
-        {"serving", json_boolean(ovnha_resident_is_serving(r))},
+        OVNHA_NODE_FIELDS(MEMBER)
         {"quorate", json_string(ovnha_tristate_to_str(ovnha_membership_quorate(r)))},
-        {"restarting", json_boolean(ovnha_resident_is_restarting(r))},
-        {"set-aside", json_integer((json_int_t)set_aside)},
-        {"in-doubt", json_integer((json_int_t)in_doubt)},
         {"kept", may_search_kept(r) ? ovnha_best_kept_to_json(r->context) : NULL},
         {"master-ip", json_string(ovnha_instance_settings(r)->master_ip)},
         {"northd", northd_to_json(r)},
         {"databases", databases},
         {"replicas", replicas_to_json(r)},
-        {"down-interface", json_string(ovnha_takeover_down_interface(r))},
-        {"not-ready", json_string(ovnha_takeover_hindrance(r))},
         {"tls", ovnha_instance_describe_tls(r)},
         {"certificate-ends", json_pack("s?", ovnha_instance_certificate_end(r))},
         {"northd-stall", ovnha_reporting_northd_stall(r)},
         {"gave-way", ovnha_reachability_describe_trial(r)},
-        {"lost-port", ovnha_reachability_describe_loss(r)},
         {"client-path", ovnha_reachability_describe_path(r)},
-        {"spare-port", ovnha_reachability_describe_spare(r)},
-        {"stays", ovnha_reporting_reason_to_stay(r)},
         {"unknown-nodes", ovnha_peers_unknown_to_json(r)},
         {"witness", ovnha_reporting_witness(r)},
-        {"lacks-address", json_boolean(!ovnha_takeover_had_address(r))},
-        {"flush-ms", json_integer(ovnha_storage_synced_now(r, 0).flush_ms)},
-        {"last-backup", json_integer(ovnha_last_backup_read(r->context->paths.record))},
         {"change", json_incref(r->reporting->change)},
         {"role-change", ovnha_role_history_to_json(r)},
         {"history", ovnha_reporting_own_history(r)},
-        {"loss-objection", ovnha_resident_describe_loss_objection(r)},
         {"waits", ovnha_reporting_waits(r)},
-        {"standing", json_string(ovnha_standing_name(decision->grounds.standing))},
-        {"standing-cause", json_string(ovnha_withdrawal_name(decision->grounds.withdrawal))},
         {"decision", ovnha_reporting_deciding_rows(r)},
+        {"reason-code", is_judged ? json_string(ovnha_reason_name(decision->code)) : NULL},
+        {"container", in_bundle ? ovnha_container_to_json(r->context) : NULL},
         {"score", score->is_known ? json_integer(score->score) : NULL},
         {NULL, NULL}});
 
-    if (ovnha_instance_facts(r)->lineage.known) {
-        json_object_update_new(
-            answer, json_pack("{s:s,s:s,s:s,s:b}", "candidacy",
-                              ovnha_candidacy_to_str(decision->verdict.candidacy), "reason",
-                              decision->verdict.reason, "reason-code",
-                              ovnha_reason_name(decision->code), "unverified",
-                              !ovnha_resident_is_serving(r) &&
-                                  ovnha_promotion_is_unverified(ovnha_sync_judgement(r))));
-    }
-    if (r->context->invocation->proxied) {
-        json_object_set_new(answer, "container", ovnha_container_to_json(r->context));
-    } else {
-        json_object_set_new(answer, "lacks-sbd",
-                            json_boolean(ovnha_sbd_is_absent(OVNHA_SBD_PIDFILE)));
-    }
     if (ovnha_synchronous_is_on(r)) {
         const json_t *version = json_object_get(json_array_get(databases, 0), "version");
 

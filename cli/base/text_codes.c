@@ -42,13 +42,9 @@ bool ovnha_exit_concerns_path(const char *exit_reason, const char *path)
     return strstr(exit_reason, path) != NULL;
 }
 
-enum ovnha_refusal ovnha_refusal_code(const char *text)
+bool ovnha_refusal_is_busy(const char *text)
 {
-    if (strstr(text, OVNHA_ACCEPT_BUSY)) {
-        return OVNHA_REFUSAL_BUSY;
-    }
-    return strstr(text, "unknown command") ? OVNHA_REFUSAL_UNKNOWN_COMMAND
-                                           : OVNHA_REFUSAL_OTHER;
+    return strstr(text, OVNHA_ACCEPT_BUSY) != nullptr;
 }
 
 const char *ovnha_refusal_detail(const char *text)

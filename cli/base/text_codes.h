@@ -24,13 +24,8 @@ enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason);
 bool ovnha_exit_is_schema_conflict(const char *exit_reason);
 bool ovnha_exit_concerns_path(const char *exit_reason, const char *path);
 
-enum ovnha_refusal {
-    OVNHA_REFUSAL_OTHER,
-    OVNHA_REFUSAL_BUSY, /* nothing was changed, and a later request can succeed */
-    OVNHA_REFUSAL_UNKNOWN_COMMAND,
-};
-
-enum ovnha_refusal ovnha_refusal_code(const char *text);
+/* Whether nothing was changed, and a later request can succeed. */
+bool ovnha_refusal_is_busy(const char *text);
 
 /* The daemon's own words in the error `text` of a refused request, or NULL. */
 const char *ovnha_refusal_detail(const char *text);

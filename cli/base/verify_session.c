@@ -8,7 +8,6 @@
 #include <uuid/uuid.h>
 
 #include "common.h"
-#include "text_codes.h"
 
 /* The daemon reports the nodes that missed a step's time limit within this time. */
 #define REPLY_MS 5000
@@ -27,11 +26,6 @@ static enum ovnha_result deliver(const char *resource, const json_t *step,
     if (result == OVNHA_OK && !*answers) {
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                             "the ovnha daemon's reply is not valid JSON");
-    } else if (result == OVNHA_ERR_REFUSED &&
-               ovnha_refusal_code(err->text) == OVNHA_REFUSAL_UNKNOWN_COMMAND) {
-        ovnha_fail(err, result,
-                   "the ovnha daemon on this node is older than this command: retry "
-                   "after the next monitor operation has replaced it");
     }
     free(reply);
     free(text);

@@ -117,8 +117,7 @@ static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *reso
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 
-        if (ovnha_refusal_code(result == OVNHA_OK ? *reply : err->text) !=
-                OVNHA_REFUSAL_BUSY ||
+        if (!ovnha_refusal_is_busy(result == OVNHA_OK ? *reply : err->text) ||
             !wait_more(waiting, "the resource operation on this node", DAEMON_POLL_MS)) {
             ovnha_activity_hide();
             return result;

@@ -216,21 +216,3 @@ void ovnha_check_set_aside(const struct ovnha_doctor_facts *facts,
                  "review them with ovnha salvage, then run ovnha salvage --done NAME for "
                  "each");
 }
-
-void ovnha_check_northd_standby(const struct ovnha_doctor_facts *facts,
-                                struct ovnha_findings *findings)
-{
-    const char *id = facts->cluster->db->id;
-
-    if (!facts->self->northd_costly) {
-        return;
-    }
-    ovnha_say(findings, OVNHA_WARNING,
-              "this version of ovn-northd uses too much CPU while paused, so this node "
-              "starts it only on promotion: after a failover, new flows are delayed by "
-              "about a second");
-    ovnha_by_pcs(findings, "upgrade OVN, or pcs resource update %s northd_standby=cold",
-                 id);
-    ovnha_by_crm(findings,
-                 "upgrade OVN, or crm resource param %s set northd_standby cold", id);
-}

@@ -177,7 +177,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_files, ovnha_check_certificates, ovnha_check_units,
     ovnha_check_old_settings, ovnha_check_server_version, ovnha_check_clock,
     ovnha_check_reachability, ovnha_check_disk, ovnha_check_set_aside,
-    ovnha_check_northd_standby, ovnha_check_token, ovnha_check_links,
+    ovnha_check_token, ovnha_check_links,
     ovnha_check_two_nodes, ovnha_check_node_versions, ovnha_check_clock_skew,
     ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
     ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,

@@ -318,7 +318,7 @@ static void advise_on_promotion(const struct ovnha_overview *o, enum ovnha_reaso
                                           : "if the node is lost permanently");
     } else if (o->n_awaited > 0) {
         advise_on_running(o, f);
-    } else if (code == OVNHA_REASON_SPLIT_BRAIN || code == OVNHA_REASON_HISTORY_SPLIT) {
+    } else if (code == OVNHA_REASON_SPLIT_BRAIN) {
         by_accepting_loss(f, "to compare the nodes and choose the data to keep");
     } else if (ovnha_reason_command(code) == OVNHA_BY_ACCEPT_LOSS) {
         ovnha_advise(f, CHECK_MOUNTS);

@@ -110,7 +110,7 @@ static struct cell northd_of(const struct ovnha_overview_node *node)
         return or_dash("");
     }
     if (strcmp(node->northd, "absent") == 0) {
-        return or_dash(node->northd_costly ? "stopped (saves CPU)" : "stopped");
+        return or_dash("stopped");
     }
     if (strcmp(node->northd, "active") == 0) {
         return cell(OVNHA_GREEN, "active");

@@ -138,7 +138,6 @@ struct ovnha_overview_node {
     bool doubts_peer;    /* it follows the quorum, but its peer does not */
     bool has_lost_path;  /* to the clients: it reaches no port at all */
     bool in_container;
-    bool northd_costly;
     /* Since when it has waited without progress, in s since 1970; 0: unknown. */
     int64_t awaits_promotion_since, awaits_resync_since, awaits_mode_since;
     struct ovnha_overview_decision decision;

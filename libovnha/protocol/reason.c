@@ -35,9 +35,6 @@ static const struct {
     [OVNHA_REASON_OTHER_HISTORY] = {"other-history", SENTENCE, OVNHA_BY_REINIT},
     [OVNHA_REASON_HISTORIES_DIFFER] = {"histories-differ", SENTENCE,
                                        OVNHA_BY_ACCEPT_LOSS},
-    [OVNHA_REASON_HISTORY_SPLIT] = {"history-split", SENTENCE, OVNHA_BY_ACCEPT_LOSS},
-    [OVNHA_REASON_OTHER_PREDICATE] = {"other-predicate", PREDICATE, OVNHA_BY_NO_COMMAND},
-    [OVNHA_REASON_OTHER_SENTENCE] = {"other-sentence", SENTENCE, OVNHA_BY_NO_COMMAND},
 };
 
 const char *ovnha_reason_name(enum ovnha_reason reason)

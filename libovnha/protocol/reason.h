@@ -34,11 +34,6 @@ enum ovnha_reason {
     OVNHA_REASON_OTHER_HISTORY,
     OVNHA_REASON_HISTORIES_DIFFER,
 
-    /* Only for the texts of daemons that send no code. */
-    OVNHA_REASON_HISTORY_SPLIT,
-    OVNHA_REASON_OTHER_PREDICATE,
-    OVNHA_REASON_OTHER_SENTENCE,
-
     OVNHA_N_REASONS,
 };
 

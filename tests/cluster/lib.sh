@@ -1137,7 +1137,7 @@ doctor_finds() { # HOST CHECK...
 	local host=$1 found
 	shift
 	found=$(doctor "$host" --json | python3 -c 'import json, sys
-print(*sorted({one["check"] for one in json.load(sys.stdin)["findings"] if one["severity"] != "info"} - {"clock", "disk", "northd-standby"}))') || return
+print(*sorted({one["check"] for one in json.load(sys.stdin)["findings"] if one["severity"] != "info"} - {"clock", "disk"}))') || return
 	[[ $found == "$(printf '%s\n' "$@" | sort | xargs)" ]] || { echo "found: $found"; return 1; }
 }
 

@@ -616,9 +616,6 @@ static void test_this_node(void **state)
     expect_of("many copies", &host, "warning set-aside; ");
     host = well;
     self.set_aside = 0;
-    self.northd_costly = true;
-    expect_of("northd", &host, "warning northd-standby; ");
-    self.northd_costly = false;
 }
 
 #define RELAY_ADDRESS(PARAMS)                                                            \

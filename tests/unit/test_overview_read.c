@@ -330,8 +330,7 @@ static void test_exit_reasons_and_refusals_have_codes(void **state)
     assert_int_equal(ovnha_exit_cause("the file system of /x has failed: I/O error"),
                      OVNHA_EXIT_FAILED_DISK);
     assert_int_equal(ovnha_exit_cause("nb is hung"), OVNHA_EXIT_OTHER);
-    assert_int_equal(ovnha_refusal_code("ovnha/verify was refused: unknown command"),
-                     OVNHA_REFUSAL_UNKNOWN_COMMAND);
+    assert_false(ovnha_refusal_is_busy("ovnha/verify was refused: unknown command"));
     assert_string_equal(ovnha_refusal_detail("ovnha/judge was refused: no"), "no");
     assert_null(ovnha_refusal_detail("the connection was refused: no"));
 }

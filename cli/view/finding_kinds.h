@@ -109,7 +109,7 @@ enum ovnha_finding_trait {
     X(CONNECTION_REPLICATION_PORT, "connection-replication-port", 0, "WARNING. A user's row uses a replication port.") \
     X(CONNECTION_PRIVILEGED_PORT, "connection-privileged-port", 0, "WARNING. The row on `sb_privileged_port` has a role or is read-only.") \
     X(RBAC_BYPASS, "rbac-bypass", 0, "WARNING; OK on a loopback address. RBAC is enabled, but a listener other than the one on `sb_privileged_port` accepts unrestricted writes.") \
-    X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE, "WARNING. After an upgrade, a replication listener accepts writes until the next monitor operation replaces it.") \
+    X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE, "WARNING. A replication listener accepts writes until the next monitor operation replaces it.") \
     X(GATE_DOWN, "gate-down", 0, "CRITICAL. `ovnha-gate` is not running on the active node.") \
     X(REPLICATION_PORT_CLOSED, "replication-port-closed", 0, "WARNING. The gate of an asynchronous database cannot start or listen on the active node.") \
     X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0, "CRITICAL. Clients have waited about two seconds or more for a replica's confirmation or, in durable mode, for the disk of `node`.") \

@@ -110,6 +110,19 @@ static void judge_instance(const struct ovnha_overview *o,
     }
 }
 
+static void find_unsupported(const struct ovnha_overview_node *node,
+                             struct ovnha_findings *f)
+{
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_UNSUPPORTED_VERSION, node->name,
+                       "%s has ovnha %s, which is not supported beside " PACKAGE_VERSION
+                       ": that node is never in sync, and never counts as off",
+                       node->name, node->version[0] ? node->version : "before 1.4.0");
+    ovnha_advise(f,
+                 "install ovnha 1.4.0 or " PACKAGE_VERSION
+                 " on %s, and start the cluster there",
+                 node->name);
+}
+
 static void judge_helper(const struct ovnha_overview *o,
                          const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -120,11 +133,6 @@ static void judge_helper(const struct ovnha_overview *o,
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_HELPER, name,
                            "the ovnha daemon on %s is unreachable", name);
         ovnha_by_daemon_restart(f, &o->cluster, node->seen);
-    } else if (node->heard == OVNHA_HEARD_OLDER) {
-        ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_OLDER_HELPER, name,
-                           "the ovnha daemon on %s has another version or has not "
-                           "reported yet",
-                           name);
     } else if (node->heard == OVNHA_HEARD_SILENT) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SILENT_HELPER, name,
                            "the ovnha daemon on %s is not responding", name);
@@ -675,7 +683,9 @@ void ovnha_overview_judge_node(const struct ovnha_overview *o,
     if (node->in_cluster) {
         judge_instance(o, node, f);
     }
-    if (!node->seen->unclean) { /* of that one, it is all that is to be known */
+    if (node->is_unsupported) {
+        find_unsupported(node, f);
+    } else if (!node->seen->unclean) { /* of that one, it is all that is to be known */
         judge_helper(o, node, f);
         judge_copy(o, node, f);
     }

@@ -132,7 +132,7 @@ static struct cell notes_of(const struct ovnha_overview_node *node)
         {node->banned[0], "banned"},
         {node->restarting, "restarting a server"},
         {node->heard == OVNHA_HEARD_SILENT, "ovnha daemon not responding"},
-        {node->heard == OVNHA_HEARD_OLDER, "ovnha daemon has another version"},
+        {node->is_unsupported, "ovnha daemon has another version"},
     };
     struct cell all = {.style = OVNHA_YELLOW};
 

@@ -246,8 +246,8 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
 }
 
 static const char *const heard[] = {
-    [OVNHA_HEARD_NOTHING] = "not asked",  [OVNHA_HEARD_ABSENT] = "no helper",
-    [OVNHA_HEARD_OLDER] = "older helper", [OVNHA_HEARD_SILENT] = "does not answer",
+    [OVNHA_HEARD_NOTHING] = "not asked", [OVNHA_HEARD_ABSENT] = "no helper",
+    [OVNHA_HEARD_PRESENT] = "not asked", [OVNHA_HEARD_SILENT] = "does not answer",
     [OVNHA_HEARD_ALL] = "answered",
 };
 
@@ -273,7 +273,9 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
          "Whether the node is in the in-sync set."},
         {"unverified", truth(answered, node->in_sync && node->unverified), NO_METRIC},
         {"leaving", truth(opened, node->leaving), NO_METRIC},
-        {"helper", word(heard[node->heard], o->helper_known, answered),
+        {"helper",
+         word(node->is_unsupported ? "older helper" : heard[node->heard], o->helper_known,
+              answered),
          "ovnha_node_helper_up", "Whether the node's ovnha daemon responded."},
         {NULL, truth(o->cluster_known && o->vip[0], is(o->vip_node, node->name)),
          "ovnha_node_vip", "Whether the virtual IP is on the node."},

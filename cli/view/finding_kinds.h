@@ -69,7 +69,7 @@ enum ovnha_finding_trait {
     X(REJECTED_PARAMETER, "rejected-parameter", 0, "WARNING. A parameter has an invalid value, so the instances use the last valid one.") \
     X(BANNED, "banned", 0, "OK. A constraint bans a node.") \
     X(NO_HELPER, "no-helper", 0, "WARNING. No daemon is reachable on another node that runs the resource.") \
-    X(OLDER_HELPER, "older-helper", 0, "OK. A node's daemon has another version, as during a rolling upgrade.") \
+    X(UNSUPPORTED_VERSION, "unsupported-version", OVNHA_SHOWS_IMPACT, "CRITICAL. A node's daemon has a version before 1.4.0, and is refused.") \
     X(SILENT_HELPER, "silent-helper", OVNHA_ONCE_PER_CLUSTER, "WARNING. A node's daemon did not respond in time.") \
     X(NOT_ACTIVE, "not-active", OVNHA_ONCE_PER_NODE, "CRITICAL. A server on the promoted node is not active.") \
     X(NOT_BACKUP, "not-backup", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE, "WARNING. A server on an unpromoted node is not read-only.") \

@@ -111,7 +111,7 @@ struct ovnha_overview_decision {
 enum ovnha_heard {
     OVNHA_HEARD_NOTHING, /* nobody could be asked */
     OVNHA_HEARD_ABSENT,  /* it has no helper, or none that the others hear */
-    OVNHA_HEARD_OLDER,   /* it has one of a version that cannot be asked */
+    OVNHA_HEARD_PRESENT, /* it has one, which was not asked */
     OVNHA_HEARD_SILENT,  /* it was asked and did not answer in time */
     OVNHA_HEARD_ALL,     /* it has answered: the rest is known */
 };
@@ -130,6 +130,7 @@ struct ovnha_overview_node {
     bool excluded;                    /* ... and the databases away from it altogether */
 
     enum ovnha_heard heard;
+    bool is_unsupported; /* its daemon is too old, and so counts as absent */
     OVNHA_NODE_FIELDS(OVNHA_MEMBER)
     enum ovnha_reason reason_code;
     char may_run[OVNHA_ERR_SIZE]; /* why a daemon cannot count it as off, or "" */

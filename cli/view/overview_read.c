@@ -559,8 +559,8 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     {
         struct ovnha_overview_node *node = add_node(overview, name);
 
-        if (node) { /* who is heard and says nothing of himself has an older helper */
-            node->heard = json_is_true(one) ? OVNHA_HEARD_OLDER : OVNHA_HEARD_ABSENT;
+        if (node) {
+            node->heard = json_is_true(one) ? OVNHA_HEARD_PRESENT : OVNHA_HEARD_ABSENT;
         }
     }
     return OVNHA_OK;
@@ -584,6 +584,22 @@ static void take_unreachable(struct ovnha_cli_cluster *cluster, json_t *names)
     }
 }
 
+static void take_unsupported(struct ovnha_overview *overview, json_t *versions)
+{
+    const char *name;
+    json_t *version;
+
+    json_object_foreach(versions, name, version)
+    {
+        struct ovnha_overview_node *node = ovnha_overview_node(overview, name);
+
+        if (node && json_is_string(version)) {
+            node->is_unsupported = true;
+            COPY(node->version, json_string_value(version));
+        }
+    }
+}
+
 enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
                                              const char *text, struct ovnha_err *err)
 {
@@ -597,6 +613,7 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
     if (result == OVNHA_OK && of_all) {
         take_answers(overview, json_object_get(report, "nodes"));
         take_unreachable(&overview->cluster, json_object_get(report, "unreachable"));
+        take_unsupported(overview, json_object_get(report, "unsupported"));
     }
     /* The same as Pacemaker's, when that was asked; and it knows what a rule comes to. */
     json_object_foreach(json_object_get(judged, "banned"), name, constraint)

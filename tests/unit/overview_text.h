@@ -219,7 +219,11 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
         node->heard = OVNHA_HEARD_SILENT;
         node->n_dbs = 0;
     } else if (strcmp(word, "older") == 0) {
-        node->heard = OVNHA_HEARD_OLDER;
+        node->heard = OVNHA_HEARD_ABSENT;
+        node->is_unsupported = true;
+        node->n_dbs = 0;
+    } else if (strcmp(word, "not-asked") == 0) {
+        node->heard = OVNHA_HEARD_PRESENT;
         node->n_dbs = 0;
     } else if (strcmp(word, "without-helper") == 0) {
         node->heard = OVNHA_HEARD_ABSENT;

@@ -272,7 +272,7 @@ static const struct {
     {"synchronous; node1 holds-writes; node2 joining", "pcs cluster start node2"},
     {"synchronous; node1 holds-writes; node2 maintenance",
      "pcs node unmaintenance node2"},
-    {"synchronous; strict; in-sync node1; node1 older; node2 stopped; node3 stopped",
+    {"synchronous; strict; in-sync node1; node1 not-asked; node2 stopped; node3 stopped",
      "synchronous_strict=no"},
 };
 

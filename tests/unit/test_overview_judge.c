@@ -149,7 +149,7 @@ static const struct {
      "WARNING stopped\nOK not-guarded\n", 1},
     {"a helper does not answer", "node2 silent", "WARNING silent-helper node2\n", 1},
     {"a helper is gone", "node2 without-helper", "WARNING no-helper node2\n", 1},
-    {"a rolling upgrade", "node2 older", "OK older-helper node2\n", 0},
+    {"an unsupported version", "node2 older", "CRITICAL unsupported-version node2\n", 2},
     {"there is no coordinator", "no-dc", "WARNING no-dc\n", 1},
     {"a member of haclient asks", "no-helper; as-member", "OK not-asked\n", 0},
     {"one that is no member of the resource asks", "no-helper; elsewhere",

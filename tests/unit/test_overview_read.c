@@ -60,7 +60,7 @@ static void take_cluster(const char *name)
     "\"unflushed-ms\":30000},"                                                           \
     "\"stream\":\"" stream "\"," more "\"link\":\"replicating\"}"
 
-/* node1 asks: node2 says nothing, node4 has no helper, node5 an older one. */
+/* node1 asks: node2 says nothing, node4 has no helper, node5 was not asked. */
 static const char report[] =
     "{\"format\":1,\"version\":\"9.9\",\"resource\":\"ovndb\",\"judged\":{" JUDGED "},"
     "\"nodes\":{"
@@ -161,7 +161,7 @@ static void test_a_report(void **state)
     assert_int_equal(node("node1")->heard, OVNHA_HEARD_ALL);
     assert_int_equal(node("node2")->heard, OVNHA_HEARD_SILENT);
     assert_int_equal(node("node4")->heard, OVNHA_HEARD_ABSENT);
-    assert_int_equal(node("node5")->heard, OVNHA_HEARD_OLDER);
+    assert_int_equal(node("node5")->heard, OVNHA_HEARD_PRESENT);
     assert_true(node("node1")->in_sync && !node("node2")->in_sync);
     assert_string_equal(node("node2")->banned, "ban-2");
     assert_string_equal(node("node3")->northd, "active");
@@ -242,12 +242,21 @@ static void test_the_last_change_is_of_the_active(void **state)
     assert_int_equal(o->changed_at, 1795279714);
 }
 
+static void test_an_unsupported_version_is_named(void **state)
+{
+    (void)state;
+    take_report("{\"judged\":{" JUDGED "},\"unsupported\":{\"node4\":\"1.3.0\"}}");
+    assert_true(node("node4")->is_unsupported);
+    assert_string_equal(node("node4")->version, "1.3.0");
+    assert_false(node("node2")->is_unsupported);
+}
+
 static void test_a_judgement_without_answers(void **state)
 {
     (void)state;
     take_report("{" JUDGED "}");
     assert_true(o->helper_known);
-    assert_int_equal(node("node2")->heard, OVNHA_HEARD_OLDER);
+    assert_int_equal(node("node2")->heard, OVNHA_HEARD_PRESENT);
     assert_true(node("node1")->in_sync);
 }
 
@@ -347,6 +356,7 @@ int main(void)
         TEST(test_lag),
         TEST(test_lag_of_another_session_is_not_known),
         TEST(test_the_last_change_is_of_the_active),
+        TEST(test_an_unsupported_version_is_named),
         TEST(test_a_judgement_without_answers),
         TEST(test_both),
         TEST(test_a_switchover_takes_the_daemons_in_sync_set),

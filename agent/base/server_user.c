@@ -16,6 +16,7 @@
 #include <ovnha/database.h>
 
 #include "libovnha/base/close.h"
+#include "libovnha/base/env_file.h"
 #include "libovnha/base/subprocess.h"
 
 /* UID_MIN of login.defs(5) on all supported distributions. */
@@ -130,28 +131,6 @@ static bool has_database(const char *directory)
     return false;
 }
 
-/* The last assignment counts.  `name` stays unchanged if there is none. */
-static void read_packaged_name(char name[OVNHA_SERVER_USER_SIZE])
-{
-    static const char key[] = "OVN_USER_ID=";
-    FILE *file = fopen("/etc/sysconfig/ovn", "re");
-    char line[OVNHA_SERVER_USER_SIZE];
-
-    while (file && fgets(line, sizeof line, file)) {
-        const char *text = line + strspn(line, " \t");
-
-        if (strncmp(text, key, strlen(key)) == 0) {
-            text += strlen(key);
-            text += strspn(text, "\"'");
-            snprintf(name, OVNHA_SERVER_USER_SIZE, "%.*s",
-                     (int)strcspn(text, "\"' \t\r\n"), text);
-        }
-    }
-    if (file) {
-        (void)fclose(file);
-    }
-}
-
 enum ovnha_result ovnha_server_user_for_databases(const char *configured,
                                                   const char *directory,
                                                   struct ovnha_server_user *user,
@@ -164,7 +143,7 @@ enum ovnha_result ovnha_server_user_for_databases(const char *configured,
 
     if (!configured[0] && !user->name[0] && geteuid() == 0 && directory &&
         !has_database(directory)) {
-        read_packaged_name(name);
+        ovnha_env_file_get("/etc/sysconfig/ovn", "OVN_USER_ID", name, sizeof name);
     }
     if (name[0] && find_by_name(name, &packaged, NULL) == OVNHA_OK &&
         is_service_account(packaged.uid)) {

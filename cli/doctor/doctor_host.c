@@ -33,6 +33,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/close.h"
+#include "libovnha/base/env_file.h"
 #include "libovnha/base/subprocess.h"
 #include "cli/view/kept_list.h"
 
@@ -63,23 +64,12 @@ static void look_at_old_settings(struct ovnha_doctor_host *host)
 {
     static const char *const files[] = {"/etc/default/ovn-central", "/etc/sysconfig/ovn",
                                         "/etc/sysconfig/ovn-northd"};
-    char line[sizeof host->old_options + 16], text[sizeof line];
 
-    for (size_t i = 0; i < sizeof files / sizeof files[0] && !host->old_file[0]; i++) {
-        FILE *file = fopen(files[i], "re");
-
-        while (file && fgets(line, sizeof line, file)) {
-            if (sscanf(line, " OVN_CTL_OPTS=%[^\r\n]", text) == 1) {
-                const char *value = text + strspn(text, "\"' \t");
-
-                snprintf(host->old_options, sizeof host->old_options, "%.*s",
-                         (int)strcspn(value, "\"'"), value);
-                ovnha_text_copy(host->old_file, sizeof host->old_file,
-                                host->old_options[0] ? files[i] : "");
-            }
-        }
-        if (file) {
-            fclose(file);
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        if (ovnha_env_file_get(files[i], "OVN_CTL_OPTS", host->old_options,
+                               sizeof host->old_options)) {
+            ovnha_text_copy(host->old_file, sizeof host->old_file, files[i]);
+            return;
         }
     }
 }

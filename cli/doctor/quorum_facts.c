@@ -9,14 +9,12 @@
 #include <ovnha/text.h>
 
 #include "agent/base/scalar.h"
+#include "libovnha/base/env_file.h"
 
 #define DEVICE "quorum.device."
 
-/*
- * Corosync.  A line is "KEY (TYPE) = VALUE".
- */
-
-/* The rest of the map from the value of `key` on, or NULL. */
+/* The rest of the map from the value of `key` on, or NULL.  A line of the map is
+ * "KEY (TYPE) = VALUE". */
 static const char *find_value(const char *map, const char *key)
 {
     char begin[128];
@@ -114,39 +112,20 @@ struct ovnha_device_facts ovnha_device_facts_read(const char *map)
     return device;
 }
 
-/*
- * sbd.  Its file is a systemd EnvironmentFile, in which the last assignment counts.
- */
-
 /* sbd ignores an empty value, and drops the fraction of a second. */
-static void take_setting(struct ovnha_sbd_facts *sbd, const char *name, const char *value)
-{
-    if (strcmp(name, "SBD_DEVICE") == 0) {
-        sbd->has_disk = value[0] != '\0';
-    } else if (!value[0]) {
-        return;
-    } else if (strcmp(name, "SBD_WATCHDOG_TIMEOUT") == 0) {
-        sbd->timeout_s = ovnha_parse_duration(value) / 1000;
-    } else if (strcmp(name, "SBD_WATCHDOG_DEV") == 0) {
-        ovnha_text_copy(sbd->watchdog, sizeof sbd->watchdog,
-                        strcmp(value, "/dev/null") == 0 ? "" : value);
-    }
-}
-
 struct ovnha_sbd_facts ovnha_sbd_facts_read(FILE *file, const char *path)
 {
     struct ovnha_sbd_facts sbd = {
         .file = path, .timeout_s = 5, .watchdog = "/dev/watchdog"};
-    char line[512], value[sizeof sbd.watchdog];
+    char value[sizeof sbd.watchdog];
 
-    while (fgets(line, sizeof line, file)) {
-        char *sign = strchr(line, '=');
-
-        if (sign) {
-            *sign = '\0';
-            copy_word(value, sizeof value, sign + 1);
-            take_setting(&sbd, line + strspn(line, " \t"), value);
-        }
+    sbd.has_disk = ovnha_env_stream_get(file, "SBD_DEVICE", value, sizeof value);
+    if (ovnha_env_stream_get(file, "SBD_WATCHDOG_TIMEOUT", value, sizeof value)) {
+        sbd.timeout_s = ovnha_parse_duration(value) / 1000;
+    }
+    if (ovnha_env_stream_get(file, "SBD_WATCHDOG_DEV", value, sizeof value)) {
+        ovnha_text_copy(sbd.watchdog, sizeof sbd.watchdog,
+                        strcmp(value, "/dev/null") == 0 ? "" : value);
     }
     return sbd;
 }

@@ -7,27 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* "KEY value" or "KEY=value" in a file of settings. */
-static bool read_setting(const char *path, const char *key, char value[512])
+#include "libovnha/base/cleanup.h"
+#include "libovnha/base/env_file.h"
+
+static bool read_pacemaker_logfile(const char *settings, char path[512])
 {
-    char line[1024];
-    FILE *file = fopen(path, "re");
-    bool found = false;
-
-    while (file && fgets(line, sizeof line, file)) {
-        const char *text = line + strspn(line, " \t");
-        const size_t length = strlen(key);
-
-        if (strncmp(text, key, length) == 0 && strchr("=: \t", text[length])) {
-            text += length + strspn(text + length, "=: \t\"'");
-            snprintf(value, 512, "%.*s", (int)strcspn(text, "\"' \t\r\n"), text);
-            found = value[0] != '\0';
-        }
-    }
-    if (file) {
-        fclose(file);
-    }
-    return found;
+    return ovnha_env_file_get(settings, "PCMK_logfile", path, 512);
 }
 
 /* Pacemaker's daemons have these files as their environment.  "none" disables the log. */
@@ -38,8 +23,8 @@ int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
 
     if (set && set[0]) {
         snprintf(path, sizeof path, "%s", set);
-    } else if (!read_setting("/etc/default/pacemaker", "PCMK_logfile", path) &&
-               !read_setting("/etc/sysconfig/pacemaker", "PCMK_logfile", path)) {
+    } else if (!read_pacemaker_logfile("/etc/default/pacemaker", path) &&
+               !read_pacemaker_logfile("/etc/sysconfig/pacemaker", path)) {
         snprintf(path, sizeof path, "/var/log/pacemaker/pacemaker.log");
     }
     return path[0] == '/' ? ovnha_log_set_add_rotated(logs, path) : INT64_MAX;
@@ -47,9 +32,13 @@ int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
 
 void ovnha_add_corosync_log(struct ovnha_log_set *logs)
 {
-    char path[512];
+    OVNHA_AUTO_FCLOSE FILE *file = fopen(OVNHA_COROSYNC_CONF, "re");
+    char line[1024], path[512] = "";
 
-    if (read_setting(OVNHA_COROSYNC_CONF, "logfile", path) && path[0] == '/') {
+    while (file && fgets(line, sizeof line, file)) {
+        (void)sscanf(line, " logfile : %511s", path);
+    }
+    if (path[0] == '/') {
         (void)ovnha_log_set_add_rotated(logs, path);
     }
 }

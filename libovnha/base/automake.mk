@@ -13,6 +13,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/disk_wait.c \
 	libovnha/base/disk_wait.h \
 	libovnha/base/earlier.h \
+	libovnha/base/env_file.c \
+	libovnha/base/env_file.h \
 	libovnha/base/err.c \
 	libovnha/base/glob_prefix.c \
 	libovnha/base/glob_prefix.h \

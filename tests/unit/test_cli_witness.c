@@ -286,6 +286,7 @@ static void test_unsound_timers(void **state)
         {{WATCHDOG("3"), WAITS("-1")}, "critical watchdog; ", NULL},
         {{WAITS("9s")}, "critical watchdog; ", "watchdog-timeout=10s"},
         {{WATCHDOG("5\nSBD_WATCHDOG_TIMEOUT=8")}, "critical watchdog; ", "=16s"},
+        {{WATCHDOG("5\nSBD_WATCHDOG_TIMEOUT = 35")}, "critical watchdog; ", "=70s"},
         {{DEVICE("1250", "30000"), WATCHDOG("35"), WAITS("45s")},
          "critical watchdog; ",
          "=70s"},

@@ -10,6 +10,8 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/env_file.h"
+
 static void test_copies(void **state)
 {
     char to[4] = "xyz";
@@ -130,6 +132,40 @@ static void test_of_UTF_8_whole_characters(void **state)
     expect("\xf4\x90\x80\x80", SIZE_MAX, "????"); /* beyond Unicode */
 }
 
+static void test_environment_files(void **state)
+{
+    static const struct {
+        const char *file, *value;
+    } cases[] = {
+        {"A = 35 \n", "35"},
+        {"\tA=1\r\nB=2\r\n", "1"},
+        {"A=1\nA=2", "2"},
+        {"A=1\nA=\n", ""},
+        {"AB=1\nBA=1\nA\nexport A=1\n", ""},
+        {"A=1\n# A=2\n ; A='3\nB=4\\\n", "1"},
+        {"A=one  two # three\n", "one  two # three"},
+        {"A=a\\ b\\\\c\\\nd\\ \n", "a b\\cd "},
+        {"A=it's \"so\"\n", "it's \"so\""},
+        {"A= 'a\\\n\"b' \n", "a\\\n\"b"},
+        {"A=\"\\\"\\$\\n\\\nb\" 'c'd\n", "\"$\\nbcd"},
+        {"A=1\nB=\"\nA=2\n\"\n", "1"},
+        {"A=\"open", "open"},
+    };
+    char value[32];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        FILE *file = fmemopen((char *)cases[i].file, strlen(cases[i].file), "r");
+        const bool is_set = ovnha_env_stream_get(file, "A", value, sizeof value);
+
+        assert_string_equal(value, cases[i].value);
+        assert_int_equal(is_set, cases[i].value[0] != '\0');
+        fclose(file);
+    }
+    assert_false(ovnha_env_file_get("/nonexistent", "A", value, sizeof value));
+    assert_string_equal(value, "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -140,6 +176,7 @@ int main(void)
         cmocka_unit_test(test_cut),
         cmocka_unit_test(test_prints_XML),
         cmocka_unit_test(test_of_UTF_8_whole_characters),
+        cmocka_unit_test(test_environment_files),
     };
 
     return cmocka_run_group_tests_name("text", tests, NULL, NULL);

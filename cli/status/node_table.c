@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include <glib.h>
+
 #include <ovnha/progress.h>
 #include <ovnha/text.h>
 
@@ -164,12 +166,7 @@ static struct row row_of(const struct ovnha_overview *o,
 /* In characters of UTF-8. */
 static size_t width_of(const struct cell *one)
 {
-    size_t width = 0;
-
-    for (const char *c = one->text; *c; c++) {
-        width += ((unsigned char)*c & 0xc0) != 0x80;
-    }
-    return width;
+    return (size_t)g_utf8_strlen(one->text, (gssize)strlen(one->text));
 }
 
 static void widen(size_t width[N_COLUMNS], const struct row *row)

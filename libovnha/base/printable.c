@@ -7,29 +7,6 @@
 
 #include <ovnha/text.h>
 
-/* Returns the length of the first character.  An invalid byte has the code 0. */
-static size_t decode(const char *text, unsigned *code)
-{
-    const unsigned char first = (unsigned char)*text;
-    const size_t length = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    char valid[5];
-
-    if (first < 0x80) {
-        *code = first;
-        return 1;
-    }
-    ovnha_text_copy_utf8(valid, length + 1, text);
-    if (valid[0] != text[0]) {
-        *code = 0;
-        return 1;
-    }
-    *code = first & 0x7fU >> length;
-    for (size_t i = 1; i < length; i++) {
-        *code = *code << 6 | ((unsigned char)text[i] & 0x3f);
-    }
-    return length;
-}
-
 static bool is_control(unsigned code)
 {
     return code < 0x20 || (code >= 0x7f && code <= 0x9f) || code == 0x61c ||
@@ -42,7 +19,7 @@ bool ovnha_is_printable(const char *text)
     unsigned code = ' ';
 
     while (*text && !is_control(code)) {
-        text += decode(text, &code);
+        text += ovnha_text_decode(text, &code);
     }
     return !is_control(code);
 }
@@ -53,7 +30,7 @@ void ovnha_make_printable(char *text)
     unsigned code;
 
     for (size_t length; *text; text += length) {
-        length = decode(text, &code);
+        length = ovnha_text_decode(text, &code);
         if (is_control(code)) {
             *to++ = strchr("\t\r\n", *text) ? ' ' : '?';
         } else {
@@ -69,7 +46,7 @@ int ovnha_write_printable_json(const char *json, size_t size, void *file)
     unsigned code;
 
     for (size_t i = 0, length; i < size; i += length) {
-        length = decode(json + i, &code);
+        length = ovnha_text_decode(json + i, &code);
         if (code >= ' ' && is_control(code)) {
             fprintf(file, "\\u%04X", code);
         } else {

@@ -2,6 +2,7 @@
 /* Copies texts, and writes them as XML. */
 #include <ovnha/text.h>
 
+#include <iconv.h>
 #include <string.h>
 
 bool ovnha_text_copy(char *to, size_t size, const char *from)
@@ -22,33 +23,28 @@ static bool is_continuation(unsigned char byte)
     return (byte & 0xc0) == 0x80;
 }
 
-/* The length of the character at the beginning of `text`; 0: there is none. */
-static size_t character(const char *text)
+/* mbrtowc() would need a UTF-8 locale to be installed.  This conversion is built into
+ * glibc.  It accepts codes beyond Unicode, which JSON and XML do not. */
+static size_t decode_multibyte(const char *text, unsigned *code)
 {
-    static const struct {
-        unsigned char first, last; /* of the first byte */
-        unsigned char low, high;   /* of the second one */
-        size_t length;
-    } forms[] = {{0xc2, 0xdf, 0x80, 0xbf, 2}, {0xe0, 0xe0, 0xa0, 0xbf, 3},
-                 {0xe1, 0xec, 0x80, 0xbf, 3}, {0xed, 0xed, 0x80, 0x9f, 3},
-                 {0xee, 0xef, 0x80, 0xbf, 3}, {0xf0, 0xf0, 0x90, 0xbf, 4},
-                 {0xf1, 0xf3, 0x80, 0xbf, 4}, {0xf4, 0xf4, 0x80, 0x8f, 4}};
-    const unsigned char *c = (const unsigned char *)text;
+    constexpr wchar_t last_code = 0x10ffff;
+    iconv_t decoder = iconv_open("WCHAR_T", "UTF-8");
+    wchar_t wide = 0;
+    char *from = (char *)text, *to = (char *)&wide;
+    size_t available = strnlen(text, 4), room = sizeof wide;
 
-    if (c[0] < 0x80) {
-        return c[0] > 0 ? 1 : 0;
+    if (decoder != (iconv_t)-1) {
+        (void)iconv(decoder, &from, &available, &to, &room);
+        iconv_close(decoder);
     }
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
-        if (c[0] >= forms[i].first && c[0] <= forms[i].last) {
-            size_t n = c[1] >= forms[i].low && c[1] <= forms[i].high ? 2 : 0;
+    *code = wide <= last_code ? (unsigned)wide : 0;
+    return *code ? (size_t)(from - text) : 1;
+}
 
-            while (n > 0 && n < forms[i].length) {
-                n = is_continuation(c[n]) ? n + 1 : 0;
-            }
-            return n;
-        }
-    }
-    return 0;
+size_t ovnha_text_decode(const char *text, unsigned *code)
+{
+    *code = (unsigned char)*text;
+    return *code < 0x80 ? 1 : decode_multibyte(text, code);
 }
 
 bool ovnha_text_copy_utf8(char *to, size_t size, const char *from)
@@ -56,12 +52,13 @@ bool ovnha_text_copy_utf8(char *to, size_t size, const char *from)
     size_t used = 0;
 
     while (*from) {
-        const size_t length = character(from), n = length > 0 ? length : 1;
+        unsigned code;
+        const size_t n = ovnha_text_decode(from, &code);
 
         if (used + n >= size) {
             break;
         }
-        memmove(to + used, length > 0 ? from : "?", n);
+        memmove(to + used, code ? from : "?", n);
         used += n;
         from += n;
     }
@@ -92,10 +89,10 @@ static const char *entity(char c)
 void ovnha_text_print_xml(FILE *out, const char *text, size_t limit)
 {
     while (limit > 0 && *text) {
+        unsigned code;
+        const size_t length = ovnha_text_decode(text, &code);
         /* Of control characters XML can have three. */
-        const bool is_none =
-            ((unsigned char)*text < ' ' && !strchr("\t\n\r", *text)) || !character(text);
-        const size_t length = is_none ? 1 : character(text);
+        const bool is_none = code < ' ' && !strchr("\t\n\r", *text);
 
         if (length > limit) {
             return;

@@ -4,68 +4,50 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define MAX_FILE_SIZE (4L * 1024 * 1024)
+#include <ovnha/text.h>
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+#include "cleanup.h"
 
-static bool begins_with(const char *text, const char *prefix)
+constexpr off_t max_file_size = 4L * 1024 * 1024;
+
+/* Only OpenSSL interprets the text.  The bytes that JSON cannot carry become spaces,
+ * which it treats alike.  It reads a line only up to the first NUL. */
+static void blank_invalid_bytes(char *text, size_t size)
 {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
+    bool follows_nul = false;
 
-/* OpenSSL reads a line up to its first NUL, and ignores bytes above 127 where it ignores
- * spaces. */
-static void copy_line(char *to, const char *line, size_t length)
-{
-    const size_t visible = strnlen(line, length);
+    for (size_t i = 0, length; i < size; i += length) {
+        unsigned code;
 
-    for (size_t i = 0; i < length; i++) {
-        const bool is_kept = i < visible ? (unsigned char)line[i] < 128 : line[i] == '\n';
-
-        to[i] = (char)(is_kept ? line[i] : ' ');
-    }
-}
-
-/* OpenSSL skips a byte order mark only where it begins to look for a block. */
-static void clean(char *text, size_t size)
-{
-    const char *line = text, *end = text + size;
-    bool may_have_mark = true;
-
-    while (line < end) {
-        if (may_have_mark) {
-            line += begins_with(line, BYTE_ORDER_MARK) ? strlen(BYTE_ORDER_MARK) : 0;
+        length = ovnha_text_decode(text + i, &code);
+        if (text[i] == '\0') {
+            follows_nul = true;
+        } else if (text[i] == '\n') {
+            follows_nul = false;
         }
-        const char *newline = memchr(line, '\n', (size_t)(end - line));
-        const size_t length = (size_t)((newline ? newline + 1 : end) - line);
-
-        may_have_mark = begins_with(line, "-----END ");
-        copy_line(text, line, length);
-        text += length;
-        line += length;
+        if (follows_nul || code == 0) {
+            memset(text + i, ' ', length);
+        }
     }
-    memset(text, 0, (size_t)(end - text));
 }
 
-static char *read_open_file(int fd, const char *path, struct ovnha_err *err)
+char *ovnha_pem_file_read(const char *path, struct ovnha_err *err)
 {
+    OVNHA_AUTO_CLOSE const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     struct stat file;
 
-    if (fstat(fd, &file) != 0) {
+    if (fd < 0 || fstat(fd, &file) != 0) {
         ovnha_fail_errno(err, errno, "cannot read %s", path);
-        return NULL;
+        return nullptr;
     }
-    const bool is_usable = S_ISREG(file.st_mode) && file.st_size <= MAX_FILE_SIZE;
-
-    if (!is_usable) {
+    if (!S_ISREG(file.st_mode) || file.st_size > max_file_size) {
         ovnha_fail(err, OVNHA_ERR_INVALID, "%s must be a PEM file of at most 4 MB", path);
-        return NULL;
+        return nullptr;
     }
     char *text = calloc((size_t)file.st_size + 1, 1);
     const ssize_t size = text ? read(fd, text, (size_t)file.st_size) : -1;
@@ -73,23 +55,9 @@ static char *read_open_file(int fd, const char *path, struct ovnha_err *err)
     if (size < 0) {
         ovnha_fail_errno(err, errno, "cannot read %s", path);
         free(text);
-        return NULL;
+        return nullptr;
     }
-    clean(text, (size_t)size);
-    return text;
-}
-
-char *ovnha_pem_file_read(const char *path, struct ovnha_err *err)
-{
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-
-    if (fd < 0) {
-        ovnha_fail_errno(err, errno, "cannot read %s", path);
-        return NULL;
-    }
-    char *text = read_open_file(fd, path, err);
-
-    close(fd);
+    blank_invalid_bytes(text, (size_t)size);
     return text;
 }
 

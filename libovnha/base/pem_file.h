@@ -4,7 +4,7 @@
 
 #include <ovnha/err.h>
 
-/* Reads a PEM file of at most 4 MB as an ASCII string, in which OpenSSL finds the objects
+/* Reads a PEM file of at most 4 MB as a UTF-8 string, in which OpenSSL finds the objects
  * that it finds in the file.  Returns NULL after a failure. */
 char *ovnha_pem_file_read(const char *path, struct ovnha_err *err) OVNHA_MUST_USE;
 

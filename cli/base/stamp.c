@@ -9,19 +9,67 @@
 #include <string.h>
 #include <strings.h>
 
+#include <glib.h>
+
 #define DAY (24 * 60 * 60)
+
+/* A time without a zone counts as UTC.  The callers apply the local zone with the C
+ * library, which also prints the times. */
+static bool parse_iso(const char *text, time_t *seconds, int *ms)
+{
+    g_autoptr(GTimeZone) utc = g_time_zone_new_utc();
+    g_autoptr(GDateTime) parsed = g_date_time_new_from_iso8601(text, utc);
+
+    if (!parsed) {
+        return false;
+    }
+    *seconds = (time_t)g_date_time_to_unix(parsed);
+    *ms = g_date_time_get_microsecond(parsed) / 1000;
+    return true;
+}
 
 /*
  * Of logs and rules.
  */
 
+/* GLib needs the time without the rest of its line. */
+static const char *read_iso(const char *text, struct ovnha_stamp *stamp)
+{
+    static const char digits[] = "0123456789:";
+    const size_t date_length = strnlen(text, strlen("2026-11-21T"));
+    const char *end = text + date_length + strspn(text + date_length, digits);
+    char iso[64];
+    time_t seconds;
+    int ms;
+
+    stamp->coarse = *end != '.';
+    end += stamp->coarse ? 0 : 1 + strspn(end + 1, digits);
+    /* crm_resource puts a blank before an offset. */
+    const char *zone = end + (*end == ' ');
+    const bool has_offset = (*zone == '+' || *zone == '-') && g_ascii_isdigit(zone[1]);
+    const size_t zone_length = has_offset ? 1 + strspn(zone + 1, digits) : *end == 'Z';
+
+    snprintf(iso, sizeof iso, "%.*s%.*s", (int)(end - text), text, (int)zone_length, zone);
+    if (!parse_iso(iso, &seconds, &ms)) {
+        return nullptr;
+    }
+    if (zone_length == 0) {
+        struct tm local;
+
+        gmtime_r(&seconds, &local);
+        local.tm_isdst = -1;
+        seconds = mktime(&local);
+    }
+    stamp->at = (int64_t)seconds * 1000 + ms;
+    return zone_length ? zone + zone_length : end;
+}
+
 /* ".123456" in milliseconds, and where it ends. */
-static const char *read_fraction(const char *text, const char *marks,
-                                 struct ovnha_stamp *stamp)
+static const char *read_fraction(const char *text, struct ovnha_stamp *stamp)
 {
     int scale = 100;
 
-    stamp->coarse = !*text || !strchr(marks, *text);
+    stamp->coarse = *text != '.';
     if (stamp->coarse) {
         return text;
     }
@@ -29,29 +77,6 @@ static const char *read_fraction(const char *text, const char *marks,
         stamp->at += (*text - '0') * scale;
     }
     return text;
-}
-
-static const char *read_iso(const char *text, struct ovnha_stamp *stamp)
-{
-    struct tm broken = {0};
-    const char *end = strptime(text, "%Y-%m-%dT%H:%M:%S", &broken);
-
-    if (!end) {
-        end = strptime(text, "%Y-%m-%d %H:%M:%S", &broken);
-    }
-    if (!end) {
-        return NULL;
-    }
-    end = read_fraction(end, ".", stamp);
-    /* "Z", "+01:00", "+0100", or nothing; crm_resource puts a blank before it. */
-    const char *zone = end + (end[0] == ' ' && end[1] && strchr("+-", end[1]));
-    const char *behind =
-        *zone && strchr("Z+-", *zone) ? strptime(zone, "%z", &broken) : NULL;
-    const long offset = broken.tm_gmtoff;
-
-    broken.tm_isdst = -1;
-    stamp->at += (behind ? timegm(&broken) - offset : mktime(&broken)) * (int64_t)1000;
-    return behind ? behind : end;
 }
 
 static const char *read_classic(const char *text, time_t now, struct ovnha_stamp *stamp)
@@ -72,7 +97,7 @@ static const char *read_classic(const char *text, time_t now, struct ovnha_stamp
         broken.tm_isdst = -1;
         at = mktime(&broken);
     }
-    end = read_fraction(end, ".", stamp);
+    end = read_fraction(end, stamp);
     stamp->at += (int64_t)at * 1000;
     return end;
 }
@@ -145,7 +170,7 @@ static bool read_ago(const char *text, time_t now, int64_t *at)
 
 struct zone {
     bool is_given;
-    long offset; /* seconds east of UTC */
+    long offset; /* seconds east of UTC; unless given, the current local one */
 };
 
 /* All of `text`: nothing, "Z", "UTC", "+01:00", "CET (+01:00)", or the local zone's
@@ -155,7 +180,7 @@ static bool read_zone(const char *text, time_t now, struct zone *zone)
     struct tm broken;
 
     localtime_r(&now, &broken);
-    *zone = (struct zone){.is_given = *text != '\0'};
+    *zone = (struct zone){.is_given = *text != '\0', .offset = *text ? 0 : broken.tm_gmtoff};
     if (!*text || strcasecmp(text, "Z") == 0 || strcasecmp(text, "UTC") == 0) {
         return true;
     }
@@ -169,33 +194,38 @@ static bool read_zone(const char *text, time_t now, struct zone *zone)
     return end && !*end;
 }
 
-/* The date `days` after the current one. */
-static void set_day(time_t now, const struct zone *zone, int days, struct tm *broken)
+/* The ISO date of `day`, which is one already, "Jan 31", "yesterday", "today" or empty.
+ * `wall_now` is the current time of the zone, counted as if that were UTC. */
+static char *name_date(const char *day, time_t wall_now)
 {
-    struct tm today;
-    time_t shifted = now + zone->offset;
+    struct tm given = {}, date;
 
-    if (zone->is_given) {
-        gmtime_r(&shifted, &today);
-    } else {
-        localtime_r(&now, &today);
+    if (g_ascii_isdigit(*day)) {
+        return g_strdup(day);
     }
-    today.tm_mday += days;
-    (void)timegm(&today);
-    broken->tm_year = today.tm_year;
-    broken->tm_mon = today.tm_mon;
-    broken->tm_mday = today.tm_mday;
+    if (strptime(day, "%b %d", &given)) {
+        gmtime_r(&(time_t){wall_now + DAY}, &date);
+        date.tm_year -= given.tm_mon * 32 + given.tm_mday > date.tm_mon * 32 + date.tm_mday;
+        date.tm_mon = given.tm_mon;
+        date.tm_mday = given.tm_mday;
+    } else if (!*day || strcasecmp(day, "today") == 0) {
+        gmtime_r(&wall_now, &date);
+    } else if (strcasecmp(day, "yesterday") == 0) {
+        gmtime_r(&(time_t){wall_now - DAY}, &date);
+    } else {
+        return g_strdup(day); /* GLib refuses it */
+    }
+    return g_strdup_printf("%04d-%02d-%02d", date.tm_year + 1900, date.tm_mon + 1,
+                           date.tm_mday);
 }
 
-enum occurrence { NO_SUCH_DAY, ONCE, SKIPPED, REPEATED };
+enum occurrence { ONCE, SKIPPED, REPEATED };
 
 /* Stores the time by the zone's offsets before and after a change of the clocks.  Both are
  * the same unless that change skips or repeats it. */
-static enum occurrence to_epoch(const struct tm *given, const struct zone *zone,
-                                time_t at[2])
+static enum occurrence to_epoch(time_t wall, const struct zone *zone, time_t at[2])
 {
-    struct tm broken = *given, local;
-    const time_t wall = timegm(&broken);
+    struct tm local;
     bool fits[2] = {true, true};
 
     at[0] = at[1] = wall - zone->offset;
@@ -210,74 +240,67 @@ static enum occurrence to_epoch(const struct tm *given, const struct zone *zone,
     if (fits[0] != fits[1]) {
         at[0] = at[1] = fits[0] ? at[0] : at[1];
     }
-    if (broken.tm_mday != given->tm_mday) {
-        return NO_SUCH_DAY;
-    }
     return at[0] == at[1] ? ONCE : fits[0] ? REPEATED : SKIPPED;
 }
 
-static const struct time_format {
-    const char *format;
-    enum { DATED, TODAY, YESTERDAY, NEAREST, YEARLESS } day;
-} time_formats[] = {
-    {"%Y-%m-%d %H:%M:%S", DATED},
-    {"%Y-%m-%dT%H:%M:%S", DATED},
-    {"%Y-%m-%d %H:%M", DATED},
-    {"%Y-%m-%dT%H:%M", DATED},
-    {"%Y-%m-%d", DATED},
-    {"%Y%m%dT%H%M%S", DATED},
-    {"%a %Y-%m-%d %H:%M:%S", DATED},
-    {"%b %d %H:%M:%S", YEARLESS},
-    {"%b %d %H:%M", YEARLESS},
-    {"%H:%M:%S", NEAREST},
-    {"%H:%M", NEAREST},
-    {"today %H:%M:%S", TODAY},
-    {"today %H:%M", TODAY},
-    {"yesterday %H:%M:%S", YESTERDAY},
-    {"yesterday %H:%M", YESTERDAY},
-};
+/* Splits what people type into a day, a time of day and a zone. */
+static const char typed_pattern[] =
+    "^(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]* +)?"
+    "(?<day>\\d{4}-\\d\\d-\\d\\d|\\d{8}(?=T)|today|yesterday|[a-z]+ +\\d\\d?(?= )|)"
+    "(?:(?:^|T| +)(?<clock>\\d\\d?:\\d\\d(?::\\d\\d)?|(?<=T)\\d{6})(?<fraction>[.,]\\d+)?)?"
+    " *(?<zone>(?:[a-z]*|[+-][\\d:]+)(?: \\(.*)?)$";
 
-static bool read_as(const struct time_format *format, const char *text, time_t now,
-                    int64_t *at, struct ovnha_err *err)
+enum group { GROUP_DAY = 1, GROUP_CLOCK, GROUP_FRACTION, GROUP_ZONE };
+
+/* GLib requires seconds, and two digits for the hour. */
+static char *complete_iso(const char *date, const char *clock, const char *fraction)
 {
-    struct tm broken = {0};
-    struct ovnha_stamp fraction = {0};
-    struct zone zone;
-    time_t seconds[2];
-    char first[OVNHA_STAMP_ZONED_SIZE], second[OVNHA_STAMP_ZONED_SIZE];
-    const char *end = strptime(text, format->format, &broken);
+    const char *colon = strchr(clock, ':');
+    const bool lacks_seconds = colon && colon == strrchr(clock, ':');
 
-    if (end && strchr(format->format, 'S')) {
-        end = read_fraction(end, ".,", &fraction);
-    }
-    if (!end || !read_zone(skip_spaces(end), now, &zone)) {
+    return g_strconcat(date, colon == clock + 1 ? "T0" : "T", *clock ? clock : "00:00:00",
+                       fraction, lacks_seconds ? ":00" : "", nullptr);
+}
+
+static bool read_point(const char *text, time_t now, int64_t *at, struct ovnha_err *err)
+{
+    g_auto(GStrv) group =
+        g_regex_split_simple(typed_pattern, text, G_REGEX_CASELESS | G_REGEX_RAW, 0);
+    char first[OVNHA_STAMP_ZONED_SIZE], second[OVNHA_STAMP_ZONED_SIZE];
+    struct zone zone;
+    time_t wall, seconds[2];
+    int ms;
+
+    if (g_strv_length(group) <= GROUP_ZONE || !read_zone(group[GROUP_ZONE], now, &zone)) {
         return false;
     }
-    if (format->day == YEARLESS) {
-        struct tm tomorrow;
+    const char *day = group[GROUP_DAY], *clock = group[GROUP_CLOCK];
 
-        set_day(now, &zone, 1, &tomorrow);
-        broken.tm_year = tomorrow.tm_year - (broken.tm_mon * 32 + broken.tm_mday >
-                                             tomorrow.tm_mon * 32 + tomorrow.tm_mday);
-    } else if (format->day != DATED) {
-        set_day(now, &zone, format->day == YESTERDAY ? -1 : 0, &broken);
+    if (!*clock && !g_ascii_isdigit(*day)) {
+        return false;
     }
-    enum occurrence occurs = to_epoch(&broken, &zone, seconds);
+    g_autofree char *date = name_date(day, now + zone.offset);
+    g_autofree char *iso = complete_iso(date, clock, group[GROUP_FRACTION]);
 
-    if (format->day == NEAREST && seconds[0] > now + DAY / 2) {
-        set_day(now, &zone, -1, &broken);
-        occurs = to_epoch(&broken, &zone, seconds);
+    if (!parse_iso(iso, &wall, &ms)) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "there is no such date or time of day");
+        return false;
     }
-    *at = (int64_t)seconds[0] * 1000 + fraction.at;
+    enum occurrence occurs = to_epoch(wall, &zone, seconds);
+
+    if (!*day && seconds[0] > now + DAY / 2) {
+        occurs = to_epoch(wall - DAY, &zone, seconds);
+    }
+    *at = (int64_t)seconds[0] * 1000 + ms;
     /* A date alone means the start of that day. */
-    if (occurs == NO_SUCH_DAY || occurs == ONCE || !strchr(format->format, 'H')) {
-        return occurs != NO_SUCH_DAY;
+    if (occurs == ONCE || !*clock) {
+        return true;
     }
     ovnha_fail(err, OVNHA_ERR_REFUSED,
                "this local time %s because the clocks change; use %s or %s",
                occurs == REPEATED ? "occurs twice" : "does not exist",
                ovnha_stamp_iso(*at, first),
-               ovnha_stamp_iso((int64_t)seconds[1] * 1000 + fraction.at, second));
+               ovnha_stamp_iso((int64_t)seconds[1] * 1000 + ms, second));
     return false;
 }
 
@@ -288,12 +311,7 @@ bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at,
         *at = (int64_t)now * 1000 + 999;
         return true;
     }
-    for (size_t i = 0; i < sizeof time_formats / sizeof time_formats[0]; i++) {
-        if (read_as(&time_formats[i], text, now, at, err)) {
-            return true;
-        }
-    }
-    return read_ago(text, now, at);
+    return read_ago(text, now, at) || read_point(text, now, at, err);
 }
 
 /*

@@ -32,7 +32,8 @@ const char *ovnha_stamp_read(const char *text, time_t now, struct ovnha_stamp *s
  *   - the text of ovnha_stamp_zoned().
  *
  * A zone may follow a date or a time of day.  Without one, a time that a change of the
- * clocks skips or repeats is refused.  Only that failure sets `err`. */
+ * clocks skips or repeats is refused.  Only that failure and an impossible date or time
+ * of day set `err`. */
 bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at,
                             struct ovnha_err *err);
 

@@ -51,7 +51,8 @@ static void test_of_logs_and_rules(void **state)
 static void test_none(void **state)
 {
     static const char *const texts[] = {"",         "soon",       "Nov",
-                                        "16:59:00", "2026-11-21", "2026-11-21T16:59"};
+                                        "16:59:00", "2026-11-21", "2026-11-21T16:59",
+                                        "2026-02-30T16:59:00Z"};
     struct ovnha_stamp stamp;
 
     (void)state;
@@ -75,6 +76,9 @@ static void test_of_people(void **state)
         {"7d", 7 * 86400},
         {"17:30", 1800},
         {"17:59:30", 30},
+        {"9:30", 8 * 3600 + 1800},
+        {"2026-11-21 UTC", 17 * 3600},
+        {"2026-11-21 +01:00", 18 * 3600},
         {"2026-11-21", 18 * 3600},
         {"2026-11-21 17:30", 1800},
         {"2026-11-20 18:00:01", 86399},
@@ -106,7 +110,11 @@ static void test_of_people(void **state)
     static const char *const none[] = {
         "",      "noon",  "2",          "2w",        "-2h",    "9999999999d", "17:30 or so",
         "ago",   "2 ago", "2026-02-30", "17:30 EST", "17:30+", "25:00",       "2h ago 3h",
-        "Feb 30 18:00:00", "17:30 CET (+01:00", "17:30 CET ()"};
+        "Feb 30 18:00:00", "17:30 CET (+01:00", "17:30 CET ()", "17:30.5", "today",
+        "Nov 21", "UTC", "17:30\xff", "soon 1 17:30",
+        "2026-11-21 17.30 CET (+01:00)"};
+    static const char *const impossible[] = {"2026-02-29", "2026-13-01 10:00", "Apr 31 10:00",
+                                             "2026-11-21T24:30Z", "17:60"};
     int64_t at;
 
     (void)state;
@@ -120,6 +128,12 @@ static void test_of_people(void **state)
         if (ovnha_stamp_read_since(none[i], NOW, &at, NULL)) {
             fail_msg("'%s' is one", none[i]);
         }
+    }
+    for (size_t i = 0; i < sizeof impossible / sizeof impossible[0]; i++) {
+        struct ovnha_err err = {};
+
+        assert_false(ovnha_stamp_read_since(impossible[i], NOW, &at, &err));
+        assert_string_equal(err.text, "there is no such date or time of day");
     }
 }
 

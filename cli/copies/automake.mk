@@ -37,8 +37,6 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
 	cli/copies/saved.h \
-	cli/copies/saved_file.c \
-	cli/copies/saved_file.h \
 	cli/copies/saved_update.c \
 	cli/copies/saved_update.h \
 	cli/copies/site.c \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Recognizes the files that users give in place of a backup's directory. */
+/* Finds the backup that a path stands for. */
 #include "backup_source.h"
 
 #include <errno.h>
@@ -9,55 +9,8 @@
 #include <ovnha/text.h>
 
 #include "libovnha/base/glob_prefix.h"
-#include "saved.h"
-#include "saved_file.h"
 #include "libovnha/base/shell_word.h"
-
-/* "x.tar.gz", "x.tgz", "x.txz" and so on. */
-static bool is_named_like_tar(const char *path)
-{
-    const char *name = basename(path), *suffix = strrchr(name, '.');
-
-    return strstr(name, ".tar") || (suffix && suffix[1] == 't');
-}
-
-static enum ovnha_result refuse(const char *path, const struct ovnha_packing *format,
-                                const char *command, struct ovnha_err *err)
-{
-    const bool is_archive = !format->suffix;
-
-    if (is_archive || is_named_like_tar(path)) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "%s is a %s%s archive: unpack it (%s %s), then run 'ovnha "
-                          "%s DIR' with the directory that contains " OVNHA_CLI_MANIFEST,
-                          path, format->name, is_archive ? "" : "-compressed tar",
-                          is_archive ? format->tool : "tar -xf", OVNHA_SHELL(path),
-                          command);
-    }
-    return ovnha_fail(
-        err, OVNHA_ERR_INVALID,
-        "%s is compressed with %s: run '%s -dc %s >unpacked', then 'ovnha %s "
-        "./unpacked'",
-        path, format->name, format->tool, OVNHA_SHELL(path), command);
-}
-
-static enum ovnha_result check_format(const char *path, const char *command,
-                                      struct ovnha_err *err)
-{
-    char head[OVNHA_SAVED_HEAD_SIZE];
-    const struct ovnha_packing *packing = ovnha_saved_file_peek(path, head);
-
-    if (packing) {
-        return refuse(path, packing, command, err);
-    }
-    /* Anything else may be a database file whose start is damaged. */
-    return head[0] == '{'
-               ? ovnha_fail(err, OVNHA_ERR_INVALID,
-                            "%s is a JSON document, not a database file: run 'ovnha %s "
-                            "DIR' with the directory that 'ovnha backup' has created",
-                            path, command)
-               : ovnha_saved_file_check(path, err);
-}
+#include "saved.h"
 
 /* Unpacking an archive, or "backup --to DIR/", leaves the backups one level down. */
 static enum ovnha_result check_directory(const char *path, const char *command,
@@ -98,7 +51,7 @@ enum ovnha_result ovnha_backup_source_find(const char *given, const char *comman
         return check_directory(given, command, err);
     }
     if (strcmp(name, OVNHA_CLI_MANIFEST) != 0) {
-        return check_format(given, command, err);
+        return OVNHA_OK;
     }
     if (name > given + 1) {
         source->path[name - given - 1] = '\0';

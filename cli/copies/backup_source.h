@@ -10,8 +10,8 @@ struct ovnha_backup_source {
     bool is_directory; /* otherwise a single file */
 };
 
-/* A manifest stands for its directory.  An archive or a compressed file is refused, with
- * the command that unpacks it and that for ovnha's `command`. */
+/* A manifest stands for its directory.  A directory that contains backups is refused,
+ * with an example for ovnha's `command`. */
 enum ovnha_result ovnha_backup_source_find(const char *given, const char *command,
                                            struct ovnha_backup_source *source,
                                            struct ovnha_err *err) OVNHA_MUST_USE;

@@ -35,6 +35,16 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path, struct ovnha_er
     struct ovnha_db_log_report report;
     const enum ovnha_result result = ovnha_db_log_check(path, &report, err);
 
+    if (result == OVNHA_ERR_SYSTEM) {
+        return result;
+    }
+    if (report.n_records == 0) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "%s is damaged at offset 0: expected the directory of a backup "
+                          "or a standalone database file, uncompressed and without CRLF "
+                          "line endings; unpack an archive, or use another backup",
+                          path);
+    }
     /* An end that is shorter than a checksum, such as a blank line, holds no record. */
     if (result == OVNHA_OK || (report.status == OVNHA_DB_LOG_BAD_HEADER &&
                                report.n_records >= 2 && report.size - report.end < 40)) {

@@ -58,8 +58,8 @@ static int salvage_file(const struct ovnha_cli *cli, const struct ovnha_cli_site
         fprintf(stderr, "ovnha: the path is too long: %s; use a relative one\n", file);
         return EXIT_CRITICAL;
     }
-    if (find_place(site, file, &store.place[0], &err) != OVNHA_OK ||
-        ovnha_cli_restore_file_check(file, &err) != OVNHA_OK) {
+    if (ovnha_cli_restore_file_check(file, &err) != OVNHA_OK ||
+        find_place(site, file, &store.place[0], &err) != OVNHA_OK) {
         return fail(&err);
     }
     (void)ovnha_text_copy_utf8(entry.name, sizeof entry.name, file);

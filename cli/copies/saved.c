@@ -24,7 +24,6 @@
 #include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/ask_once.h"
 #include "libovnha/ovsdb/row_stream.h"
-#include "saved_file.h"
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
 #define MANIFEST_MAX 1048576 /* bytes; one for four databases has about 5,000 */
@@ -355,6 +354,24 @@ enum ovnha_result ovnha_cli_save_at(const struct ovnha_cli_site *site, const cha
     return save(site, path, false, err);
 }
 
+#define COPY_AGAIN \
+    "copy it again, uncompressed and without CRLF line endings, or use another backup"
+
+static enum ovnha_result find_file(const char *path, struct stat *st,
+                                   struct ovnha_err *err)
+{
+    if (stat(path, st) == 0) {
+        return OVNHA_OK;
+    }
+    if (errno != ENOENT) {
+        return ovnha_fail_errno(err, errno, "cannot read %s", path);
+    }
+    return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                      "%s is missing: check the path, and copy the whole directory of the "
+                      "backup, with its files uncompressed",
+                      path);
+}
+
 static enum ovnha_result check_file(const char *directory, json_t *entry,
                                     struct ovnha_err *err)
 {
@@ -371,24 +388,23 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
     }
     ovnha_activity_step("Verifying the checksum of %s", file);
     snprintf(path, sizeof path, "%s/%s", directory, file);
-    if (ovnha_saved_file_check(path, err) != OVNHA_OK) {
-        return OVNHA_ERR_REFUSED;
-    }
     const json_int_t size = json_integer_value(json_object_get(entry, "size"));
     struct ovnha_db_log_report report;
     struct stat st;
 
+    if (find_file(path, &st, err) != OVNHA_OK) {
+        return OVNHA_ERR_REFUSED;
+    }
     /* A much longer file is hashed only if it is intact: it may have any size. */
-    if (stat(path, &st) == 0 &&
-        (st.st_size < size ||
-         (st.st_size / 2 > size && (ovnha_db_log_check(path, &report, NULL) != OVNHA_OK ||
-                                    report.status != OVNHA_DB_LOG_END)))) {
+    if (st.st_size < size ||
+        (st.st_size / 2 > size && (ovnha_db_log_check(path, &report, NULL) != OVNHA_OK ||
+                                   report.status != OVNHA_DB_LOG_END))) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           st.st_size < size
                               ? "%s does not match the manifest: it has only %lld of %lld "
-                                "bytes; copy it again, or use another backup"
+                                "bytes; " COPY_AGAIN
                               : "%s does not match the manifest: it has %lld bytes instead "
-                                "of %lld; copy it again, or use another backup",
+                                "of %lld; " COPY_AGAIN,
                           path, (long long)st.st_size, (long long)size);
     }
     char sum[SHA256_HEX_SIZE];
@@ -396,13 +412,13 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
     if (sha256_of(path, sum, err) != OVNHA_OK) {
         return OVNHA_ERR_SYSTEM;
     }
-    /* Up to 0.5.0, a backslash that sha256sum had printed was part of the sum. */
+    /* In a manifest of 0.5.0 or earlier, the sum may begin with sha256sum's backslash. */
     const enum ovnha_result result =
         strcmp(sum, sha256 + (sha256[0] == '\\')) == 0
             ? OVNHA_OK
             : ovnha_fail(err, OVNHA_ERR_REFUSED,
                          "%s does not match the manifest: its sha256 is '%s', expected "
-                         "'%s'; use another backup",
+                         "'%s'; " COPY_AGAIN,
                          path, sum, sha256);
 
     if (result != OVNHA_OK &&
@@ -451,30 +467,29 @@ static enum ovnha_result check_manifest(const char *directory, json_t *manifest,
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
                                        struct ovnha_err *err)
 {
-    static const char mark[] = "\xEF\xBB\xBF"; /* an editor may have put it there */
     char path[FILE_PATH_SIZE];
     json_error_t error;
     struct stat st;
 
     snprintf(path, sizeof path, "%s/" MANIFEST, directory);
     *manifest = NULL;
-    if (ovnha_saved_file_check(path, err) != OVNHA_OK) {
+    if (find_file(path, &st, err) != OVNHA_OK) {
         return OVNHA_ERR_INVALID;
     }
-    if (stat(path, &st) == 0 && st.st_size > MANIFEST_MAX) {
+    if (st.st_size > MANIFEST_MAX) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s is not a manifest: it has %lld bytes, and the limit is %d",
                           path, (long long)st.st_size, MANIFEST_MAX);
     }
-    char *text = ovnha_cli_read_text(path);
-
-    *manifest = text ? json_loads(text + (strncmp(text, mark, 3) == 0 ? 3 : 0),
-                                  JSON_REJECT_DUPLICATES, &error)
-                     : json_load_file(path, 0, &error); /* which says why not */
-    free(text);
+    *manifest = json_load_file(path, JSON_REJECT_DUPLICATES, &error);
+    if (!*manifest && json_error_code(&error) == json_error_cannot_open_file) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s", error.text);
+    }
     if (!*manifest) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s: %s (line %d)", path, error.text,
-                          error.line);
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s: %s (line %d); expected JSON in UTF-8, uncompressed and "
+                          "without a byte order mark",
+                          path, error.text, error.line);
     }
     const enum ovnha_result result = check_manifest(directory, *manifest, err);
 

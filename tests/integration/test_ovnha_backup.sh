@@ -199,7 +199,7 @@ ok "... and is intact elsewhere" is_intact "$work/moved"
 sed -i 's/"sha256": "/&\\\\/' "$work/moved/manifest.json"
 ok "... also if version 0.5.0 wrote it" is_intact "$work/moved"
 
-# spoiled CAUSE COMMAND: the message names the cause, and its commands repair the backup.
+# spoiled CAUSE COMMAND: the message names the cause.
 spoiled() {
 	local said
 	rm -rf "$work/spoiled here"
@@ -207,7 +207,6 @@ spoiled() {
 	(cd "$work/spoiled here" && eval "$2")
 	said=$(ovnha restore "$work/spoiled here" 2>&1) || true
 	[[ $said == *"$1"* ]] || { echo "$said"; return 1; }
-	[[ $said != *"try again after: "* ]] || { sh -ec "${said#*try again after: }" && is_intact "$work/spoiled here"; }
 }
 ok "a missing file" spoiled "ovnsb_db.db is missing" "rm ovnsb_db.db"
 ok "a truncated file" spoiled "it has only 9 of" "truncate -s 9 ovnsb_db.db"
@@ -215,12 +214,12 @@ ok "a file that continues with zeros" spoiled "it has 1073741824 bytes instead o
 ok "a huge manifest" spoiled "the limit is 1048576" "truncate -s 60M manifest.json"
 ok "a syntax error in the manifest" spoiled "near '/' (line 2)" "sed -i '2i // note' manifest.json"
 truncate -s 1G "$work/zeros.db"
-ok "a single file of zeros" says "within its first 127 bytes" ovnha restore "$work/zeros.db"
-ok "a compressed file" spoiled "ovnnb_db.db.gz is compressed with gzip; try" "gzip ovnnb_db.db"
-ok "... under its old name" spoiled "ovnnb_db.db is compressed with gzip; try" \
-	"gzip ovnnb_db.db; mv ovnnb_db.db.gz ovnnb_db.db"
-ok "a compressed manifest" spoiled "manifest.json.gz is compressed with gzip; try" "gzip manifest.json"
-ok "CRLF" spoiled "converted to CRLF line endings; try" "sed -i 's/\$/\\r/' ovnnb_db.db"
+ok "a single file of zeros" says "zeros.db is damaged at offset 0: expected" ovnha restore "$work/zeros.db"
+ok "a compressed file" spoiled "with its files uncompressed" "gzip ovnnb_db.db"
+ok "... under its old name" spoiled "copy it again, uncompressed" "gzip ovnnb_db.db; mv ovnnb_db.db.gz ovnnb_db.db"
+ok "a compressed manifest" spoiled "manifest.json is missing" "gzip manifest.json"
+ok "a byte order mark in the manifest" spoiled "without a byte order mark" "sed -i '1s/^/\xef\xbb\xbf/' manifest.json"
+ok "CRLF" spoiled "without CRLF line endings" "sed -i 's/\$/\\r/' ovnnb_db.db"
 sed 's/$/\r/' "$work/A/ovnnb_db.db" >"$work/crlf.db"
 ok "... in a single file" says CRLF ovnha restore "$work/crlf.db"
 rm -rf "$work/durable/ovndb/backups/before-restore-"*
@@ -264,7 +263,7 @@ cp -r "$work/A" "$work/when"
 sed -i 's/"taken": [0-9]*/"taken": 99999999999999999/' "$work/when/manifest.json"
 ok "one of a time that nobody can name" says "'taken' is missing or malformed" ovnha restore "$work/when"
 cp -r "$work/A" "$work/edited"
-{ printf '\xEF\xBB\xBF'; sed 's/$/\r/' "$work/A/manifest.json"; } >"$work/edited/manifest.json"
+sed 's/$/\r/' "$work/A/manifest.json" >"$work/edited/manifest.json"
 ok "a manifest that an editor has saved" says "ovnha restore --yes $work/edited" ovnha restore "$work/edited"
 cp -r "$work/A" "$work/whose"
 sed -i '/"resource":/d' "$work/whose/manifest.json"
@@ -279,20 +278,19 @@ tar -C "$work" -czf "$work/packed.tgz" A
 tar -C "$work" -cf "$work/packed" A
 gzip -c "$work/A/ovnnb_db.db" >"$work/nb.db.gz"
 cp "$work/A/manifest.json" "$work/renamed.json"
-ok "a compressed archive is named, with the next step" \
-	says "gzip-compressed tar archive: unpack it (tar -xf $work/packed.tgz)" ovnha restore --yes "$work/packed.tgz"
-ok "a plain archive, too" says "is a tar archive" ovnha restore --yes "$work/packed"
-ok "a compressed file, too" says "run 'gzip -dc $work/nb.db.gz >unpacked'" ovnha restore --yes "$work/nb.db.gz"
-ok "a renamed manifest, too" says "is a JSON document" ovnha restore --yes "$work/renamed.json"
-ok "a directory of backups, too" says "'ovnha restore $work/many/2" ovnha restore --yes "$work/many"
+for name in packed.tgz packed nb.db.gz renamed.json; do
+	for verb in restore salvage; do
+		ok "$verb says what it expects instead of $name" \
+			says "$work/$name is damaged at offset 0: expected the directory of a backup" ovnha "$verb" "$work/$name"
+	done
+done
+ok "a directory of backups is refused, with the next step" says "'ovnha restore $work/many/2" ovnha restore --yes "$work/many"
 odd="$work/it's \$(echo expanded) (monday)"
 printed() { ovnha "$@" 2>&1 | sed -n 's/^    \(ovnha restore .*\)/\1/p'; } # ARGUMENTS...
 next=$(printed backup --to "$odd")
 is "a shell reads the path in the next step of a backup as one word" "$(eval "printf '%s|' $next")" "ovnha|restore|$odd|"
 next=$(printed restore "$odd")
 is "... and in that of a preview" "$(eval "printf '%s|' $next")" "ovnha|restore|--yes|$odd|"
-cp "$work/packed.tgz" "$work/a b.tgz"
-ok "... and of an archive" says "tar -xf '$work/a b.tgz'" ovnha restore "$work/a b.tgz"
 ok "a file that is none" says "not done" ovnha restore --yes "$work/rows.A"
 
 # The server's own file is a log of many records.

@@ -17,41 +17,18 @@ released_scripts = \
 	tests/released/test_released_interface.sh
 TESTS += $(released_scripts)
 EXTRA_DIST += $(released_scripts) \
-	tests/released/0.2.0/daemon-messages \
-	tests/released/0.2.0/host \
-	tests/released/0.2.0/interface \
-	tests/released/0.3.0/daemon-messages \
-	tests/released/0.3.0/host \
-	tests/released/0.3.0/interface \
-	tests/released/0.3.0/wire \
-	tests/released/0.4.0/daemon-messages \
-	tests/released/0.4.0/feeder-messages \
-	tests/released/0.4.0/host \
-	tests/released/0.4.0/interface \
-	tests/released/0.5.0/daemon-messages \
-	tests/released/0.5.0/host \
-	tests/released/0.5.0/interface \
-	tests/released/1.0.0/daemon-messages \
-	tests/released/1.0.0/host \
-	tests/released/1.0.0/interface \
-	tests/released/1.0.0/wire \
-	tests/released/1.1.0/daemon-messages \
-	tests/released/1.1.0/feeder-messages \
-	tests/released/1.1.0/host \
-	tests/released/1.1.0/interface \
-	tests/released/1.1.0/wire \
-	tests/released/1.2.0/daemon-messages \
-	tests/released/1.2.0/host \
-	tests/released/1.2.0/interface \
-	tests/released/1.2.0/wire \
-	tests/released/1.3.0/daemon-messages \
-	tests/released/1.3.0/host \
-	tests/released/1.3.0/interface \
-	tests/released/1.3.0/wire \
+	tests/data/unsupported-messages \
+	tests/released/0.2.0 \
+	tests/released/0.3.0 \
+	tests/released/0.4.0 \
+	tests/released/0.5.0 \
+	tests/released/1.0.0 \
+	tests/released/1.1.0 \
+	tests/released/1.2.0 \
+	tests/released/1.3.0 \
+	tests/released/1.4.0 \
 	tests/released/README.md \
-	tests/released/daemon-messages \
 	tests/released/host \
-	tests/released/interface \
 	tests/released/interface.py \
 	tests/released/versions
 

@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -22,10 +23,12 @@
 #include <ovnha/text.h>
 
 #include "agent/base/bundle_host.h"
+#include "agent/host/checks/tie_rank.h"
 #include "agent/host/checks/tls_note.h"
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
+#include "agent/host/database/file_origin.h"
 #include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
 #include "agent/host/service/gate_process.h"
@@ -863,6 +866,117 @@ static void test_replica_gate(void **state)
     json_decref(gate);
 }
 
+/*
+ * Files that 1.4.0 added or changed.
+ */
+
+static void test_chosen_history(void **)
+{
+    struct ovnha_repl_state record;
+
+    assert_int_equal(
+        ovnha_record_file_read(path_of(DURABLE "/record.json"), &record, nullptr),
+        OVNHA_OK);
+    assert_string_equal(record.history.id, "2a609cc0-6431-456c-91b3-1bf3ad7593ff");
+    assert_int_equal(record.history.origin, OVNHA_ORIGIN_ACCEPT_LOSS);
+    assert_int_equal(record.history.n_superseded, 1);
+    assert_int_equal(record.history.n_ancestors, 3);
+    assert_string_equal(record.history.ancestor[0].barrier, "5f40730c");
+}
+
+static void test_cause_of_withdrawal(void **)
+{
+    struct resident *r = ovnha_resident_allocate(nullptr);
+
+    install(r, DURABLE "/withdrawn", OVNHA_STATE_WITHDRAWN);
+    ovnha_sync_load_withdrawal(r);
+    assert_string_equal(r->sync->standing.withdrawn,
+                        "a2426b81-de1f-41a2-ae89-2f8b90d3041d");
+    assert_int_equal(r->sync->standing.cause, OVNHA_WITHDRAWN_DIVERGED);
+    ovnha_resident_deallocate(r);
+}
+
+/* The attribute also names the copy's inode, which must be replaced by that of this file.
+ */
+static void test_origin_attribute(void **)
+{
+    constexpr uint64_t original = 1387305;
+    char released[64], value[128];
+    struct stat status;
+    const int fd = open(new_path(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+
+    assert_int_equal(fstat(fd, &status), 0);
+    assert_int_equal(ovnha_text_file_read(path_of("var/lib/ovn/ovnnb_db.db.origin"),
+                                          released, sizeof released, nullptr),
+                     OVNHA_OK);
+    snprintf(value, sizeof value, "%.*s %llu", (int)strcspn(released, " "), released,
+             (unsigned long long)status.st_ino);
+    if (fsetxattr(fd, "user.ovnha.origin", value, strlen(value), 0) != 0) {
+        assert_int_equal(errno, ENOTSUP);
+        close(fd);
+        skip();
+    }
+    assert_true(ovnha_file_origin_is(fd, original));
+    assert_false(ovnha_file_origin_is(fd, original + 1));
+    close(fd);
+}
+
+static void test_session_with_witness(void **)
+{
+    struct resident *r = daemon_with(RUNTIME "/standing.json");
+
+    ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, true);
+    ovnha_sync_load_standing(r);
+    assert_int_equal(ovnha_membership_witness(r)->shared, 4839);
+    json_auto_t *written = ovnha_membership_witness_to_json(r);
+
+    assert_has_file(RUNTIME "/standing.json", "witness", written);
+    ovnha_resident_deallocate(r);
+}
+
+/* The heuristic ranks a replica by its standing. */
+static void test_replica_behind(void **)
+{
+    json_auto_t *memory =
+        json_pack("{s:i,s:s}", "format", 1, "role", ovnha_role_to_str(OVNHA_ROLE_BACKUP));
+    json_auto_t *standing = json_load_file(path_of(RUNTIME "/standing.json"), 0, nullptr);
+    char path[OVNHA_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/memory.json", directory);
+    assert_int_equal(json_dump_file(memory, path, 0), 0);
+    copy_text(RUNTIME "/standing.json", path);
+    assert_true(
+        ovnha_tie_state(directory, ".", nullptr).has_rank[OVNHA_TIE_CANNOT_SERVE]);
+
+    assert_int_equal(json_object_del(standing, "behind"), 0);
+    assert_int_equal(json_dump_file(standing, path, 0), 0);
+    assert_true(ovnha_tie_state(directory, ".", nullptr).has_rank[OVNHA_TIE_PROMOTABLE]);
+}
+
+static void test_confirmed_generation(void **)
+{
+    static struct ovnha_inheritance list;
+    const char *released = read_inherited();
+
+    ovnha_inheritance_parse(released, &list);
+    assert_true(list.entry[0].is_confirmed);
+    assert_false(list.entry[1].is_confirmed);
+    char *written = ovnha_inheritance_format(&list);
+
+    assert_string_equal(written, released);
+    free(written);
+}
+
+static void test_missed_barrier(void **)
+{
+    struct resident *r = ovnha_resident_allocate(nullptr);
+
+    install(r, DURABLE "/final.json", OVNHA_STATE_FINAL_STATE);
+    ovnha_final_state_load(r);
+    assert_true(ovnha_final_state_was_missed(r));
+    ovnha_resident_deallocate(r);
+}
+
 #define TEST(version, path, name)                                                        \
     {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
@@ -909,6 +1023,16 @@ int main(void)
         TEST("1.3.0", "1.3.0/host", test_lag),
         TEST("1.3.0", "1.3.0/host", test_flush_state),
         TEST("1.3.0", "1.3.0/host", test_replica_gate),
+        TEST("1.4.0", "1.4.0/host", test_record),
+        TEST("1.4.0", "1.4.0/host", test_chosen_history),
+        TEST("1.4.0", "1.4.0/host", test_identities_of_the_databases),
+        TEST("1.4.0", "1.4.0/host", test_nodes),
+        TEST("1.4.0", "1.4.0/host", test_cause_of_withdrawal),
+        TEST("1.4.0", "1.4.0/host", test_origin_attribute),
+        TEST("1.4.0", "1.4.0/host", test_session_with_witness),
+        TEST("1.4.0", "1.4.0/host", test_replica_behind),
+        TEST("1.4.0", "1.4.0/host", test_confirmed_generation),
+        TEST("1.4.0", "1.4.0/host", test_missed_barrier),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

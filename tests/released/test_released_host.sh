@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
+# The command and the agent use the files that each release has stored.
 
 # shellcheck disable=SC2317 # ovnha is called by ok
 
@@ -300,6 +301,12 @@ supply_judgement
 is "$version: applied rows that share a UUID are skipped" "$(lost_changes)" "only-on-node3:True same_uuid:True"
 sed -i /^Address_Set:/d "$durable/aside/$name.applied"
 is "$version: ... each by its own line" "$(lost_changes)" "only-on-node3:True same_uuid:False"
+stop_server
+
+version=1.4.0
+install_host "$released/1.4.0/host"
+start_server
+check_databases
 stop_server
 
 finish

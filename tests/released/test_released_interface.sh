@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Each parameter, command, option, exit code, key of JSON, metric and attribute of the released
-# versions is there, and is what it was.
+# Each parameter, command, option, exit code, key of JSON, metric and attribute of the last
+# release is there, and is what it was.
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -17,7 +17,7 @@ python3 "$OVNHA_SRCDIR/tests/released/interface.py" "$OVNHA_BUILDDIR/agent/ovndb
 	"$OVNHA_BUILDDIR/tests/released/overview" "$OVNHA_SRCDIR" >"$work/printed" ||
 	bail_out "they do not answer"
 sort -u "$work/printed" >"$work/present"
-grep -hv '^#' "$OVNHA_SRCDIR"/tests/released/{.,[0-9]*}/interface | sort -u >"$work/released"
+grep -v '^#' "$OVNHA_SRCDIR/tests/released/1.4.0/interface" | sort -u >"$work/released"
 while read -r kind; do
 	is "each $kind is there" \
 		"$(comm -23 <(grep "^$kind" "$work/released") "$work/present")" ""

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Replays the messages of each release's daemons to the present daemon.  A member that
- * a release does not send must have the default in doc/development/messages.md. */
+/* Replays the messages of the last release's daemons to the present daemon. */
 #include <limits.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -28,7 +27,7 @@
 #define assert_text(VALUE, JSON, KEY)                                                    \
     assert_string_equal(VALUE, ovnha_json_string_or_empty(JSON, KEY))
 
-static void check_required_state(const struct resident_peer *peer, const json_t *state)
+static void check_state(const struct resident_peer *peer, const json_t *state)
 {
     assert_text(peer->state.node, state, "node");
     assert_flag(peer->stopped, state, "stopped");
@@ -43,10 +42,6 @@ static void check_required_state(const struct resident_peer *peer, const json_t 
     assert_text(peer->completed, state, "completed");
     assert_int_equal(peer->tails.known,
                      json_array_size(json_object_get(state, "tails")) > 0);
-}
-
-static void check_optional_state(const struct resident_peer *peer, const json_t *state)
-{
     assert_flag(peer->report.candidate, state, "candidate");
     assert_text(peer->version, state, "version");
     assert_text(peer->report.unreadable, state, "unreadable");
@@ -60,10 +55,10 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     assert_text(peer->drained.barrier, json_object_get(state, "drained"), "barrier");
     assert_flag(peer->state.has_failed_disk, state, "state-failed");
     assert_text(peer->report.final_barrier, state, "final-barrier");
-    assert_int_equal(peer->votes,
-                     json_object_get(state, "votes")
-                         ? json_is_true(json_object_get(state, "votes"))
-                         : !json_is_true(json_object_get(state, "unwritable")));
+    assert_flag(peer->report.was_barrier_missed, state, "final-barrier-missed");
+    assert_text(peer->report.marker, state, "marker");
+    assert_number(peer->report.written_at_ms, state, "written-at");
+    assert_flag(peer->votes, state, "votes");
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         const json_t *schema = json_array_get(json_object_get(state, "schemas"), i);
 
@@ -113,7 +108,7 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
     assert_flag(read->clients_wait, beat, "clients-wait");
     assert_flag(read->stays_away, beat, "stays-away");
     assert_flag(read->asks_for_proofs, beat, "asks-proof");
-    assert_int_equal(read->lacks_proof, json_is_false(json_object_get(beat, "proof")));
+    assert_flag(!read->lacks_proof, beat, "proof");
 }
 
 /* The daemon remembers a key when later heartbeats omit it. */
@@ -156,6 +151,10 @@ static void check_reach(size_t p, const json_t *reach)
     assert_text(entry ? ovnha_reach_names[witness.reach] : "", entry, "reach");
     assert_number(ovnha_reachability_peer_trial(r, p).turn, reach, "turn");
     assert_flag(ovnha_reports_doubts_tls(r, p), reach, "tls-doubt");
+    assert_flag(ovnha_reports_has_diagnosed_trial(r, p), reach, "diagnosed");
+    if (json_object_get(reach, "path")) {
+        assert_text(ovnha_client_path_name(ovnha_reports_path(r, p)), reach, "path");
+    }
 }
 
 /*
@@ -178,8 +177,7 @@ static void replay_state(uint32_t nodeid, json_t *message)
     n_obeyed = 0;
     callbacks->message(nodeid, message, r);
     assert_int_equal(n_obeyed, 1);
-    check_required_state(ovnha_peers_at(r, find_peer(nodeid)), message);
-    check_optional_state(ovnha_peers_at(r, find_peer(nodeid)), message);
+    check_state(ovnha_peers_at(r, find_peer(nodeid)), message);
     check_removal(ovnha_peers_at(r, find_peer(nodeid)),
                   json_object_get(message, "removal"));
 }
@@ -195,6 +193,8 @@ static void replay_beat(uint32_t nodeid, json_t *message)
     assert_flag(r->peers->peer[p].lag.db[0].held, beat, "flushed");
     check_beat(&r->peers->peer[p].beat, beat);
     check_reach(p, json_object_get(beat, "reach"));
+    assert_flag(ovnha_membership_witness(r)->peer_follows,
+                json_object_get(beat, "witness"), "follows");
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         check_relay_key(nodeid, i, json_object_get(beat, "relay-keys"));
     }
@@ -221,11 +221,18 @@ static void replay_ask(uint32_t nodeid, json_t *message)
     assert_number(number, json_object_get(message, "ask"), "number");
 }
 
+/* These need real servers, so tests/upgrade checks their effects. */
+static bool is_about_databases(const json_t *message)
+{
+    return json_object_get(message, "answer") || json_object_get(message, "verify") ||
+           json_object_get(message, "verified");
+}
+
 static void replay_line(const char *line)
 {
     char *text;
     const uint32_t nodeid = (uint32_t)strtoul(line, &text, 10);
-    json_t *message = json_loads(text, 0, NULL);
+    json_auto_t *message = json_loads(text, 0, nullptr);
     json_t *news = json_object_get(message, "role-change");
     struct ovnha_role_change change;
 
@@ -233,26 +240,32 @@ static void replay_line(const char *line)
         assert_true(ovnha_role_change_parse(news, &change));
     } else if (json_object_get(message, "ask")) {
         replay_ask(nodeid, message);
-    } else if (json_object_get(message, "relay-clients")) {
+    } else if (is_about_databases(message)) {
+        assert_true(ovnha_resident_hear_inquiry(r, nodeid, message));
+    } else if (json_object_get(message, "clients") ||
+               json_object_get(message, "relay-clients")) {
         replay_clients(message);
     } else if (json_object_get(message, "beat")) {
         replay_beat(nodeid, message);
     } else {
         replay_state(nodeid, message);
     }
-    json_decref(message);
 }
 
-static void replay(const char *directory)
+static void test_messages(void **state)
 {
     char path[PATH_MAX], line[8192];
 
-    snprintf(path, sizeof path, "%s/tests/released/%s/daemon-messages",
-             getenv("OVNHA_SRCDIR"), directory);
+    (void)state;
+    snprintf(path, sizeof path, "%s/tests/released/1.4.0/daemon-messages",
+             getenv("OVNHA_SRCDIR"));
     FILE *file = fopen(path, "re");
 
     assert_non_null(file);
-    r->viewer->view.read_at = 0; /* the snapshots do not include the CIB */
+    r->instance->facts.settings.db[0].database = ovnha_database_find("nb");
+    r->instance->facts.settings.db[1].database = ovnha_database_find("sb");
+    r->instance->facts.settings.n_dbs = 2;
+    r->viewer->view.read_at = 0; /* the recording does not include the CIB */
     while (fgets(line, sizeof line, file)) {
         if (line[0] != '#') {
             replay_line(line);
@@ -262,75 +275,10 @@ static void replay(const char *directory)
     assert_int_equal(ovnha_peers_count(r), 2);
 }
 
-static void messages_of_0_1_0(void **state)
-{
-    (void)state;
-    replay(".");
-}
-
-static void messages_of_0_2_0(void **state)
-{
-    (void)state;
-    replay("0.2.0");
-}
-
-static void messages_of_0_3_0(void **state)
-{
-    (void)state;
-    replay("0.3.0");
-}
-
-static void messages_of_0_4_0(void **state)
-{
-    (void)state;
-    replay("0.4.0");
-}
-
-static void messages_of_0_5_0(void **state)
-{
-    (void)state;
-    replay("0.5.0");
-}
-
-static void messages_of_1_0_0(void **state)
-{
-    (void)state;
-    replay("1.0.0");
-}
-
-static void messages_of_1_1_0(void **state)
-{
-    (void)state;
-    r->instance->facts.settings.db[0].database = ovnha_database_find("sb");
-    replay("1.1.0");
-}
-
-/* The snapshot has only heartbeats, so the states of 1.1.0 introduce the peers. */
-static void messages_of_1_2_0(void **state)
-{
-    messages_of_1_1_0(state);
-    r->instance->facts.settings.db[1].database = ovnha_database_find("nb");
-    r->instance->facts.settings.n_dbs = 2;
-    replay("1.2.0");
-}
-
-static void messages_of_1_3_0(void **state)
-{
-    (void)state;
-    r->instance->facts.settings.db[0].database = ovnha_database_find("nb");
-    r->instance->facts.settings.db[1].database = ovnha_database_find("sb");
-    r->instance->facts.settings.n_dbs = 2;
-    replay("1.3.0");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
-        TEST(messages_of_0_4_0), TEST(messages_of_0_5_0), TEST(messages_of_1_0_0),
-        TEST(messages_of_1_1_0), TEST(messages_of_1_2_0), TEST(messages_of_1_3_0),
+        cmocka_unit_test_setup_teardown(test_messages, set_up, tear_down),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

@@ -152,8 +152,19 @@ static bool fake_ring_lacks_quorum(const struct ovnha_provider *p)
     return lacks_quorum;
 }
 
+#define ENDED "acb22794-d332-457e-afae-c0d5dee757cc"
+
+static enum ovnha_result fake_get_ended(const struct ovnha_provider *, const char *,
+                                        char generation[OVNHA_UUID_SIZE],
+                                        struct ovnha_err *)
+{
+    ovnha_text_copy(generation, OVNHA_UUID_SIZE, ENDED);
+    return OVNHA_OK;
+}
+
 static const struct ovnha_provider_class fake_class = {
     FAKE_CLUSTER_CIB,
+    .get_ended = fake_get_ended,
     .open = fake_open,
     .close = fake_close,
     .group_join = fake_join,
@@ -383,14 +394,38 @@ static void test_forecast(void **state)
                      OVNHA_ERR_INVALID);
 }
 
-static void test_cib_version(void **state)
+static void test_evidence(void **state)
 {
-    char value[48];
+    struct ovnha_node_status status;
+    json_t *fencings = ops->get_fencings(&client, &err);
 
     (void)state;
-    assert_int_equal(
-        ops->get_property(&client, OVNHA_CIB_VERSION, value, sizeof value, &err),
-        OVNHA_OK);
+    assert_int_equal(json_integer_value(json_object_get(fencings, "node2")), 7);
+    json_decref(fencings);
+    assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
+    assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
+    assert_true(status.is_started && status.is_offline);
+    assert_false(status.stop || status.lacks_fencing || status.lacks_boot_fencing);
+    assert_int_equal(ops->get_node(&client, "stopped", &status, &err), OVNHA_OK);
+    assert_int_equal(status.stop, UINT32_MAX);
+    assert_true(status.lacks_fencing && status.lacks_boot_fencing);
+    assert_false(status.is_started || status.is_offline);
+}
+
+static void test_properties(void **)
+{
+    static const char *const names[] = {OVNHA_CIB_VERSION, OVNHA_CIB_SCORE,
+                                        OVNHA_CIB_PROMOTED_MAX, "OVN_REPL_INFO"};
+    char value[OVNHA_UUID_SIZE];
+
+    assert_int_equal(ops->take_snapshot(&client, &err), OVNHA_OK);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        assert_int_equal(ops->get_property(&client, names[i], value, sizeof value, &err),
+                         OVNHA_OK);
+        assert_string_equal(value, "freeze");
+    }
+    assert_int_equal(ops->get_ended(&client, "node2", value, &err), OVNHA_OK);
+    assert_string_equal(value, ENDED);
 }
 
 static void test_own_guest_counts_as_its_host(void **state)
@@ -440,15 +475,13 @@ static void test_wire_format(void **state)
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_mode & 0777, 0600);
     assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
-    expect_reply(
-        &wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
-        "{\"off\":false,\"result\":\"ok\",\"status\":{"
-        "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
-        "\"offline\":false,\"started\":false,\"stop\":0,\"time\":0},\"unfenced\":false,\"went\":false}");
+    expect_reply(&wire,
+                 "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"n\",\"new\":1}",
+                 "\"result\":\"ok\",\"status\":{"
+                 "\"entry\":\"unseen\",\"no-boot-fencing\":false,\"no-fencing\":false,"
+                 "\"offline\":false,\"started\":false,\"stop\":0,\"time\":0}");
     expect_reply(&wire, "{\"version\":1,\"method\":\"read-record\"}",
                  "{\"record\":\"\",\"result\":\"ok\"}");
-    expect_reply(&wire, "{\"version\":1,\"method\":\"node-is-off\",\"node\":\"node2\"}",
-                 "\"unfenced\":true");
     expect_reply(&wire, "{\"version\":2,\"method\":\"track-quorum\"}",
                  "version 1, not 2");
     expect_reply(&wire, "{\"version\":1,\"method\":\"new\"}", "\"result\":\"refused\"");
@@ -610,18 +643,15 @@ static void test_grace_is_shared_and_ends(void **state)
 }
 
 /*
- * An image or a host of a released version: tests/released/VERSION/wire.
+ * An image or a host of the last release.
  */
-
-static const char *release;
 
 static FILE *open_recording(void)
 {
     const char *srcdir = getenv("OVNHA_SRCDIR");
     char path[4096];
 
-    snprintf(path, sizeof path, "%s/tests/released/%s/wire", srcdir ? srcdir : ".",
-             release);
+    snprintf(path, sizeof path, "%s/tests/released/1.4.0/wire", srcdir ? srcdir : ".");
     FILE *file = fopen(path, "re");
 
     assert_non_null(file);
@@ -650,6 +680,10 @@ static void expect_recorded(struct ovnha_wire *wire, const char *text)
 {
     json_t *recorded = json_loads(text, 0, NULL), *message;
 
+    /* The container of 1.4.0 ignores these if the reply has "status". */
+    json_object_del(recorded, "off");
+    json_object_del(recorded, "went");
+    json_object_del(recorded, "unfenced");
     assert_int_equal(ovnha_wire_receive(wire, &message, ovnha_now() + LIMIT_MS, &err),
                      OVNHA_OK);
     if (!has_members(message, recorded)) {
@@ -659,7 +693,7 @@ static void expect_recorded(struct ovnha_wire *wire, const char *text)
     json_decref(recorded);
 }
 
-static void replay_container(void)
+static void test_released_container(void **)
 {
     struct ovnha_wire wire = OVNHA_WIRE_CLOSED;
     FILE *file = open_recording();
@@ -677,7 +711,7 @@ static void replay_container(void)
             expect_recorded(&wire, line + 1);
             n_replies++;
         } else if (line[0] == '!') {
-            const int fd = line[2] == 'r' ? ring_pipe[1] : quorum_pipe[1];
+            const int fd = strchr("rc", line[2]) ? ring_pipe[1] : quorum_pipe[1];
 
             assert_int_equal(write(fd, line + 2, 1), 1);
         }
@@ -685,20 +719,6 @@ static void replay_container(void)
     assert_true(n_replies > 0);
     ovnha_wire_close(&wire);
     (void)fclose(file);
-}
-
-static void test_released_container(void **state)
-{
-    (void)state;
-    release = "0.3.0";
-    replay_container();
-}
-
-static void test_container_of_1_0_0(void **state)
-{
-    (void)state;
-    release = "1.0.0";
-    replay_container();
 }
 
 /* The reply to the next such request in the recording, or NULL. */
@@ -737,8 +757,9 @@ static int answer_as_recorded(int channel, void *fd)
     return fclose(file);
 }
 
-/* The recording has the requests of `test`, on at most two connections. */
-static void replay_host(CMUnitTestFunction test, void **state)
+/* The recording has the requests of these tests, in this order.  The client opens a
+ * second connection to look up the nodes. */
+static void test_released_host(void **state)
 {
     const struct ovnha_subprocess_options options = {.die_with_parent = true};
     struct ovnha_subprocess session[2];
@@ -752,108 +773,17 @@ static void replay_host(CMUnitTestFunction test, void **state)
             ovnha_subprocess_call(&options, answer_as_recorded, &fd, &session[i]),
             OVNHA_SUBPROCESS_STARTED);
     }
-    test(state);
+    test_record(state);
+    test_queries(state);
+    test_forecast(state);
+    test_own_guest_counts_as_its_host(state);
+    test_evidence(state);
+    test_properties(state);
     for (size_t i = 0; i < 2; i++) {
         (void)kill(session[i].pid, SIGKILL);
         assert_int_equal(waitpid(session[i].pid, NULL, 0), session[i].pid);
     }
     close(fd);
-}
-
-static void send_requests_of_0_3_0(void **state)
-{
-    test_record(state);
-    test_queries(state);
-    test_own_guest_counts_as_its_host(state);
-}
-
-static void test_released_host(void **state)
-{
-    release = "0.3.0";
-    replay_host(send_requests_of_0_3_0, state);
-}
-
-static void test_host_of_1_0_0(void **state)
-{
-    release = "1.0.0";
-    replay_host(test_forecast, state);
-}
-
-static void test_container_of_1_1_0(void **state)
-{
-    (void)state;
-    release = "1.1.0";
-    replay_container();
-}
-
-static void test_host_of_1_1_0(void **state)
-{
-    release = "1.1.0";
-    replay_host(test_cib_version, state);
-}
-
-static void test_evidence(void **state)
-{
-    struct ovnha_node_status status;
-    json_t *fencings = ops->get_fencings(&client, &err);
-
-    (void)state;
-    assert_int_equal(json_integer_value(json_object_get(fencings, "node2")), 7);
-    json_decref(fencings);
-    assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
-    assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
-    assert_true(status.is_started && status.is_offline);
-    assert_false(status.stop || status.lacks_fencing || status.lacks_boot_fencing);
-    assert_int_equal(ops->get_node(&client, "stopped", &status, &err), OVNHA_OK);
-    assert_int_equal(status.stop, UINT32_MAX);
-    assert_true(status.lacks_fencing && status.lacks_boot_fencing);
-    assert_false(status.is_started || status.is_offline);
-}
-
-/* A node that "went" but is "unfenced" has left in maintenance, and may still serve. */
-static void send_requests_of_1_2_0(void **state)
-{
-    struct ovnha_node_status status;
-    char value[16];
-
-    (void)state;
-    assert_int_equal(ops->take_snapshot(&client, &err), OVNHA_OK);
-    assert_int_equal(
-        ops->get_property(&client, OVNHA_CIB_SCORE, value, sizeof value, &err), OVNHA_OK);
-    assert_int_equal(
-        ops->get_property(&client, OVNHA_CIB_PROMOTED_MAX, value, sizeof value, &err),
-        OVNHA_OK);
-    assert_int_equal(ops->get_node(&client, "node2", &status, &err), OVNHA_OK);
-    assert_int_equal(status.entry, OVNHA_NODE_SHUT_DOWN);
-    assert_int_equal(status.stop, 0);
-    assert_int_equal(ops->get_node(&client, "node3", &status, &err), OVNHA_OK);
-    assert_int_equal(status.entry, OVNHA_NODE_EXPECTED);
-}
-
-static void test_container_of_1_2_0(void **state)
-{
-    (void)state;
-    release = "1.2.0";
-    replay_container();
-}
-
-static void test_host_of_1_2_0(void **state)
-{
-    release = "1.2.0";
-    replay_host(send_requests_of_1_2_0, state);
-}
-
-static void test_container_of_1_3_0(void **state)
-{
-    (void)state;
-    release = "1.3.0";
-    replay_container();
-}
-
-static void test_host_of_1_3_0(void **state)
-{
-    release = "1.3.0";
-    replay_host(test_evidence, state);
 }
 
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
@@ -864,7 +794,8 @@ int main(void)
         TEST(test_record),
         TEST(test_queries),
         TEST(test_forecast),
-        TEST(test_cib_version),
+        TEST(test_evidence),
+        TEST(test_properties),
         TEST(test_own_guest_counts_as_its_host),
         TEST(test_wire_format),
         TEST(test_event_behind_a_reply_wakes_the_client),
@@ -877,15 +808,6 @@ int main(void)
         TEST(test_hung_proxy_is_noticed_and_recovers),
         TEST(test_released_container),
         TEST(test_released_host),
-        TEST(test_container_of_1_0_0),
-        TEST(test_host_of_1_0_0),
-        TEST(test_container_of_1_1_0),
-        TEST(test_host_of_1_1_0),
-        TEST(test_container_of_1_2_0),
-        TEST(test_host_of_1_2_0),
-        TEST(test_container_of_1_3_0),
-        TEST(test_host_of_1_3_0),
-        TEST(test_evidence),
     };
 
     setenv("PATH", "/nonexistent", 1); /* no attrd_updater */

@@ -54,8 +54,6 @@ NORTHD=yes
 REPLICATION_DELAY=
 # How many hosts `sandbox node add` may add later.  REPLICATION_DELAY needs their addresses in advance.
 SPARE_HOSTS=0
-# "no" skips the last check of the process table, for hosts that run an earlier release.
-CHECK_PROCESSES=yes
 
 SERVERS=(nb sb)
 REPLICATION_PORT=6643 # of the first; that of the other is the next one
@@ -84,7 +82,7 @@ tap_before_finish() {
 }
 
 check_processes() {
-	[[ $CHECK_PROCESSES == yes && $(hosts) ]] || return 0
+	[[ $(hosts) ]] || return 0
 	ok_within "$LIMIT" "no zombies, and one ovnha-sync for each daemon" processes_are_clean
 }
 
@@ -288,7 +286,6 @@ create_resource() {
 		shift
 	done
 	shift
-	# A released agent does not know the parameter, and ignores it.
 	[[ ! ${OVNHA_TEST_RESYNC-} ]] || set -- "$@" "resync=$OVNHA_TEST_RESYNC"
 	[[ $vip != *:* ]] || prefix=64
 	script=("cibadmin --query >/tmp/cib")
@@ -298,7 +295,7 @@ create_resource() {
 		script+=("pcs -f /tmp/cib resource create ovndb $agent $* \
 			op monitor interval=${monitor}s timeout=60s role=Promoted \
 			monitor interval=$((monitor + 1))s timeout=60s role=Unpromoted \
-			${requires:+meta requires=$requires} promotable notify=$notify ${OVNHA_TEST_RESYNC:+--force}")
+			${requires:+meta requires=$requires} promotable notify=$notify")
 	fi
 	script+=("CIB_file=/tmp/cib cibadmin --modify --allow-create --scope configuration \
 		--xml-text '<configuration>$(vip_xml)</configuration>'")

@@ -21,8 +21,6 @@ listens_to_pcs() { # HOST
 
 # --- the site of doc/without-witness.md, and a node's replacement -----------------------------
 
-has_delay_agent=yes # versions before 1.4.0 lack fence_ovnha_delay
-
 prepare_machine() { # HOST
 	ok "$1 has no cluster" forget_cluster "$1"
 	ok "$1 resolves all names" on "$1" sh -c 'printf "10.77.0.%s %s\n" 1 node1 2 node2 3 node3 40 witness >>/etc/hosts'
@@ -31,15 +29,15 @@ prepare_machine() { # HOST
 }
 
 # node1 and node2, each with a fencing device.  A fenced host stays off, and so does the spare node3.
-site_up() { # [OPTIONS OF sandbox up...]
-	cluster_up 3 --no-cluster --fencing --boot-delay 3600 "$@"
+site_up() {
+	cluster_up 3 --no-cluster --fencing --boot-delay 3600
 	ok "node3 is a spare" sandbox poweroff node3
 	prepare_machine node1
 	prepare_machine node2
 	follow tutorial password
 	follow without-witness setup
 	DOCUMENT_EDITS=$TUTORIAL_SANDBOX_FENCING follow without-witness fencing
-	[[ ! $has_delay_agent ]] || follow without-witness race
+	follow without-witness race
 	follow without-witness create
 	ok "both nodes are in sync" await_settled
 }
@@ -63,10 +61,10 @@ prepare_replacement() { # HOST
 # Follows "Replace a node" in doc/administration.md, once node2 counts as fenced.
 replace_node2() { # NEW-NAME
 	follow administration replace-remove
-	[[ ! $has_delay_agent ]] || follow administration replace-race
+	follow administration replace-race
 	prepare_replacement "$1"
 	DOCUMENT_EDITS="$TUTORIAL_SANDBOX_FENCING; s/node3/$1/g" follow administration replace-add
-	[[ ! $has_delay_agent ]] || DOCUMENT_EDITS="s/node1 node2/$1/" follow without-witness race
+	DOCUMENT_EDITS="s/node1 node2/$1/" follow without-witness race
 	ok_within "$LIMIT" "$1 replicates" follows "$1" node1
 	[[ $1 == node2 ]] || follow_text node1 administration "crm_node --force --remove node2"
 }

@@ -43,6 +43,10 @@ find . ! -type d -path "./$part*" | while read -r file; do
 done
 rm -rf "$installed.new"'
 
+ovnha() { # HOST ARGUMENT...: of the version that HOST has
+	on "$1" "$PREFIX/sbin/ovnha" "${@:2}" </dev/null
+}
+
 install_version() { # HOST released|present [DIRECTORY]
 	on "$1" bash -c "$INSTALL" install "$VERSIONS/$2" "$INSTALLED" "${3-}"
 }

@@ -17,10 +17,6 @@
 
 # --- questions --------------------------------------------------------------------------------
 
-ovnha() { # HOST ARGUMENT...
-	on "$1" "$PREFIX/sbin/ovnha" "${@:2}" </dev/null
-}
-
 # The number of the version that HOST has, then what that says: how the cluster is, who is active,
 # who is in sync, and of which version each node's helper is.
 told_on() { # HOST
@@ -49,21 +45,6 @@ all_tell_the_same() {
 		read -r _ told <"$scratch/told.$host"
 		[[ $told == "$wanted" ]] || { printf '%s says: %s\nand not: %s\n' "$host" "$told" "$wanted"; return 1; }
 	done
-}
-
-# On every disk, and in the CIB: 0.1.0 understands only format 1, and later versions write format 2
-# once no node runs 0.1.0.
-records_have_their_format() {
-	local host record format=2
-	for host in $(hosts); do
-		if [[ $(ovnha "$host" --version) == "ovnha 0.1.0" ]]; then format=1; fi
-	done
-	for host in $(hosts); do
-		record=$(on "$host" cat "/var/lib/ovnha/$RESOURCE/record.json") || return
-		[[ $record == *"\"format\":$format,"* ]] || { echo "$host: $record"; return 1; }
-	done
-	record=$(on "$(observer)" crm_attribute -t crm_config -n "ovnha-$RESOURCE-record" -G -q) || return
-	[[ $record == *"\"format\":$format,"* ]] || { echo "the CIB: $record"; return 1; }
 }
 
 # What had been acknowledged when this was called first, for DESCRIPTION.
@@ -104,11 +85,12 @@ holds_unreplicated_write() { # ACTIVE ADDRESS
 	((code == 0)) || { echo "the client did not time out"; return 1; }
 }
 
-# A feeder that does not understand the active node fetches every row, and still gets in sync.
-has_compared_hashes() { # HOST
+# A feeder compares hashes with an active node of its own version.  The other version has other hashes, so it
+# fetches every row from that.
+has_resynced_by() { # HOST compare|fetch
 	local db
 	for db in "${SERVERS[@]}"; do
-		answers '*"method":"compare"*' on "$1" \
+		answers "*\"method\":\"$2\"*" on "$1" \
 			ovs-appctl -t "/run/ovnha/$RESOURCE/$db-feeder.ctl" feeder/status || return
 	done
 }
@@ -147,57 +129,6 @@ all_agree_after_review() {
 	all_tell_the_same
 }
 
-# Before 0.3.0, a daemon can start several ovnha-sync children.  They race, and can report a file as
-# replaced.  A new child judges the file again, so a true report returns.
-restart_old_sync_once() { # HOST
-	local marker=$scratch/sync-restarted.$1
-	[[ ! -e $marker && $(ovnha "$1" --version) == "ovnha 0."[12].0 ]] || return 0
-	answers '*not the file that was here*' on "$1" \
-		ovs-appctl -T 5 -t "/run/ovnha/$RESOURCE/helper.ctl" ovnha/judge >/dev/null || return 0
-	touch "$marker"
-	on "$1" pkill -KILL -x ovnha-sync
-	sleep 5 # timer: the warning is absent until the new child has read the file
-}
-
-# As the changelog says.  Later versions let a replica's ovn-northd wait for its lock.  With OVN 25.03,
-# 0.1.0 restarts that process paused, and reports it in one monitor.
-clean_up_old_northd_once() { # HOST
-	local marker=$scratch/northd-cleaned.$1 failures="//failures/failure[@node='$1']"
-	[[ ! -e $marker && $(ovnha "$1" --version) == "ovnha 0.1.0" ]] || return 0
-	xml_says "count($failures) = 1 and starts-with($failures/@exitreason, 'ovn-northd is standby:')" || return 0
-	touch "$marker"
-	on "$1" crm_resource --cleanup --resource "$RESOURCE" --node "$1"
-}
-
-all_agree() {
-	local host
-	all_tell_the_same && return
-	for host in $(hosts); do
-		restart_old_sync_once "$host"
-		clean_up_old_northd_once "$host"
-	done
-	return 1
-}
-
-all_in_order() {
-	local host
-	in_order && return
-	for host in $(hosts); do clean_up_old_northd_once "$host"; done
-	return 1
-}
-
-# Pacemaker 2.1 can fail to record a node's feature set at startup.  Versions before 1.1.0 then warn of
-# different Pacemaker versions, and ask for confirmation.
-restore_feature_sets() {
-	local host version
-	answers '*mixed_version="false"*' on "$(observer)" crm_mon --output-as=xml && return
-	for host in $(hosts); do
-		version=$(on "$host" pacemakerd --features | grep -oP 'Supporting v\K[0-9.]+') || return
-		on "$host" attrd_updater --name '#feature-set' --update "$version"
-	done
-	return 1
-}
-
 # --- steps ------------------------------------------------------------------------------------
 
 begin() { # DESCRIPTION
@@ -218,27 +149,23 @@ is_synchronous() { # DESCRIPTION
 
 is_well() { # DESCRIPTION
 	ok "[outage] $1: writes are acknowledged" writer_goes_on
-	ok_within "$LIMIT" "$1: all is in order, no failed action" all_in_order
-	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_agree
+	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
+	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_tell_the_same
 	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
 	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change
-	ok_within "$LIMIT" "$1: records have the format that all understand" records_have_their_format
-	if [[ ${SYNCHRONOUS-} ]]; then is_synchronous "$1"; fi
-	if [[ ${DURABLE-} ]]; then ok_within "$LIMIT" "$1: every node flushes, and promises durable writes" is_durable; fi
+	[[ ${DURABLE-} ]] || return 0
+	is_synchronous "$1"
+	ok_within "$LIMIT" "$1: every node flushes, and promises durable writes" is_durable
 }
 
 # As doc/upgrade.md has it: nothing runs there meanwhile, and an active hands over before.
-in_maintenance() { # DESCRIPTION HOST released|present [without-record]
+in_maintenance() { # DESCRIPTION HOST released|present
 	local peer
 	peer=$(peer_of "$2")
-	ok_within "$LIMIT" "$1: Pacemaker knows each node's version" restore_feature_sets
 	begin "$1"
 	ok "$1: maintenance on" ovnha "$peer" maintenance on "$2"
 	ok "[outage] $1: writes are acknowledged without it" writer_goes_on
 	ok "$1: the packages are replaced" install_version "$2" "$3"
-	if [[ ${4-} == without-record ]]; then
-		ok "$1: its record is deleted" on "$2" rm "/var/lib/ovnha/$RESOURCE/record.json"
-	fi
 	ok "$1: maintenance off" ovnha "$peer" maintenance off "$2"
 	is_well "$1"
 }
@@ -283,7 +210,7 @@ all_lose_power() { # DESCRIPTION
 
 # Only synchronous mode keeps every row.  The active node is the only one of its version.
 fails_over_and_returns() { # DESCRIPTION HOST
-	[[ ${SYNCHRONOUS-} ]] || return 0
+	[[ ${DURABLE-} ]] || return 0
 	ok "$1" lose_host "$2"
 	ok_within "$LIMIT" "[outage] $1: a node of the other version is promoted" is_promoted not "$2"
 	begin "$1"
@@ -300,26 +227,28 @@ replicas() {
 }
 
 switches_over() { # DESCRIPTION TARGET
-	local host
+	local host method
 	begin "$1"
 	ok "$1: it moves to $2" ovnha "$(the_promoted)" --yes switchover "$2"
 	is "$1: it is there" "$(the_promoted)" "$2"
 	is_well "$1"
-	[[ ${RESUMING-} ]] || return 0
 	for host in $(replicas); do
-		ok_within "$LIMIT" "$1: $host has resumed by comparing hashes" has_compared_hashes "$host"
+		method=fetch
+		if [[ $(ovnha "$host" --version) == "$(ovnha "$2" --version)" ]]; then method=compare; fi
+		ok_within "$LIMIT" "$1: the feeders of $host use the method $method" has_resynced_by "$host" "$method"
 	done
 }
 
 upgrade() {
-	local first second active
+	local first second active host
 	active=$(the_promoted)
 	{ read -r first && read -r second; } < <(replicas)
 	in_maintenance "up: $first, a replica" "$first" present
-	if [[ ${RESUMING-} ]]; then # the feeders of each version ask a node of the other
-		switches_over "up: the role goes to the new version" "$first"
-		switches_over "up: the role returns to the old version" "$active"
-	fi
+	for host in "$first" "$active"; do
+		ok_within "$LIMIT" "up: $host verifies the nodes of both versions" ovnha "$host" verify
+	done
+	switches_over "up: the role goes to the new version" "$first"
+	switches_over "up: the role returns to the old version" "$active"
 	if [[ ${DURABLE-} ]]; then
 		all_lose_power "up: all hosts lose power"
 	else
@@ -329,11 +258,7 @@ upgrade() {
 	is "up: the active is the same" "$(the_promoted)" "$active"
 	fails_over_and_returns "up: $active, the active, loses power" "$active"
 	in_maintenance "up: $active, the active" "$active" present
-}
-
-# Versions before 0.3.0 do not know these files, and must work beside them.
-has_previous_files() { # HOST
-	on "$1" sh -c "ls /var/lib/ovnha/$RESOURCE/previous/nb.*.db /var/lib/ovn/ovnha-previous.nb.*"
+	switches_over "up: all nodes are upgraded, and the role returns" "$active"
 }
 
 replication_is_read_only() { # HOST
@@ -343,12 +268,10 @@ replication_is_read_only() { # HOST
 
 # The role goes to an old node while there are new ones.  In the end all nodes are old.
 downgrade() {
-	local first second active without_record=
+	local first second active
 	active=$(the_promoted)
 	{ read -r first && read -r second; } < <(replicas)
-	if [[ $FROM == 0.1.0 ]]; then without_record=without-record; fi
-	ok_within "$LIMIT" "back: $first has previous files" has_previous_files "$first"
-	in_maintenance "back: $first, a replica" "$first" released "$without_record"
+	in_maintenance "back: $first, a replica" "$first" released
 	switches_over "back: the role" "$first"
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
@@ -396,18 +319,16 @@ upgrade_with_relays() {
 
 with_released_packages cluster_up 3 ${DURABLE:+--lose-unsynced "$BUILDDIR/tests/lib"}
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
-declare -a parameters=()
+declare -a parameters=(resync=incremental)
 if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 	set_up_tls
 	PROTOCOL=tcp SB_PROTOCOL=ssl
-	parameters=(sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/ovn.key
+	parameters+=(sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/ovn.key
 		ovn_sb_db_cert=/etc/ovn/ovn.pem ovn_sb_db_cacert=/etc/ovn/sb-ca.pem)
 fi
 # A stalled replica stays in sync for as long as a slow machine needs to check the gate.
-if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes max_lag=2min); fi
-if [[ ${DURABLE-} ]]; then parameters+=(synchronous_durable=yes); fi
+if [[ ${DURABLE-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes synchronous_durable=yes max_lag=2min); fi
 if [[ ${RELAYS-} ]]; then parameters+=(synchronous=nb); fi # for a gate
-if [[ ${RESUMING-} ]]; then parameters+=(resync=incremental); fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
@@ -422,7 +343,6 @@ for command in status verify history kept doctor; do
 	ok "after the upgrade, $command prints valid JSON" prints_valid_json node1 "$command" "$command"
 done
 check_processes
-if [[ $FROM == 0.[12].0 ]]; then CHECK_PROCESSES=no; fi # they leave zombies
 downgrade
 stop_writer
 ok_within "$LIMIT" "[data-loss] the same data everywhere" data_is_equal

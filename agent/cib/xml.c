@@ -2,9 +2,12 @@
 /* Questions to Pacemaker's XML. */
 #include "xml.h"
 
+#include <fcntl.h>
 #include <string.h>
 
 #include <libxml/parser.h>
+
+#include "libovnha/base/cleanup.h"
 
 /* Not XML_PARSE_NOENT, which would replace entities by what they stand for, a file's
  * content maybe; nor XML_PARSE_HUGE, which lifts libxml2's limits on depth and on what
@@ -12,17 +15,61 @@
  * limits. */
 #define OPTIONS (XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING)
 
-xmlDoc *ovnha_xml_parse(const char *text)
+/* Pacemaker's has no DTD.  Without one there are no entities but XML's own, and the text
+ * of an attribute is one piece. */
+static xmlDoc *refuse_dtd(xmlDoc *doc)
 {
-    xmlDoc *doc = xmlReadMemory(text, (int)strlen(text), "pacemaker", NULL, OPTIONS);
-
-    /* Pacemaker's has no DTD.  Without one there are no entities but XML's own, and the
-     * text of an attribute is one piece. */
     if (doc && doc->intSubset) {
         xmlFreeDoc(doc);
         return NULL;
     }
     return doc;
+}
+
+xmlDoc *ovnha_xml_parse(const char *text)
+{
+    return refuse_dtd(xmlReadMemory(text, (int)strlen(text), "pacemaker", NULL, OPTIONS));
+}
+
+/* The parser continues after an error, so the last one is often only a consequence at the
+ * end of the file.  Whether libxml2 passes a constant depends on its version. */
+static void keep_first_error(void *cause, typeof(xmlGetLastError()) error)
+{
+    struct ovnha_err *first = cause;
+
+    if (first->text[0] || error->level < XML_ERR_ERROR || !error->message) {
+        return;
+    }
+    /* Further lines quote the file, which may contain passwords. */
+    ovnha_fail(first, OVNHA_ERR_INVALID, "%.*s", (int)strcspn(error->message, "\n"),
+               error->message);
+    if (error->line > 0) {
+        ovnha_err_wrap(first, "invalid XML in line %d", error->line);
+    }
+}
+
+xmlDoc *ovnha_xml_read(const char *path, struct ovnha_err *err)
+{
+    const bool is_stdin = strcmp(path, "-") == 0;
+    const char *name = is_stdin ? "standard input" : path;
+    OVNHA_AUTO_CLOSE const int fd =
+        is_stdin ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC);
+    struct ovnha_err cause = {};
+
+    if (fd < 0) {
+        ovnha_fail_errno(err, errno, "cannot read %s", name);
+        return nullptr;
+    }
+    xmlSetStructuredErrorFunc(&cause, keep_first_error);
+    xmlDoc *doc = xmlReadFd(fd, name, nullptr, OPTIONS);
+
+    xmlSetStructuredErrorFunc(nullptr, nullptr);
+    if (!doc) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "cannot read %s: %s", name, cause.text);
+    } else if (doc->intSubset) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "cannot read %s: remove its <!DOCTYPE>", name);
+    }
+    return refuse_dtd(doc);
 }
 
 bool ovnha_xml_is(const xmlNode *node, const char *name)

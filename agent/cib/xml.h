@@ -6,16 +6,22 @@
 
 #include <libxml/tree.h>
 
+#include <ovnha/err.h>
+
 /* Questions to Pacemaker's XML, for the helper and for the command `ovnha`. */
 
 /* A document from memory; no file and no network is read for it.  NULL when it is not XML,
  * or has a DTD. */
 xmlDoc *ovnha_xml_parse(const char *text);
 
+/* A document from a file in any encoding that XML allows; "-" is standard input.  After a
+ * failure it returns NULL, and `err` names the file, the line and the cause. */
+[[nodiscard]] xmlDoc *ovnha_xml_read(const char *path, struct ovnha_err *err);
+
 bool ovnha_xml_is(const xmlNode *node, const char *name);
 
 /* An attribute's value, "" when it is not there; owned by the document, which has to come
- * from ovnha_xml_parse(), or from Pacemaker's libraries, which read values in the same
+ * from these functions, or from Pacemaker's libraries, which read values in the same
  * way: only there is one a single piece. */
 const char *ovnha_xml_get(const xmlNode *node, const char *attribute);
 

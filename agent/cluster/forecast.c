@@ -9,8 +9,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <libxml/parser.h>
-
 #include <ovnha/eligibility.h>
 #include <ovnha/role.h>
 #include <ovnha/spawn.h>
@@ -77,7 +75,7 @@ static enum ovnha_result simulate(const struct move *move, xmlDoc **report, xmlD
             : ovnha_fail_errno(move->err, errno, "cannot copy the CIB");
 
     if (result == OVNHA_OK && next) {
-        *next = xmlReadFile(path, NULL, XML_PARSE_NONET);
+        *next = ovnha_xml_read(path, move->err);
     }
     close(fd);
     return result;

@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <libxml/parser.h>
-
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
@@ -203,7 +201,7 @@ bool ovnha_placement_read(const char *xml, const char *resource,
 static void exclude_unguarded(const char *resource, const char *file,
                               struct ovnha_placement *placement)
 {
-    xmlDoc *doc = xmlReadFile(file, NULL, XML_PARSE_NONET);
+    xmlDoc *doc = ovnha_xml_read(file, nullptr);
     struct ovnha_guard_config config;
     struct ovnha_config cib;
 

@@ -5,9 +5,10 @@
 #include <sys/stat.h>
 
 #include <crm_config.h>
-#include <libxml/parser.h>
 
+#include "agent/base/log.h"
 #include "agent/cib/managed.h"
+#include "agent/cib/xml.h"
 
 #define SAVED_CIB CRM_CONFIG_DIR "/cib.xml"
 
@@ -24,10 +25,13 @@ uint64_t ovnha_saved_cib_version(void)
 
 bool ovnha_saved_cib_is_unmanaged(const char *resource, const char *node)
 {
-    xmlDoc *doc = xmlReadFile(SAVED_CIB, NULL,
-                              XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+    struct ovnha_err err;
+    xmlDoc *doc = ovnha_xml_read(SAVED_CIB, &err);
     struct ovnha_config config;
 
+    if (!doc) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
     ovnha_config_open(&config, xmlDocGetRootElement(doc), time(NULL));
     const bool unmanaged = !ovnha_managed_in_cib(&config, resource, node);
 

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -30,6 +32,56 @@ static void test_an_attribute_is_one_piece(void **state)
     xmlFreeDoc(doc);
 }
 
+static xmlDoc *read_as_file(const void *bytes, size_t size, struct ovnha_err *err)
+{
+    const int fd = memfd_create("cib", MFD_CLOEXEC);
+    char path[64];
+
+    assert_int_equal(write(fd, bytes, size), size);
+    snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+    xmlDoc *doc = ovnha_xml_read(path, err);
+
+    close(fd);
+    return doc;
+}
+
+#define FILE_OF(text) {text, sizeof(text) - sizeof(text)[0]}
+
+static void test_encodings_of_a_file(void **state)
+{
+    static const struct {
+        const void *bytes;
+        size_t size;
+    } files[] = {
+        FILE_OF("<a\r\nb='\u00fc'/>\r\n"),
+        FILE_OF("\ufeff<a b='\u00fc'/>"),
+        FILE_OF(u"\ufeff<a b='\u00fc'/>"),
+        FILE_OF("<?xml version='1.0' encoding='ISO-8859-1'?><a b='\xfc'/>"),
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        xmlDoc *doc = read_as_file(files[i].bytes, files[i].size, nullptr);
+
+        assert_non_null(doc);
+        assert_string_equal(ovnha_xml_get(xmlDocGetRootElement(doc), "b"), "\u00fc");
+        xmlFreeDoc(doc);
+    }
+}
+
+static void test_the_first_error_is_named(void **state)
+{
+    static const char text[] = "<a>\n<b>\n<c d=1/>\n</b>\n</a>\n";
+    struct ovnha_err err;
+
+    (void)state;
+    assert_null(read_as_file(text, strlen(text), &err));
+    assert_non_null(strstr(err.text, "cannot read /proc/self/fd/"));
+    assert_non_null(strstr(err.text, ": invalid XML in line 3: AttValue"));
+    assert_null(ovnha_xml_read("/", &err));
+    assert_non_null(strstr(err.text, "Is a directory"));
+}
+
 #define TEN(X) X X X X X X X X X X
 
 static const char *const refused[] = {
@@ -50,7 +102,8 @@ static void test_what_is_refused(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++) {
-        if (ovnha_xml_parse(refused[i])) {
+        if (ovnha_xml_parse(refused[i]) ||
+            read_as_file(refused[i], strlen(refused[i]), nullptr)) {
             fail_msg("case %zu is taken: %.80s", i, refused[i]);
         }
     }
@@ -97,6 +150,9 @@ static void test_a_large_one(void **state)
     assert_non_null(doc);
     assert_non_null(ovnha_xml_child(xmlDocGetRootElement(doc), "last"));
     xmlFreeDoc(doc);
+    doc = read_as_file(text, strlen(text), nullptr);
+    assert_non_null(doc);
+    xmlFreeDoc(doc);
     free(text);
 }
 
@@ -104,6 +160,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_an_attribute_is_one_piece),
+        cmocka_unit_test(test_encodings_of_a_file),
+        cmocka_unit_test(test_the_first_error_is_named),
         cmocka_unit_test(test_what_is_refused),
         cmocka_unit_test(test_one_that_is_too_deep),
         cmocka_unit_test(test_a_large_one),

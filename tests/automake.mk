@@ -245,7 +245,8 @@ tests_integration_test_verify_real_SOURCES = \
 	cli/base/verification.c \
 	cli/base/verify_session.c \
 	tests/integration/test_verify_real.c
-tests_unit_test_xml_LDADD = agent/libxml.a $(RULES_LIBS) $(LIBXML_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_xml_LDADD = agent/libxml.a $(core_libs) $(RULES_LIBS) $(LIBXML_LIBS) \
+	$(CMOCKA_LIBS)
 tests_unit_test_better_kept_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cli_fencing_LDADD = $(cli_libs) $(LDADD)

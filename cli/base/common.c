@@ -69,13 +69,13 @@ size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE
 
 char *ovnha_cli_read_text(const char *path)
 {
-    FILE *file = strcmp(path, "-") == 0 ? stdin : fopen(path, "re");
+    FILE *file = fopen(path, "re");
     char *text = file ? malloc(TEXT_LIMIT + 1) : NULL;
 
     if (text) {
         text[fread(text, 1, TEXT_LIMIT, file)] = '\0';
     }
-    if (file && file != stdin) {
+    if (file) {
         fclose(file);
     }
     return text;

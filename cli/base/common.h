@@ -93,9 +93,7 @@ const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file fil
 /* How many resources have `file` on this node; `name`: one of them. */
 size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE]);
 
-/* A file as text, "-" for standard input; NULL, with errno, when it cannot be read;
- * free().
- */
+/* The first 16 MB of a file as text; NULL, with errno, when it cannot be read; free(). */
 char *ovnha_cli_read_text(const char *path);
 
 /* The only one that has a helper on this node. */

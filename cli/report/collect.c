@@ -13,11 +13,13 @@
 
 #include <ovnha/text.h>
 
+#include "agent/cib/xml.h"
 #include "cli/base/common.h"
 #include "cli/base/container_exec.h"
 #include "cli/timeline/local_logs.h"
 #include "cli/view/bundle.h"
 #include "cli/view/relay.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
 #include "libovnha/base/subprocess.h"
@@ -251,14 +253,21 @@ static void add_versions(struct report *r)
  * The CIB.  It comes first, because it names the secrets.
  */
 
-static char *query_cib(struct report *r, struct ovnha_err *err)
+static xmlDoc *query_cib(struct report *r, struct ovnha_err *err)
 {
     static const char *const argv[] = {"cibadmin", "--query", NULL};
     const struct ovnha_spawn spawn = {.argv = argv, .stop_fd = r->order->stop_fd};
-    char *cib = NULL;
+    OVNHA_AUTO_FREE char *text = nullptr;
 
-    r->has_live_cib = ovnha_spawn_capture(&spawn, &cib, CIB_LIMIT,
-                                          deadline_in(r, TOOL_MS), err) == OVNHA_OK;
+    if (ovnha_spawn_capture(&spawn, &text, CIB_LIMIT, deadline_in(r, TOOL_MS), err) !=
+        OVNHA_OK) {
+        return nullptr;
+    }
+    xmlDoc *cib = ovnha_xml_parse(text);
+
+    if (!cib) {
+        ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cibadmin printed invalid XML");
+    }
     return cib;
 }
 
@@ -269,21 +278,20 @@ static void learn_saved_secrets(struct report *r)
 
     if (glob("/var/lib/pacemaker/cib/cib{.xml,-*.raw}", GLOB_BRACE, NULL, &found) == 0) {
         for (size_t i = 0; i < found.gl_pathc; i++) {
-            char *text = ovnha_cli_read_text(found.gl_pathv[i]);
+            xmlDoc *cib = ovnha_xml_read(found.gl_pathv[i], nullptr);
 
-            ovnha_cib_find_secrets(r->secrets, text ? text : "");
-            free(text);
+            ovnha_cib_find_secrets(r->secrets, cib);
+            xmlFreeDoc(cib);
         }
     }
     globfree(&found);
 }
 
-static void learn_resource(struct report *r, const char *cib)
+static void learn_resource(struct report *r, xmlDoc *cib)
 {
     struct ovnha_err err;
 
-    if (ovnha_cli_cluster_parse("<pacemaker-result/>", cib, r->resource, &r->cluster,
-                                &err) == OVNHA_OK) {
+    if (ovnha_cli_cluster_of_cib(cib, r->resource, &r->cluster, &err) == OVNHA_OK) {
         r->resource = r->cluster.db->id;
     } else {
         ovnha_cli_cluster_free(&r->cluster);
@@ -294,13 +302,19 @@ static void learn_resource(struct report *r, const char *cib)
 static void add_cib(struct report *r)
 {
     struct ovnha_err err = {""};
-    char *cib = query_cib(r, &err);
+    xmlDoc *cib = query_cib(r, &err);
 
+    r->has_live_cib = cib != nullptr;
     learn_saved_secrets(r);
     if (!cib) {
-        cib = ovnha_cli_read_text(SAVED_CIB);
-        ovnha_err_wrap(&err,
-                       cib ? "the saved configuration, without the status" : "missing");
+        struct ovnha_err cause;
+
+        cib = ovnha_xml_read(SAVED_CIB, &cause);
+        if (cib) {
+            ovnha_err_wrap(&err, "the saved configuration, without the status");
+        } else {
+            ovnha_err_wrap(&err, "missing: %s; the query failed too", cause.text);
+        }
     }
     if (!cib) {
         list(r, "cib.xml", err.text);
@@ -311,12 +325,10 @@ static void add_cib(struct report *r)
     FILE *file = create(r, "cib.xml");
 
     if (file) {
-        const bool is_valid = ovnha_redact_cib(file, r->secrets, cib);
-
-        finish(r, file, "cib.xml",
-               is_valid ? err.text : "missing: the CIB is not valid XML");
+        ovnha_redact_cib(file, r->secrets, cib);
+        finish(r, file, "cib.xml", err.text);
     }
-    free(cib);
+    xmlFreeDoc(cib);
 }
 
 /*

@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include <jansson.h>
+#include <libxml/tree.h>
 
 /* Removes passwords, keys and database contents from what a report contains.  Where the
  * input has a structure, only what is known to be harmless is kept.  Free text is then
@@ -32,10 +33,9 @@ void ovnha_redact_json(const json_t *secrets, json_t *json);
 bool ovnha_is_harmless_name(const char *name);
 
 /* Adds the values that ovnha_redact_cib() removes to `secrets`. */
-void ovnha_cib_find_secrets(json_t *secrets, const char *cib);
+void ovnha_cib_find_secrets(json_t *secrets, const xmlDoc *cib);
 
-/* Writes nothing and returns false if `cib` is not XML. */
-bool ovnha_redact_cib(FILE *out, const json_t *secrets, const char *cib);
+void ovnha_redact_cib(FILE *out, const json_t *secrets, const xmlDoc *cib);
 
 /* Writes a line of Pacemaker, Corosync, the journal or an OVN daemon, with a newline
  * (redact_log.c).  A line without a time stamp continues an unknown message, and is

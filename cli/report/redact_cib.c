@@ -179,14 +179,9 @@ static void find_secrets(json_t *secrets, const xmlNode *first)
     }
 }
 
-void ovnha_cib_find_secrets(json_t *secrets, const char *cib)
+void ovnha_cib_find_secrets(json_t *secrets, const xmlDoc *cib)
 {
-    xmlDoc *doc = ovnha_xml_parse(cib);
-
-    if (doc) {
-        find_secrets(secrets, doc->children);
-    }
-    xmlFreeDoc(doc);
+    find_secrets(secrets, xmlDocGetRootElement(cib));
 }
 
 /* The decisions depend on the attributes, so the copy is changed and not the original. */
@@ -220,18 +215,11 @@ static xmlNode *redact_element(const json_t *secrets, const xmlNode *node)
     return copy;
 }
 
-bool ovnha_redact_cib(FILE *out, const json_t *secrets, const char *cib)
+void ovnha_redact_cib(FILE *out, const json_t *secrets, const xmlDoc *cib)
 {
-    xmlDoc *doc = ovnha_xml_parse(cib);
-
-    if (!doc) {
-        return false;
-    }
     xmlDoc *copy = xmlNewDoc((const xmlChar *)"1.0");
 
-    xmlDocSetRootElement(copy, redact_element(secrets, xmlDocGetRootElement(doc)));
+    xmlDocSetRootElement(copy, redact_element(secrets, xmlDocGetRootElement(cib)));
     xmlDocFormatDump(out, copy, 1);
     xmlFreeDoc(copy);
-    xmlFreeDoc(doc);
-    return true;
 }

@@ -332,14 +332,11 @@ static void walk(struct ovnha_events *events, const xmlNode *from, const char *h
     }
 }
 
-void ovnha_events_add_cib(struct ovnha_events *events, const char *text)
+void ovnha_events_add_cib(struct ovnha_events *events, const xmlDoc *cib)
 {
-    xmlDoc *cib = ovnha_xml_parse(text);
-
     if (cib) {
         walk(events, xmlDocGetRootElement(cib), "", "");
     }
-    xmlFreeDoc(cib);
 }
 
 /*

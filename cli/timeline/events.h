@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_TIMELINE_EVENTS_H
 #define OVNHA_CLI_TIMELINE_EVENTS_H
 
+#include <libxml/tree.h>
+
 #include <ovnha/facts.h>
 
 #include "cli/base/stamp.h"
@@ -98,8 +100,8 @@ bool ovnha_events_has_address(const struct ovnha_events *events, const char *res
  * is a line of more than OVNHA_LOG_LINE_MAX bytes. */
 void ovnha_events_add_line(struct ovnha_events *events, const char *line, time_t now);
 
-/* The history of operations in the CIB, which may be no XML. */
-void ovnha_events_add_cib(struct ovnha_events *events, const char *text);
+/* The history of operations in the CIB, which may be NULL. */
+void ovnha_events_add_cib(struct ovnha_events *events, const xmlDoc *cib);
 
 /* In order of time, each once; to be called when everything was added. */
 void ovnha_events_settle(struct ovnha_events *events);

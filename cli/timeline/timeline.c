@@ -14,6 +14,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/cib/xml.h"
 #include "cli/base/stamp.h"
 #include "cli/view/vip.h"
 #include "failover.h"
@@ -54,38 +55,40 @@ static void add_own_logs(struct ovnha_log_set *logs)
     ovnha_add_corosync_log(logs);
 }
 
-/* NULL, and said why; free(). */
-static char *read_cib(const struct ovnha_cli *cli)
+/* NULL, and said why; xmlFreeDoc(). */
+static xmlDoc *read_cib(const struct ovnha_cli *cli)
 {
     static const char *const argv[] = {"cibadmin", "-Q", NULL};
     struct ovnha_err err;
     char *text = NULL;
+    xmlDoc *cib = NULL;
 
     if (cli->cib) {
-        text = ovnha_cli_read_text(cli->cib);
-        if (!text) {
-            fprintf(stderr, "ovnha: cannot read %s: %s\n", cli->cib, strerror(errno));
+        cib = ovnha_xml_read(cli->cib, &err);
+        if (!cib) {
+            fprintf(stderr, "ovnha: %s\n", err.text);
         }
     } else if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_LIMIT,
                                    ovnha_deadline_after(ovnha_now(), CIB_MS),
                                    &err) != OVNHA_OK) {
         fprintf(stderr, "ovnha: cannot read the operation history from the CIB: %s\n",
                 err.text);
-        text = NULL;
+    } else {
+        cib = ovnha_xml_parse(text);
+        free(text);
     }
-    return text;
+    return cib;
 }
 
 /* The resource that was named, though the CIB may not have it any more, or the only one
  * that it has. */
-static bool begin(const struct ovnha_cli *cli, const char *cib,
+static bool begin(const struct ovnha_cli *cli, xmlDoc *cib,
                   struct ovnha_events *events)
 {
     struct ovnha_cli_cluster cluster = {0};
     struct ovnha_err err = {"no CIB is available: name the resource with --resource"};
     const bool known =
-        cib && ovnha_cli_cluster_parse("<pacemaker-result/>", cib, cli->resource,
-                                       &cluster, &err) == OVNHA_OK;
+        cib && ovnha_cli_cluster_of_cib(cib, cli->resource, &cluster, &err) == OVNHA_OK;
 
     if (known || cli->resource) {
         ovnha_text_copy(events->resource, sizeof events->resource,
@@ -102,9 +105,7 @@ static bool begin(const struct ovnha_cli *cli, const char *cib,
             ovnha_events_add_address(events, cluster.resource[i].id);
         }
     }
-    if (cib) {
-        ovnha_events_add_cib(events, cib);
-    }
+    ovnha_events_add_cib(events, cib);
     ovnha_cli_cluster_free(&cluster);
     return known || cli->resource;
 }
@@ -192,7 +193,7 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
         fprintf(stderr, "ovnha: invalid --since '%s': %s\n", cli->since, err.text);
         return EXIT_UNKNOWN;
     }
-    char *cib = read_cib(cli);
+    xmlDoc *cib = read_cib(cli);
     if (begin(cli, cib, &events) && add_given_logs(cli, &logs)) {
         if (!cli->cib) {
             add_own_logs(&logs);
@@ -204,6 +205,6 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
     }
     ovnha_log_set_clear(&logs);
     free(events.event);
-    free(cib);
+    xmlFreeDoc(cib);
     return code;
 }

@@ -10,7 +10,6 @@
 #include <sys/stat.h>
 
 #include "agent/cib/xml.h"
-#include "cli/base/common.h"
 
 #define NS_PER_S INT64_C(1000000000)
 
@@ -47,11 +46,9 @@ static size_t list_versions(const glob_t *files, struct version *versions)
 static bool read_aspect(const struct version *version, ovnha_cib_aspect *aspect,
                         const void *aux, char value[OVNHA_CIB_ASPECT_SIZE])
 {
-    char *text = ovnha_cli_read_text(version->path);
-    xmlDoc *cib = text ? ovnha_xml_parse(text) : NULL;
+    xmlDoc *cib = ovnha_xml_read(version->path, nullptr);
     struct ovnha_config config;
 
-    free(text);
     if (!cib) {
         return false;
     }

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include <jansson.h>
+#include <libxml/tree.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
@@ -290,6 +291,11 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
                                           const char *resource,
                                           struct ovnha_cli_cluster *cluster,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The same from a CIB alone, which it copies. */
+[[nodiscard]] enum ovnha_result ovnha_cli_cluster_of_cib(xmlDoc *cib, const char *resource,
+                                                         struct ovnha_cli_cluster *cluster,
+                                                         struct ovnha_err *err);
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster);
 

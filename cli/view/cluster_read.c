@@ -119,17 +119,17 @@ static void read_chosen(struct ovnha_cli_cluster *cluster)
     (void)ovnha_cli_take_record(cluster, ovnha_cli_cluster_property(cluster, name, ""));
 }
 
-enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
-                                          const char *resource,
-                                          struct ovnha_cli_cluster *cluster,
-                                          struct ovnha_err *err)
+/* The cluster owns both documents afterwards. */
+static enum ovnha_result take_documents(xmlDoc *mon, xmlDoc *cib, const char *resource,
+                                        struct ovnha_cli_cluster *cluster,
+                                        struct ovnha_err *err)
 {
     struct ovnha_cli_documents *documents = ovnha_cli_grow(NULL, 0, sizeof *documents);
 
     *cluster = (struct ovnha_cli_cluster){.documents = documents,
                                           .now = (int64_t)time(NULL) * 1000};
-    documents->mon = ovnha_xml_parse(mon);
-    documents->cib = ovnha_xml_parse(cib);
+    documents->mon = mon;
+    documents->cib = cib;
     if (!documents->mon || !documents->cib) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not valid XML",
                           documents->mon ? "the CIB" : "the output of crm_mon");
@@ -145,6 +145,46 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
     return result;
 }
 
+enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
+                                          const char *resource,
+                                          struct ovnha_cli_cluster *cluster,
+                                          struct ovnha_err *err)
+{
+    return take_documents(ovnha_xml_parse(mon), ovnha_xml_parse(cib), resource, cluster,
+                          err);
+}
+
+enum ovnha_result ovnha_cli_cluster_of_cib(xmlDoc *cib, const char *resource,
+                                           struct ovnha_cli_cluster *cluster,
+                                           struct ovnha_err *err)
+{
+    return take_documents(ovnha_xml_parse("<pacemaker-result/>"), xmlCopyDoc(cib, 1),
+                          resource, cluster, err);
+}
+
+/* With CIB_file, Pacemaker's tools read that file, but do not say what is wrong with it.
+ */
+static void explain_refusal(struct ovnha_err *err)
+{
+    const char *file = getenv("CIB_file");
+
+    if (!file) {
+        ovnha_err_wrap(err,
+                       geteuid() == 0
+                           ? "cannot query Pacemaker; check that it runs on this node"
+                           : "cannot query Pacemaker; run this command as root or "
+                             "as a member of the group haclient");
+        return;
+    }
+    xmlDoc *cib = ovnha_xml_read(file, err);
+
+    if (cib) {
+        ovnha_err_wrap(err, "%s", file);
+    }
+    ovnha_err_wrap(err, "CIB_file");
+    xmlFreeDoc(cib);
+}
+
 static enum ovnha_result ask(const char *const *argv, struct ovnha_cli_limit limit,
                              char **text, struct ovnha_err *err)
 {
@@ -153,11 +193,7 @@ static enum ovnha_result ask(const char *const *argv, struct ovnha_cli_limit lim
         ovnha_spawn_capture(&spawn, text, OUTPUT_LIMIT, limit.deadline, err);
 
     if (result == OVNHA_ERR_REFUSED) {
-        ovnha_err_wrap(err,
-                       geteuid() == 0
-                           ? "cannot query Pacemaker; check that it runs on this node"
-                           : "cannot query Pacemaker; run this command as root or "
-                             "as a member of the group haclient");
+        explain_refusal(err);
     }
     return result;
 }

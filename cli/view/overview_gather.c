@@ -15,6 +15,7 @@
 
 #include "address_probe.h"
 #include "agent/base/env.h"
+#include "agent/cib/xml.h"
 #include "agent/host/checks/sbd_check.h"
 #include "agent/state/last_backup.h"
 #include "cli/base/common.h"
@@ -42,13 +43,11 @@ static enum ovnha_result read_cluster(const char *resource, const char *cib,
     if (!cib) {
         return ovnha_cli_cluster_read(resource, limit, cluster, err);
     }
-    char *text = ovnha_cli_read_text(cib);
+    xmlDoc *doc = ovnha_xml_read(cib, err);
     const enum ovnha_result result =
-        text
-            ? ovnha_cli_cluster_parse("<pacemaker-result/>", text, resource, cluster, err)
-            : ovnha_fail_errno(err, errno, "cannot read %s", cib);
+        doc ? ovnha_cli_cluster_of_cib(doc, resource, cluster, err) : OVNHA_ERR_INVALID;
 
-    free(text);
+    xmlFreeDoc(doc);
     return result;
 }
 

@@ -299,7 +299,10 @@ static bool check_timeline(const char *bytes, size_t length)
     struct ovnha_events events = {.resource = "ovndb"};
 
     ovnha_events_add_address(&events, "vip");
-    ovnha_events_add_cib(&events, bytes);
+    xmlDoc *cib = ovnha_xml_parse(bytes);
+
+    ovnha_events_add_cib(&events, cib);
+    xmlFreeDoc(cib);
     for (size_t at = 0, n; at < length; at += n + 1) {
         n = strcspn(bytes + at, "\n");
         char *line = strndup(bytes + at, n);

@@ -41,6 +41,11 @@ ends_with 2 "critical  fencing: " --cib "$data/plain.cib.xml"
 ends_with 3 "no resource of type ocf:ovnha:ovndb-servers" --cib "$work/empty.xml"
 ends_with 3 "ovndb uses the stock agent, .*see doc/migration.md" --cib "$work/stock.xml"
 ends_with 3 "cannot read" --cib "$work/nothing.xml"
+sed 's/$/\r/' "$work/good.xml" | iconv -f UTF-8 -t UTF-16 >"$work/windows.xml"
+ends_with 0 "No problems found" --cib - <"$work/windows.xml"
+sed '5s/"//' "$work/good.xml" >"$work/typo.xml"
+ends_with 3 "cannot read $work/typo.xml: invalid XML in line 5: AttValue" --cib "$work/typo.xml"
+CIB_file=$work/typo.xml ends_with 3 "CIB_file: cannot read $work/typo.xml: invalid XML in line 5" --json
 ends_with 3 "unexpected operand 'node1'" --cib "$work/good.xml" node1
 
 is "--json" "$(doctor --json --cib "$data/plain.cib.xml" | python3 -c 'import json, sys

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/cib/xml.h"
 #include "cli/report/redact.h"
 
 #define LENGTH(rows) (sizeof(rows) / sizeof(rows)[0])
@@ -54,15 +55,24 @@ static const char *const kept[] = {"demote",        "\"off\"",
 
 static json_t *secrets;
 
+static void find_secrets(json_t *found, const char *text)
+{
+    xmlDoc *doc = ovnha_xml_parse(text);
+
+    ovnha_cib_find_secrets(found, doc);
+    xmlFreeDoc(doc);
+}
+
 static void test_cib(void **state)
 {
     char *text = NULL;
     size_t size;
     FILE *out = open_memstream(&text, &size);
+    xmlDoc *doc = ovnha_xml_parse(cib);
 
     (void)state;
-    assert_false(ovnha_redact_cib(out, secrets, "<cib password='XX'"));
-    assert_true(ovnha_redact_cib(out, secrets, cib));
+    ovnha_redact_cib(out, secrets, doc);
+    xmlFreeDoc(doc);
     fclose(out);
     if (strstr(text, "XX") || strstr(text, DIGEST) || strstr(text, "pin")) {
         fail_msg("a secret remains in:\n%s", text);
@@ -120,12 +130,12 @@ static void test_removed_values_appear_nowhere(void **state)
     json_t *found = json_array();
 
     (void)state;
-    ovnha_cib_find_secrets(
-        found, "<cib><node uname='node1' description='rack 7'><instance_attributes>"
-               "<nvpair name='site' value='east'/><nvpair name='plug' value='node1'/>"
-               "<nvpair name='delay' value='10'/><nvpair name='n' value='one&#10;two'/>"
-               "</instance_attributes></node>"
-               "<podman options='--net=host -e A=env1 --env=B=\"env 2\"'/></cib>");
+    find_secrets(found,
+                 "<cib><node uname='node1' description='rack 7'><instance_attributes>"
+                 "<nvpair name='site' value='east'/><nvpair name='plug' value='node1'/>"
+                 "<nvpair name='delay' value='10'/><nvpair name='n' value='one&#10;two'/>"
+                 "</instance_attributes></node>"
+                 "<podman options='--net=host -e A=env1 --env=B=\"env 2\"'/></cib>");
     char *text = ovnha_redact_string(
         found, "node1 10 host least: east, rack 7, two, env1, env 2", SIZE_MAX);
 
@@ -212,7 +222,7 @@ int main(void)
     };
 
     secrets = json_array();
-    ovnha_cib_find_secrets(secrets, cib);
+    find_secrets(secrets, cib);
     const int n_failed = cmocka_run_group_tests_name("redact", tests, NULL, NULL);
 
     json_decref(secrets);

@@ -162,7 +162,7 @@ says "move: by a CIB on standard input" "the active role moved from node1 to nod
 told=$(timeline --cib "$data/kill-node1.txt" --resource ovndb) || true
 says "a file that is no CIB" "no promotion of ovndb was found"
 told=$(timeline --cib "$data/kill-node1.txt") || true
-says "a file that is no CIB, and no name" "the CIB is not valid XML"
+says "a file that is no CIB, and no name" "cannot read .*/kill-node1.txt: invalid XML in line 1: Start tag expected"
 told=$(timeline --cib "$data/move-cib.xml" --resource ovndb-clone)
 says "the clone's name is as good" "the active role moved from node1 to node2"
 sed -e 's|<primitive id="ovndb" [^>]*>|<primitive id="ovndb" template="databases">|' \

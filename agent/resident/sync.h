@@ -5,7 +5,6 @@
 #include "agent/resident/base.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
-#include "libovnha/rules/barred_sources.h"
 
 /* The replication state (the record): which nodes are in sync. */
 

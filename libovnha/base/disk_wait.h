@@ -6,10 +6,10 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include <ovnha/stall.h>
+
 /* Whether a process waits for a disk.  Only /proc is read, so a hung disk cannot block
  * the caller. */
-
-#define OVNHA_DISK_PATH_SIZE 128
 
 struct ovnha_disk_wait {
     bool is_blocked; /* in uninterruptible sleep, or asleep in a call on a file */

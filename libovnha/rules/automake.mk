@@ -51,7 +51,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/gated_rows.h \
 	libovnha/rules/hung_disk_plan.c \
 	libovnha/rules/hung_disk_plan.h \
-	libovnha/rules/job_facts.h \
 	libovnha/rules/job_plan.c \
 	libovnha/rules/job_plan.h \
 	libovnha/rules/listener_rules.c \

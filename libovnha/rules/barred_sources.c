@@ -16,10 +16,9 @@ static bool is_barred(const struct ovnha_barred_sources *barred, const char *nod
     return barred->all;
 }
 
-void ovnha_barred_sources_apply(const struct ovnha_barred_sources *barred,
-                                struct ovnha_facts *facts)
+void ovnha_barred_sources_apply(struct ovnha_facts *facts)
 {
-    if (is_barred(barred, ovnha_source_node(facts))) {
+    if (is_barred(&facts->barred, ovnha_source_node(facts))) {
         facts->promoting[0] = '\0';
         facts->cluster.promoted[0] = '\0';
         facts->memory.promoted[0] = '\0';

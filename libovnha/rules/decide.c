@@ -329,7 +329,6 @@ static decision *const decisions[] = {
 
 void ovnha_decide_steps(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    ovnha_plan_init(plan);
     if (leave_it_to_recovery(facts, plan)) {
         return;
     }

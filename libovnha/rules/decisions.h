@@ -29,7 +29,8 @@ bool lacks_listener(const struct ovnha_facts *facts);
  * follows, ovn-northd, the helper. */
 void decide_monitor(const struct ovnha_facts *facts, struct ovnha_plan *plan);
 
-/* The steps and the outcome of an action that job_plan.c has not refused (decide.c). */
+/* Adds the steps and the outcome of an action that job_plan.c has not refused (decide.c).
+ * `plan` has no steps yet. */
 void ovnha_decide_steps(const struct ovnha_facts *facts, struct ovnha_plan *plan);
 
 #pragma GCC visibility pop

@@ -6,9 +6,8 @@
 
 /* Whether the state of the disk decides the job.  The plan then needs only the action,
  * the settings, the memory, the stalls and, for a stop, ovn-northd's status. */
-bool ovnha_hung_disk_decides(const struct ovnha_job_facts *facts);
+bool ovnha_hung_disk_decides(const struct ovnha_facts *facts);
 
-void ovnha_hung_disk_plan(const struct ovnha_job_facts *facts,
-                          struct ovnha_job_plan *plan);
+void ovnha_hung_disk_plan(const struct ovnha_facts *facts, struct ovnha_plan *plan);
 
 #endif

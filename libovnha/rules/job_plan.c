@@ -9,6 +9,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "barred_sources.h"
 #include "busy_rule.h"
 #include "decisions.h"
 #include "forced_promotion.h"
@@ -32,18 +33,15 @@ bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe)
 }
 
 /* The failure makes Pacemaker restart the instance on the files that are mounted now. */
-static bool refuse_moved_files(const struct ovnha_job_facts *facts,
-                               struct ovnha_job_plan *plan)
+static bool refuse_moved_files(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    const struct ovnha_facts *base = &facts->base;
-
-    if (!ovnha_job_wants_mounts(base->action, base->probe) ||
+    if (!ovnha_job_wants_mounts(facts->action, facts->probe) ||
         !facts->moved_directory[0]) {
         return false;
     }
-    ovnha_job_add(plan, OVNHA_PREPARE_PROTECT_FILES);
-    ovnha_plan_end(&plan->base,
-                   base->action == OVNHA_MONITOR && base->expected == OVNHA_ROLE_ACTIVE
+    ovnha_plan_add_preparation(plan, OVNHA_PREPARE_PROTECT_FILES);
+    ovnha_plan_end(plan,
+                   facts->action == OVNHA_MONITOR && facts->expected == OVNHA_ROLE_ACTIVE
                        ? OVNHA_OUTCOME_FAILED_PROMOTED
                        : OVNHA_OUTCOME_FAILED,
                    "a mount or a directory has changed under the servers, so they must "
@@ -54,15 +52,14 @@ static bool refuse_moved_files(const struct ovnha_job_facts *facts,
 
 /* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
  * instance for a new parameter, so the check at its start is not enough. */
-static bool refuse_unguarded_gate(const struct ovnha_job_facts *facts,
+static bool refuse_unguarded_gate(const struct ovnha_facts *facts,
                                   struct ovnha_plan *plan)
 {
-    const struct ovnha_facts *base = &facts->base;
     const bool monitors_active =
-        is_recurring_monitor(base) && ovnha_condition(base) == OVNHA_COPY_ACTIVE;
+        is_recurring_monitor(facts) && ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
 
-    if (!facts->synchronous || ovnha_facts_guarded(base) ||
-        (base->action != OVNHA_PROMOTE && base->action != OVNHA_RELOAD &&
+    if (!facts->synchronous || ovnha_facts_guarded(facts) ||
+        (facts->action != OVNHA_PROMOTE && facts->action != OVNHA_RELOAD &&
          !monitors_active)) {
         return false;
     }
@@ -87,34 +84,33 @@ static bool lacks_northd(const struct ovnha_facts *facts)
 /* The daemon handles a crash first, once in an operation.  A dead server's file has the
  * acknowledged writes, which the replicas can get when it runs again.  And Pacemaker
  * would keep a monitor's failure long after the recovery. */
-static bool awaits_daemon(const struct ovnha_job_facts *facts)
+static bool awaits_daemon(const struct ovnha_facts *facts)
 {
-    const struct ovnha_facts *base = &facts->base;
-    const bool asks = base->action == OVNHA_MONITOR || base->action == OVNHA_DEMOTE;
-    const bool has_crashed = ovnha_recovery_is_due(base) || ovnha_busy_hides_crash(base);
+    const bool asks = facts->action == OVNHA_MONITOR || facts->action == OVNHA_DEMOTE;
+    const bool has_crashed =
+        ovnha_recovery_is_due(facts) || ovnha_busy_hides_crash(facts);
 
-    return base->helper_runs == OVNHA_YES && !facts->has_recovered &&
-           ((asks && ovnha_facts_guarded(base) && has_crashed) || lacks_northd(base));
+    return facts->helper_runs == OVNHA_YES && !facts->has_recovered &&
+           ((asks && ovnha_facts_guarded(facts) && has_crashed) || lacks_northd(facts));
 }
 
 /* Only the step that compares the schemas itself can choose a feeder because of them. */
-static void plan_feeders(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+static void plan_feeders(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    const struct ovnha_facts *base = &facts->base;
-    const bool may_reconnect = base->action == OVNHA_FOLLOW && plan->n_steps == 0;
+    const bool may_reconnect = facts->action == OVNHA_FOLLOW && plan->n_steps == 0;
 
     for (struct ovnha_step *step = plan->step; step < plan->step + plan->n_steps;
          step++) {
         if (step->kind == OVNHA_STEP_FOLLOW && facts->db[step->db].resync.is_wider &&
-            strcmp(step->text, base->settings.hold) != 0) {
+            strcmp(step->text, facts->settings.hold) != 0) {
             step->kind = OVNHA_STEP_FOLLOW_OR_HOLD;
         }
     }
-    for (size_t i = 0; i < base->settings.n_dbs && may_reconnect; i++) {
-        if (ovnha_resync_has_lost_source(base, i)) {
+    for (size_t i = 0; i < facts->settings.n_dbs && may_reconnect; i++) {
+        if (ovnha_resync_has_lost_source(facts, i)) {
             struct ovnha_step *step = ovnha_plan_add(plan, OVNHA_STEP_FOLLOW_OR_HOLD, i);
 
-            ovnha_text_copy(step->text, sizeof step->text, base->memory.remote[i]);
+            ovnha_text_copy(step->text, sizeof step->text, facts->memory.remote[i]);
         }
     }
 }
@@ -139,17 +135,17 @@ static bool connects(const struct ovnha_facts *facts, const struct ovnha_plan *p
 
 /* The download of a new ovn-northd would block the server for longer than a large resume
  * takes.  The daemon starts it once the replica is in sync. */
-static void postpone_northd(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+static void postpone_northd(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     bool resumes = false;
     size_t n = 0;
 
-    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         const struct ovnha_resync_facts *resync = &facts->db[i].resync;
 
-        resumes = resumes ||
-                  (resync->bytes >= OVNHA_RESUME_MIN_BYTES &&
-                   ovnha_resync_uses_feeder(resync) && connects(&facts->base, plan, i));
+        resumes =
+            resumes || (resync->bytes >= OVNHA_RESUME_MIN_BYTES &&
+                        ovnha_resync_uses_feeder(resync) && connects(facts, plan, i));
     }
     for (size_t k = 0; k < plan->n_steps; k++) {
         if (!resumes || plan->step[k].kind != OVNHA_STEP_START_NORTHD_PAUSED) {
@@ -194,14 +190,14 @@ static void note_forgotten_sources(const struct ovnha_facts *facts,
     }
 }
 
-bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts)
+bool ovnha_job_wants_ports(const struct ovnha_facts *facts)
 {
-    struct ovnha_plan plan;
+    struct ovnha_plan plan = {};
 
-    if (!facts->synchronous || ovnha_condition(&facts->base) != OVNHA_COPY_ACTIVE) {
+    if (!facts->synchronous || ovnha_condition(facts) != OVNHA_COPY_ACTIVE) {
         return false;
     }
-    ovnha_decide_steps(&facts->base, &plan);
+    ovnha_decide_steps(facts, &plan);
     for (size_t k = 0; k < plan.n_steps; k++) {
         if (plan.step[k].kind == OVNHA_STEP_WRITE_ROWS ||
             plan.step[k].kind == OVNHA_STEP_OPEN_REPLICAS) {
@@ -213,7 +209,7 @@ bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts)
 
 /* ovsdb-server waits until a port is free, but a gate fails.  So the listeners that give
  * up a port close first, and the other steps are decided as if they were closed. */
-static void decide_with_free_ports(const struct ovnha_job_facts *facts,
+static void decide_with_free_ports(const struct ovnha_facts *facts,
                                    struct ovnha_facts *judged, struct ovnha_plan *plan)
 {
     struct ovnha_plan all;
@@ -242,31 +238,28 @@ bool ovnha_job_kills_hung(enum ovnha_action action)
 
 /* Each step for a hung server would use up its time, during which no node is active.  The
  * server is killed first, and the steps are those for a dead one. */
-static void kill_hung(const struct ovnha_job_facts *facts, struct ovnha_facts *judged,
-                      struct ovnha_job_plan *plan)
+static void kill_hung(struct ovnha_facts *judged, struct ovnha_plan *plan)
 {
     if (!ovnha_job_kills_hung(judged->action) || !ovnha_condition_hangs(judged) ||
         ovnha_condition(judged) != OVNHA_COPY_SILENT) {
         return;
     }
-    ovnha_job_add(plan, OVNHA_PREPARE_KILL_HUNG);
+    ovnha_plan_add_preparation(plan, OVNHA_PREPARE_KILL_HUNG);
     for (size_t i = 0; i < judged->settings.n_dbs; i++) {
         if (judged->server[i].stalled == OVNHA_HUNG) {
             judged->server[i] =
                 (struct ovnha_server_facts){.presence = OVNHA_PRESENCE_ABSENT,
                                             .stale_pidfile = true,
-                                            .clients_open = facts->synchronous};
+                                            .clients_open = judged->synchronous};
         }
     }
 }
 
-static void plan_role_change(const struct ovnha_job_facts *facts,
-                             struct ovnha_job_plan *job)
+static void plan_role_change(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    struct ovnha_facts judged = facts->base;
-    struct ovnha_plan *plan = &job->base;
+    struct ovnha_facts judged = *facts;
 
-    kill_hung(facts, &judged, job);
+    kill_hung(&judged, plan);
     /* A stop ends a feeder with its server, even if that has exited cleanly. */
     for (size_t i = 0; i < judged.settings.n_dbs && judged.action == OVNHA_STOP; i++) {
         struct ovnha_server_facts *server = &judged.server[i];
@@ -275,11 +268,11 @@ static void plan_role_change(const struct ovnha_job_facts *facts,
             server->stale_pidfile ||
             (facts->db[i].resync.has_feeder && server->presence == OVNHA_PRESENCE_ABSENT);
     }
-    ovnha_barred_sources_apply(&facts->barred, &judged);
+    ovnha_barred_sources_apply(&judged);
     ovnha_mixed_guard_judge(facts, &judged.lineage);
     decide_with_free_ports(facts, &judged, plan);
     plan_feeders(facts, plan);
-    note_forgotten_sources(&facts->base, plan);
+    note_forgotten_sources(facts, plan);
     postpone_northd(facts, plan);
     ovnha_forced_promotion_add_failure_steps(facts, plan);
 }
@@ -295,12 +288,11 @@ static bool postpones_reload(const struct ovnha_facts *facts)
             condition == OVNHA_COPY_STOPPED);
 }
 
-static void plan_unless_refused(const struct ovnha_job_facts *facts,
-                                struct ovnha_job_plan *plan)
+static void plan_unless_refused(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    memset(plan, 0, sizeof *plan);
+    ovnha_plan_init(plan);
     if (facts->guard.is_new) {
-        ovnha_job_add(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
+        ovnha_plan_add_preparation(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
     }
     if (refuse_moved_files(facts, plan)) {
         return;
@@ -310,8 +302,8 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
         return;
     }
     plan->awaits_daemon = awaits_daemon(facts);
-    if (!refuse_unguarded_gate(facts, &plan->base) && !postpones_reload(&facts->base) &&
-        !ovnha_forced_promotion_refuse(facts, &plan->base)) {
+    if (!refuse_unguarded_gate(facts, plan) && !postpones_reload(facts) &&
+        !ovnha_forced_promotion_refuse(facts, plan)) {
         plan_role_change(facts, plan);
     }
 }
@@ -320,8 +312,8 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
  * Gates.
  */
 
-/* Once a generation is open, replicas of an earlier version cannot take over.  The gates
- * that start after that are therefore checked before the first step. */
+/* A gate that fails after the new generation has opened makes the failover start again
+ * from that generation.  Such gates are therefore checked before the first step. */
 static unsigned find_late_gates(const struct ovnha_plan *plan)
 {
     bool is_open = false;
@@ -336,25 +328,26 @@ static unsigned find_late_gates(const struct ovnha_plan *plan)
     return dbs;
 }
 
-unsigned ovnha_job_wants_gate_checks(const struct ovnha_job_facts *facts)
+unsigned ovnha_job_wants_gate_checks(const struct ovnha_facts *facts)
 {
-    struct ovnha_job_plan plan;
+    struct ovnha_plan plan;
 
     if (!facts->synchronous) {
         return 0;
     }
     plan_unless_refused(facts, &plan);
-    return find_late_gates(&plan.base);
+    return find_late_gates(&plan);
 }
 
-static void refuse_obstructed_gate(const struct ovnha_job_facts *facts,
+static void refuse_obstructed_gate(const struct ovnha_facts *facts,
                                    struct ovnha_plan *plan)
 {
     const unsigned dbs = find_late_gates(plan);
 
-    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         if (dbs & 1U << i && facts->db[i].gate_obstacle.text[0]) {
-            ovnha_plan_init(plan);
+            plan->n_steps = 0;
+            plan->n_failure_steps = 0;
             ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED, "%s",
                            facts->db[i].gate_obstacle.text);
             return;
@@ -367,36 +360,34 @@ static void refuse_obstructed_gate(const struct ovnha_job_facts *facts,
  */
 
 /* Pacemaker replaces neither a manual promotion nor a node that has regained quorum. */
-bool ovnha_job_wants_readiness(const struct ovnha_job_facts *facts,
-                               const struct ovnha_job_plan *plan)
+bool ovnha_job_wants_readiness(const struct ovnha_facts *facts,
+                               const struct ovnha_plan *plan)
 {
-    const struct ovnha_facts *base = &facts->base;
-
-    return base->helper_runs == OVNHA_YES && find_late_gates(&plan->base) &&
-           (base->action == OVNHA_PROMOTE ? !facts->promotion.is_manual
-                                          : ovnha_recovery_is_due(base));
+    return facts->helper_runs == OVNHA_YES && find_late_gates(plan) &&
+           (facts->action == OVNHA_PROMOTE ? !facts->promotion.is_manual
+                                           : ovnha_recovery_is_due(facts));
 }
 
-static void plan_reinit(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan)
+static void plan_reinit(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    if (!ovnha_reinit_is_possible(&facts->base) || !facts->reinit.request[0]) {
+    if (!ovnha_reinit_is_possible(facts) || !facts->reinit.request[0]) {
         return;
     }
     const char *objection = ovnha_reinit_start_objection(facts);
 
     if (objection) {
         ovnha_text_copy(plan->objection, sizeof plan->objection, objection);
-        ovnha_job_add(plan, OVNHA_PREPARE_REFUSE_REINIT);
+        ovnha_plan_add_preparation(plan, OVNHA_PREPARE_REFUSE_REINIT);
     } else {
-        ovnha_job_add(plan, OVNHA_PREPARE_MOVE_FILES);
-        ovnha_job_add(plan, OVNHA_PREPARE_FINISH_REINIT);
+        ovnha_plan_add_preparation(plan, OVNHA_PREPARE_MOVE_FILES);
+        ovnha_plan_add_preparation(plan, OVNHA_PREPARE_FINISH_REINIT);
     }
 }
 
-void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan)
+void ovnha_job_decide(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     plan_unless_refused(facts, plan);
-    refuse_obstructed_gate(facts, &plan->base);
+    refuse_obstructed_gate(facts, plan);
     plan_reinit(facts, plan);
 }
 
@@ -407,7 +398,7 @@ static const bool is_tolerated[OVNHA_PREPARATIONS_N] = {
     [OVNHA_PREPARE_STOP_GATES] = true,
 };
 
-enum ovnha_result ovnha_job_prepare(const struct ovnha_job_plan *plan,
+enum ovnha_result ovnha_job_prepare(const struct ovnha_plan *plan,
                                     ovnha_preparation_run *run, void *aux,
                                     struct ovnha_err *err)
 {

@@ -14,6 +14,13 @@ void ovnha_plan_init(struct ovnha_plan *plan)
     memset(plan, 0, sizeof *plan);
 }
 
+void ovnha_plan_add_preparation(struct ovnha_plan *plan,
+                                enum ovnha_preparation preparation)
+{
+    assert(plan->n_preparations < OVNHA_PREPARATIONS_N);
+    plan->preparation[plan->n_preparations++] = preparation;
+}
+
 static struct ovnha_step *add(struct ovnha_step *steps, size_t *n, size_t max,
                               enum ovnha_step_kind kind, size_t db)
 {

@@ -30,15 +30,14 @@ const char *ovnha_reinit_state_objection(const char *node, const char *promoted,
     return state->self_is_in_sync ? "ovnha still lists the node as in sync" : NULL;
 }
 
-const char *ovnha_reinit_start_objection(const struct ovnha_job_facts *facts)
+const char *ovnha_reinit_start_objection(const struct ovnha_facts *facts)
 {
-    const struct ovnha_facts *base = &facts->base;
     struct ovnha_reinit_state state = facts->reinit.state;
 
-    if (!base->settings.guard) {
+    if (!facts->settings.guard) {
         state.is_known = false;
     } else if (!state.is_known && facts->reinit.has_local_state) {
         return "ovnha's list of in-sync nodes cannot be read from the CIB";
     }
-    return ovnha_reinit_state_objection(base->self, ovnha_source_node(base), &state);
+    return ovnha_reinit_state_objection(facts->self, ovnha_source_node(facts), &state);
 }

@@ -10,22 +10,8 @@
 /* Whether a replica resumes through a feeder or reloads, and how its feeder is
  * supervised.  doc/development/protocol.md has the reasons. */
 
-enum ovnha_resync_mode { OVNHA_RESYNC_AUTO, OVNHA_RESYNC_INCREMENTAL, OVNHA_RESYNC_FULL };
-
 /* A smaller file is reloaded about as fast as a feeder starts and compares. */
 #define OVNHA_RESUME_MIN_BYTES 2000000
-
-/* The facts about one database. */
-struct ovnha_resync_facts {
-    enum ovnha_resync_mode mode;
-    bool is_guarded; /* a feeder needs the daemons */
-    bool is_durable; /* only a feeder confirms its writes; implies a daemon */
-    uint64_t bytes;
-    bool has_feeder;
-    bool is_wider;   /* its schema accepts the active server's rows only from a feeder */
-    bool is_suspect; /* it has diverged or was damaged, or a feeder has failed recently */
-    bool probe_failed;
-};
 
 /* Whether resuming through a feeder is permitted and can work. */
 bool ovnha_resync_may_feed(const struct ovnha_resync_facts *facts);

@@ -213,17 +213,13 @@ static bool succeeded(const struct attempt *a)
 
 static void decide(struct attempt *a)
 {
-    static struct ovnha_job_facts job = {
-        .promotion = {.n_probes = 1, .probe = {{"node2", OVNHA_PEER_CLOSED}}}};
-    static struct ovnha_job_plan plan;
-
     init_facts(&a->facts, a->kind);
     a->facts.recovery_awaited = a->awaited;
     model_gather(&a->before, a->kind->managed, a->kind->blind, &a->facts);
-    job.base = a->facts;
-    job.promotion.is_manual = a->kind->is_manual;
-    ovnha_job_decide(&job, &plan);
-    a->plan = plan.base;
+    a->facts.promotion.is_manual = a->kind->is_manual;
+    a->facts.promotion.n_probes = 1;
+    a->facts.promotion.probe[0] = (struct ovnha_peer_probe){"node2", OVNHA_PEER_CLOSED};
+    ovnha_job_decide(&a->facts, &a->plan);
 }
 
 static void perform(struct attempt *a, int fail_at, enum fault fault, int fail_also)

@@ -495,16 +495,18 @@ static enum ovnha_result prepare(enum ovnha_preparation kind, void *aux,
 /* A request that remained while the servers run would discard their data again. */
 static void a_reinit_takes_effect_once(void **state)
 {
-    static struct ovnha_job_facts job = {
-        .base = {.action = OVNHA_START, .self = "node1", .promoting = "node2"},
+    static struct ovnha_facts job = {
+        .action = OVNHA_START,
+        .self = "node1",
+        .promoting = "node2",
         .guard.is_new = true,
         .reinit = {.request = "id",
                    .state = {.is_known = true, .promotion_is_complete = true}}};
-    static struct ovnha_job_plan plan;
+    static struct ovnha_plan plan;
     struct ovnha_err err;
 
     (void)state;
-    job.base.settings.guard = true;
+    job.settings.guard = true;
     for (size_t k = 0; k < 8; k++) {
         struct reinit reinit = {.fail_at = k / 2, .has_files = true, .has_request = true};
 

@@ -55,7 +55,7 @@ static bool take_word(const struct word *words, size_t n, const char *key,
     return false;
 }
 
-static bool take_job_word(struct ovnha_job_facts *job, const char *key, const char *value)
+static bool take_job_word(struct ovnha_facts *job, const char *key, const char *value)
 {
     struct ovnha_forced_facts *promotion = &job->promotion;
 
@@ -205,15 +205,14 @@ static enum ovnha_peer_port stated_port(const struct ovnha_forced_facts *stated,
     return OVNHA_PEER_CLOSED;
 }
 
-static void gather_promotion(const struct ovnha_job_facts *stated,
-                             struct ovnha_job_facts *facts)
+static void gather_promotion(const struct ovnha_facts *stated, struct ovnha_facts *facts)
 {
     struct ovnha_forced_facts *promotion = &facts->promotion;
 
     promotion->n_probes = 0;
     memset(&promotion->cluster, 0, sizeof promotion->cluster);
     if (ovnha_forced_promotion_wants_cluster(facts) &&
-        stated_port(&stated->promotion, facts->base.recorded_active) == OVNHA_PEER_OPEN) {
+        stated_port(&stated->promotion, facts->recorded_active) == OVNHA_PEER_OPEN) {
         promotion->cluster = stated->promotion.cluster;
     }
     for (const char *node = ovnha_forced_promotion_wants_probe(facts); node;
@@ -225,15 +224,23 @@ static void gather_promotion(const struct ovnha_job_facts *stated,
     }
 }
 
-void job_text_gather(const struct job_text *text, const struct ovnha_facts *base,
-                     struct ovnha_job_facts *facts)
+void job_text_gather(const struct job_text *text, struct ovnha_facts *facts)
 {
-    *facts = text->job;
-    facts->base = *base;
+    const struct ovnha_facts *job = &text->job;
+
+    facts->synchronous = job->synchronous;
+    facts->has_recovered = job->has_recovered;
+    memcpy(facts->moved_directory, job->moved_directory, sizeof job->moved_directory);
+    memcpy(facts->db, job->db, sizeof job->db);
+    facts->barred = job->barred;
+    facts->disk = job->disk;
+    facts->promotion = job->promotion;
+    facts->guard = job->guard;
+    facts->reinit = job->reinit;
     gather_promotion(&text->job, facts);
     const unsigned gates = ovnha_job_wants_gate_checks(facts);
 
-    for (size_t i = 0; i < base->settings.n_dbs; i++) {
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         if (!(gates & 1U << i)) {
             facts->db[i].gate_obstacle.text[0] = '\0';
         }

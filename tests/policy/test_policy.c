@@ -205,7 +205,7 @@ static void say_all_substeps(struct lines *lines, const struct job_text *private
     }
 }
 
-static void say_preparations(struct lines *lines, const struct ovnha_job_plan *plan)
+static void say_preparations(struct lines *lines, const struct ovnha_plan *plan)
 {
     static const char *const names[OVNHA_PREPARATIONS_N] = {
         [OVNHA_PREPARE_SAVE_GUARD_CHECK] = "save-guard-check",
@@ -233,13 +233,12 @@ static void answer(const struct reading *reading, struct lines *lines)
     struct ovnha_facts facts = reading->facts;
     const unsigned wanted = keep_wanted(&facts);
     struct job_text private = reading->private;
-    struct ovnha_job_facts job;
-    struct ovnha_job_plan plan;
+    struct ovnha_plan plan;
 
     lines->n = 0;
     private.job.promotion.cluster = reading->facts.cluster;
-    job_text_gather(&private, &facts, &job);
-    ovnha_job_decide(&job, &plan);
+    job_text_gather(&private, &facts);
+    ovnha_job_decide(&facts, &plan);
     if (mentions(expected, "condition:")) {
         add_line(lines, "condition: %s", ovnha_condition_to_str(ovnha_condition(&facts)));
     }
@@ -253,9 +252,9 @@ static void answer(const struct reading *reading, struct lines *lines)
         add_line(lines, "awaits-daemon: %s", plan.awaits_daemon ? "yes" : "no");
     }
     say_preparations(lines, &plan);
-    say_plan(lines, &plan.base, &facts.settings);
+    say_plan(lines, &plan, &facts.settings);
     if (mentions(expected, "substeps:")) {
-        say_all_substeps(lines, &private, &facts, &plan.base);
+        say_all_substeps(lines, &private, &facts, &plan);
     }
 }
 

@@ -29,13 +29,13 @@ static int set_up(void **state)
 
 static bool has_step(enum ovnha_action action, enum ovnha_step_kind kind)
 {
-    struct ovnha_job_plan plan;
+    struct ovnha_plan plan;
     bool found = false;
 
     facts.action = action;
-    ovnha_job_decide(&(struct ovnha_job_facts){.base = facts}, &plan);
-    for (size_t i = 0; i < plan.base.n_steps; i++) {
-        found = found || plan.base.step[i].kind == kind;
+    ovnha_job_decide(&facts, &plan);
+    for (size_t i = 0; i < plan.n_steps; i++) {
+        found = found || plan.step[i].kind == kind;
     }
     return found;
 }

@@ -215,8 +215,8 @@ static void assert_parts(const char *expected, int failing, bool run_all)
     bool fails = false;
 
     memset(&operation, 0, sizeof operation);
-    plan_promotion(&operation.plan.base);
-    operation.plan.base.run_all = run_all;
+    plan_promotion(&operation.plan);
+    operation.plan.run_all = run_all;
     operation.is_planned = true;
     while (ovnha_operation_next(&operation, &part)) {
         add_part(&part, text);

@@ -213,7 +213,7 @@ static void compute_in_advance(void)
 static void begin_promotion(void)
 {
     static struct ovnha_operation operation = {.action = OVNHA_PROMOTE,
-                                               .facts.base.northd = OVNHA_NORTHD_ACTIVE};
+                                               .facts.northd = OVNHA_NORTHD_ACTIVE};
 
     r->pacemaker->job.kind = RESIDENT_OPERATION;
     r->pacemaker->job.operation = &operation;

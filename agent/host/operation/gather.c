@@ -314,9 +314,8 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
 
 /* Of the servers that are to be told whom to replicate from. */
 void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_job_facts *job)
+                          struct ovnha_facts *facts)
 {
-    struct ovnha_facts *facts = &job->base;
     char method[OVNHA_METHOD_SIZE];
     struct ovnha_err err;
     bool is_wider;
@@ -327,7 +326,7 @@ void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadli
                 OVNHA_ERR_REFUSED) {
             continue;
         }
-        struct ovnha_resync_facts *resync = &job->db[i].resync;
+        struct ovnha_resync_facts *resync = &facts->db[i].resync;
 
         resync->is_wider = is_wider && ovnha_resync_may_feed(resync);
         if (!resync->is_wider) {

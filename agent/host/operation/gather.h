@@ -6,7 +6,6 @@
 
 #include "agent/base/context.h"
 #include "agent/cluster/links.h"
-#include "libovnha/rules/job_facts.h"
 
 /* Looking may take this much of an operation's time, so that something is left to
  * act in; a server that does not answer by then is silent. */
@@ -39,7 +38,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
 /* Compares the schemas with those of the source.  Call it last: an unreachable source
  * uses up the time. */
 void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_job_facts *job);
+                          struct ovnha_facts *facts);
 
 /* One server's part, which execute uses to verify a step (gather_server.c). */
 void ovnha_gather_server(const struct ovnha_context *context, size_t i,

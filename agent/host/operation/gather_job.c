@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gathers the private facts of a job, as far as the rules want them. */
+/* Gathers the facts of a job, as far as the rules want them. */
 #include "gather_job.h"
 
 #include <string.h>
@@ -73,13 +73,12 @@ static enum ovnha_peer_port to_port(enum ovnha_listener state)
 /* Completes facts->promotion, as far as libovnha/rules/forced_promotion.h wants it.  A
  * promotion that Pacemaker did not order may block for about a second per node. */
 static void gather_promotion(const struct ovnha_context *context,
-                             struct ovnha_job_facts *facts)
+                             struct ovnha_facts *facts)
 {
-    const struct ovnha_facts *base = &facts->base;
     struct ovnha_forced_facts *promotion = &facts->promotion;
 
     if (ovnha_forced_promotion_wants_cluster(facts) &&
-        probe_node(base, base->recorded_active, QUICK_CONNECT_MS, 0) ==
+        probe_node(facts, facts->recorded_active, QUICK_CONNECT_MS, 0) ==
             OVNHA_LISTENER_OPEN) {
         ovnha_gather_cluster(
             context, ovnha_deadline_part(context->deadline, ovnha_now(), CLUSTER_PERCENT),
@@ -91,7 +90,7 @@ static void gather_promotion(const struct ovnha_context *context,
         struct ovnha_peer_probe *probe = &promotion->probe[promotion->n_probes++];
 
         ovnha_text_copy(probe->node, sizeof probe->node, node);
-        probe->port = to_port(probe_node(base, node, CONNECT_MS, HOLD_MS));
+        probe->port = to_port(probe_node(facts, node, CONNECT_MS, HOLD_MS));
     }
 }
 
@@ -105,8 +104,7 @@ static void gather_promotion(const struct ovnha_context *context,
  * reply is not needed. */
 #define LAST_CHANCE_MS 4000
 
-static void gather_mounts(const struct ovnha_context *context,
-                          struct ovnha_job_facts *facts)
+static void gather_mounts(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         struct ovnha_open_file file = {0};
@@ -120,28 +118,25 @@ static void gather_mounts(const struct ovnha_context *context,
     }
 }
 
-static void gather_ports(const struct ovnha_context *context,
-                         struct ovnha_job_facts *facts)
+static void gather_ports(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     const bool is_wanted = ovnha_job_wants_ports(facts);
 
-    for (size_t i = 0; is_wanted && i < facts->base.settings.n_dbs; i++) {
-        facts->db[i].has_reassigned_port =
-            ovnha_port_is_reassigned(context, &facts->base, i);
+    for (size_t i = 0; is_wanted && i < facts->settings.n_dbs; i++) {
+        facts->db[i].has_reassigned_port = ovnha_port_is_reassigned(context, facts, i);
     }
 }
 
 /* One obstacle is enough for a refusal. */
-static void gather_gates(const struct ovnha_context *context,
-                         struct ovnha_job_facts *facts)
+static void gather_gates(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     const unsigned wanted = ovnha_job_wants_gate_checks(facts);
 
-    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         struct ovnha_err err;
         bool is_complete;
 
-        if (wanted & 1U << i && ovnha_gate_check(context, &facts->base, i, &is_complete,
+        if (wanted & 1U << i && ovnha_gate_check(context, facts, i, &is_complete,
                                                  context->deadline, &err) != OVNHA_OK) {
             facts->db[i].gate_obstacle = err;
             return;
@@ -154,6 +149,7 @@ static void gather_basics(const struct ovnha_context *context, enum ovnha_action
                           const struct ovnha_helper_facts *daemon,
                           struct ovnha_facts *facts)
 {
+    memset(facts, 0, sizeof *facts);
     facts->action = action;
     facts->probe = context->invocation->is_probe;
     facts->expected = context->invocation->expected;
@@ -224,10 +220,10 @@ static enum ovnha_northd_status northd_for_plan(bool is_controlled,
 /* A start leaves the connection to the daemon, which it starts last. */
 static void gather_barred(const struct ovnha_context *context,
                           const struct ovnha_helper_facts *daemon,
-                          struct ovnha_job_facts *facts)
+                          struct ovnha_facts *facts)
 {
     const bool is_guarded_start =
-        facts->base.action == OVNHA_START && ovnha_facts_guarded(&facts->base);
+        facts->action == OVNHA_START && ovnha_facts_guarded(facts);
     struct ovnha_repl_state record;
 
     facts->barred = daemon->barred;
@@ -241,26 +237,21 @@ static void gather_barred(const struct ovnha_context *context,
 
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
                       const struct ovnha_helper_facts *daemon, bool is_manual,
-                      struct ovnha_job_facts *facts)
+                      struct ovnha_facts *facts)
 {
     const ovnha_msec deadline =
         ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT);
 
-    memset(facts, 0, sizeof *facts);
-    facts->synchronous = context->params.synchronous && !context->misconfigured;
-    facts->has_recovered = daemon->has_recovered;
-    facts->promotion.is_manual = is_manual;
-    facts->promotion.active_state = daemon->active_state;
     if (action == OVNHA_KEEP_NORTHD) {
-        ovnha_gather_local(context, action, &facts->base);
-        ovnha_gather_northd(context, context->deadline, &facts->base);
+        ovnha_gather_local(context, action, facts);
+        ovnha_gather_northd(context, context->deadline, facts);
         return;
     }
-    gather_basics(context, action, daemon, &facts->base);
-    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
+    gather_basics(context, action, daemon, facts);
+    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, facts), facts);
     if (ovnha_hung_disk_decides(facts)) {
         if (action == OVNHA_STOP) {
-            ovnha_gather_northd(context, deadline, &facts->base);
+            ovnha_gather_northd(context, deadline, facts);
         }
         return;
     }
@@ -273,17 +264,21 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     }
     struct ovnha_context asking = *context;
 
-    if (!awaits_silent_servers(daemon, &facts->base)) {
+    if (!awaits_silent_servers(daemon, facts)) {
         asking.deadline = ovnha_deadline_earlier(
             context->deadline, ovnha_deadline_after(ovnha_now(), LAST_CHANCE_MS));
     }
-    ovnha_gather(&asking, action, daemon, &facts->base);
-    facts->base.northd = northd_for_plan(daemon->controls_northd, &facts->base);
+    ovnha_gather(&asking, action, daemon, facts);
+    facts->synchronous = context->params.synchronous && !context->misconfigured;
+    facts->has_recovered = daemon->has_recovered;
+    facts->promotion.is_manual = is_manual;
+    facts->promotion.active_state = daemon->active_state;
+    facts->northd = northd_for_plan(daemon->controls_northd, facts);
     /* A server may have blocked while it was asked. */
-    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
+    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, facts), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);
-    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
-        facts->db[i].resync = ovnha_feeder_gather(context, &facts->base, i);
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        facts->db[i].resync = ovnha_feeder_gather(context, facts, i);
     }
     ovnha_gather_schemas(context, deadline, facts);
     gather_barred(context, daemon, facts);

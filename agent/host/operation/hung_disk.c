@@ -104,22 +104,22 @@ static struct ovnha_stall known_stall(const struct ovnha_stall *daemon,
 
 static void check_server(const struct ovnha_context *context, size_t i,
                          const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
-                         struct ovnha_job_facts *facts)
+                         struct ovnha_facts *facts)
 {
     struct ovnha_disk_watch watch = {
         .pid = ovnha_hung_disk_server(context, i),
         .limit_ms = OVNHA_HUNG_MS,
-        .stall = known_stall(&daemon->stall[i], &facts->base.memory.stall[i])};
+        .stall = known_stall(&daemon->stall[i], &facts->memory.stall[i])};
     const enum ovnha_stall_verdict verdict = ovnha_disk_watch_run(&watch, deadline);
-    const bool was_asked = facts->base.server[i].presence == OVNHA_PRESENCE_RUNNING;
+    const bool was_asked = facts->server[i].presence == OVNHA_PRESENCE_RUNNING;
 
     /* Every server waits for its disk now and then. */
     if (verdict == OVNHA_HUNG ||
         (verdict == OVNHA_BUSY &&
          (was_asked || ovnha_deadline_passed(deadline, ovnha_now())))) {
         note(&watch, verdict, context->database_dir, &facts->disk);
-        facts->base.server[i].stall = watch.stall;
-        facts->base.server[i].stalled = verdict;
+        facts->server[i].stall = watch.stall;
+        facts->server[i].stalled = verdict;
     }
 }
 
@@ -229,7 +229,7 @@ static bool needs_fencing(const struct ovnha_context *context, enum ovnha_action
 
 void ovnha_hung_disk_gather(const struct ovnha_context *context,
                             const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
-                            struct ovnha_job_facts *facts)
+                            struct ovnha_facts *facts)
 {
     struct ovnha_disk_facts *disk = &facts->disk;
 
@@ -241,16 +241,16 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
     check_flushers(context, disk);
     for (size_t i = 0;
          i < context->params.settings.n_dbs && disk->state != OVNHA_DISK_HUNG; i++) {
-        if (!facts->base.server[i].answered) {
+        if (!facts->server[i].answered) {
             check_server(context, i, daemon, deadline, facts);
         }
     }
     if (disk->state == OVNHA_DISK_WORKS) {
-        check_for_failure(context, &facts->base, disk);
+        check_for_failure(context, facts, disk);
     }
     disk->blocks_promotion =
-        disk->state == OVNHA_DISK_HUNG && blocks_promotion(context, daemon, &facts->base);
-    if (!needs_fencing(context, facts->base.action)) {
+        disk->state == OVNHA_DISK_HUNG && blocks_promotion(context, daemon, facts);
+    if (!needs_fencing(context, facts->action)) {
         return;
     }
     if (disk->state != OVNHA_DISK_HUNG) {

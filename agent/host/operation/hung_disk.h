@@ -18,10 +18,10 @@ pid_t ovnha_hung_disk_daemon(const struct ovnha_context *context);
 bool ovnha_hung_disk_kill_daemon(const struct ovnha_context *context);
 
 /* Waits while a server is blocked without progress, at most until `deadline`, and sets
- * `facts->disk` and the stalls of blocked servers.  Needs `facts->base.memory`. */
+ * `facts->disk` and the stalls of blocked servers.  Needs `facts->memory`. */
 void ovnha_hung_disk_gather(const struct ovnha_context *context,
                             const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
-                            struct ovnha_job_facts *facts);
+                            struct ovnha_facts *facts);
 
 /* Stops all gates, and logs any failure. */
 void ovnha_hung_disk_stop_gates(const struct ovnha_context *context);

@@ -108,14 +108,14 @@ static void refresh(const struct ovnha_context *context, ovnha_msec deadline,
 }
 
 void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec deadline,
-                              struct ovnha_job_facts *facts)
+                              struct ovnha_facts *facts)
 {
-    if (ovnha_facts_guarded(&facts->base) || facts->base.action == OVNHA_STOP) {
+    if (ovnha_facts_guarded(facts) || facts->action == OVNHA_STOP) {
         return;
     }
     load(context, &facts->guard);
     if (ovnha_mixed_guard_is_due(facts, ovnha_now())) {
-        refresh(context, deadline, &facts->base, &facts->guard);
+        refresh(context, deadline, facts, &facts->guard);
     }
     facts->guard.in_container = facts->guard.guarded[0] && ovnha_container_is_guest();
 }

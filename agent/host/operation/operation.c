@@ -214,7 +214,7 @@ static bool begin(struct ovnha_operation *operation,
     ovnha_job_decide(&operation->facts, &operation->plan);
     if (ovnha_job_wants_readiness(&operation->facts, &operation->plan)) {
         ovnha_readiness_check(
-            context, &operation->facts.base,
+            context, &operation->facts,
             ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT),
             &operation->readiness);
     }
@@ -242,7 +242,7 @@ bool ovnha_step_records(enum ovnha_step_kind kind)
  * all steps. */
 static size_t count_next(const struct ovnha_operation *operation)
 {
-    const struct ovnha_plan *plan = &operation->plan.base;
+    const struct ovnha_plan *plan = &operation->plan;
     const size_t begin = operation->parts.n_done;
     size_t end = begin;
 
@@ -268,7 +268,7 @@ bool ovnha_operation_next(const struct ovnha_operation *operation,
                           struct ovnha_plan *part)
 {
     const struct ovnha_parts *parts = &operation->parts;
-    const struct ovnha_plan *plan = &operation->plan.base;
+    const struct ovnha_plan *plan = &operation->plan;
     const size_t n = count_next(operation);
 
     if (n > 0) {
@@ -307,7 +307,7 @@ static void resume(struct ovnha_operation *operation,
     ovnha_context_init_leniently(context, invocation);
     context->deadline = operation->deadline;
     if (operation->parts.result != OVNHA_OK) {
-        ovnha_memory_load(context, &operation->facts.base.memory);
+        ovnha_memory_load(context, &operation->facts.memory);
     }
 }
 
@@ -336,13 +336,13 @@ void ovnha_operation_go_on(struct ovnha_operation *operation,
             return;
         }
         const enum ovnha_result result = ovnha_execute_part(
-            &context, &operation->facts.base, &part, &operation->attempted, &err);
+            &context, &operation->facts, &part, &operation->attempted, &err);
 
         end_part(operation, result, &err);
     }
     if (operation->parts.result == OVNHA_OK) {
-        end(operation, invocation, ovnha_ocf_from_outcome(operation->plan.base.outcome),
-            operation->plan.base.reason);
+        end(operation, invocation, ovnha_ocf_from_outcome(operation->plan.outcome),
+            operation->plan.reason);
     } else {
         end(operation, invocation, ovnha_ocf_from_result(operation->parts.result),
             operation->parts.err.text);
@@ -375,8 +375,8 @@ void ovnha_operation_end_record(struct ovnha_operation *operation,
     struct ovnha_plan part;
 
     if (ovnha_operation_next(operation, &part)) {
-        ovnha_execute_log(operation->action, &operation->facts.base.settings,
-                          &part.step[0], result, err);
+        ovnha_execute_log(operation->action, &operation->facts.settings, &part.step[0],
+                          result, err);
         end_part(operation, part.step[0].tolerated ? OVNHA_OK : result, err);
     }
 }

@@ -37,9 +37,9 @@ struct ovnha_operation {
     bool is_manual;                   /* run by an administrator, not by Pacemaker */
     struct ovnha_helper_facts helper; /* what it knew when this began */
     bool is_planned;                  /* from then on the next three count */
-    struct ovnha_job_facts facts;
+    struct ovnha_facts facts;
     struct ovnha_readiness readiness; /* before a promotion or a restart in place */
-    struct ovnha_job_plan plan;
+    struct ovnha_plan plan;
     struct ovnha_parts parts;
     struct ovnha_attempted attempted; /* by the part that records it */
     bool is_over;

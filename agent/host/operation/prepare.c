@@ -13,14 +13,14 @@
 
 struct preparations {
     const struct ovnha_context *context;
-    const struct ovnha_job_facts *facts;
-    const struct ovnha_job_plan *plan;
+    const struct ovnha_facts *facts;
+    const struct ovnha_plan *plan;
     char moved[OVNHA_REINIT_PATHS_SIZE];
 };
 
 static void protect_files(const struct preparations *p)
 {
-    for (size_t i = 0; i < p->facts->base.settings.n_dbs; i++) {
+    for (size_t i = 0; i < p->facts->settings.n_dbs; i++) {
         if (p->facts->db[i].is_detached) {
             ovnha_foreign_file_protect(p->context, i);
         }
@@ -36,7 +36,7 @@ static enum ovnha_result kill_as_hung(const struct ovnha_context *context, size_
 /* A file that was replaced under the server would be lost with the process. */
 static enum ovnha_result kill_hung(const struct preparations *p, struct ovnha_err *err)
 {
-    const struct ovnha_facts *facts = &p->facts->base;
+    const struct ovnha_facts *facts = p->facts;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < facts->settings.n_dbs && result == OVNHA_OK; i++) {
@@ -93,8 +93,8 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
 }
 
 enum ovnha_result ovnha_prepare(const struct ovnha_context *context,
-                                const struct ovnha_job_facts *facts,
-                                const struct ovnha_job_plan *plan, struct ovnha_err *err)
+                                const struct ovnha_facts *facts,
+                                const struct ovnha_plan *plan, struct ovnha_err *err)
 {
     struct preparations p = {.context = context, .facts = facts, .plan = plan};
 

@@ -80,14 +80,13 @@ static bool has_other_history(const struct ovnha_context *context,
            ovnha_reinit_discards_state(&own, shared);
 }
 
-void ovnha_reinit_gather(const struct ovnha_context *context,
-                         struct ovnha_job_facts *facts)
+void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     struct ovnha_reinit_facts *reinit = &facts->reinit;
     struct ovnha_repl_state record;
     char id[OVNHA_UUID_SIZE];
 
-    if (!ovnha_reinit_is_possible(&facts->base) || !read_request(context, id)) {
+    if (!ovnha_reinit_is_possible(facts) || !read_request(context, id)) {
         return;
     }
     char *text = crm_attribute(context, "--query", "record", false, NULL);
@@ -97,8 +96,8 @@ void ovnha_reinit_gather(const struct ovnha_context *context,
     ovnha_text_copy(reinit->request, sizeof reinit->request, id);
     reinit->has_local_state = access(context->paths.record, F_OK) == 0;
     reinit->has_other_history = is_known && has_other_history(context, &record);
-    reinit->state = ovnha_reinit_summarize(
-        facts->base.self, ovnha_source_node(&facts->base), is_known ? &record : NULL);
+    reinit->state = ovnha_reinit_summarize(facts->self, ovnha_source_node(facts),
+                                           is_known ? &record : NULL);
 }
 
 static void append(char result[OVNHA_REINIT_PATHS_SIZE], const char *text)

@@ -4,13 +4,11 @@
 
 #include "agent/base/context.h"
 #include "libovnha/protocol/reinit_request.h"
-#include "libovnha/rules/job_facts.h"
 
 /* The agent's part of `ovnha reinit`: a start that begins with empty databases. */
 
 /* Sets facts->reinit, if the action could carry out a request. */
-void ovnha_reinit_gather(const struct ovnha_context *context,
-                         struct ovnha_job_facts *facts);
+void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_facts *facts);
 
 #define OVNHA_REINIT_PATHS_SIZE (((size_t)OVNHA_DB_MAX + 2) * 2 * OVNHA_PATH_SIZE)
 

@@ -178,7 +178,7 @@ void ovnha_standby_check_promotion(struct resident *r)
     struct resident_standby *standby = &r->instance->standby;
 
     if (standby->is_frozen || !is_to_wait(r) ||
-        ovnha_pacemaker_operation(r)->facts.base.northd != OVNHA_NORTHD_ACTIVE) {
+        ovnha_pacemaker_operation(r)->facts.northd != OVNHA_NORTHD_ACTIVE) {
         return;
     }
     if (ovnha_northd_lock_give(&standby->lock,

@@ -116,22 +116,21 @@ static bool answer_by_last_look(struct resident *r,
                                 const struct ovnha_invocation *invocation,
                                 struct ovnha_request *request)
 {
-    struct ovnha_job_facts *facts = calloc(1, sizeof *facts);
-    struct ovnha_job_plan plan;
-    bool is_in_order = false;
+    struct ovnha_facts facts;
+    struct ovnha_plan plan;
 
-    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
-        take_what_is_known(r, invocation, &facts->base);
-        ovnha_gather_source(r->context, ovnha_peers_active_listeners(r), &facts->base);
-        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS),
-                          &facts->base);
-        ovnha_job_decide(facts, &plan);
-        is_in_order = !ovnha_facts_wanted(&facts->base) && plan.base.n_steps == 0 &&
-                      !plan.base.reason[0];
+    if (invocation->is_probe || !is_fresh(r) || ovnha_storage_has_moved(r)) {
+        return false;
     }
-    free(facts);
+    take_what_is_known(r, invocation, &facts);
+    ovnha_gather_source(r->context, ovnha_peers_active_listeners(r), &facts);
+    ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), &facts);
+    ovnha_job_decide(&facts, &plan);
+    const bool is_in_order =
+        !ovnha_facts_wanted(&facts) && plan.n_steps == 0 && !plan.reason[0];
+
     if (is_in_order) {
-        reply(request, ovnha_ocf_from_outcome(plan.base.outcome), "");
+        reply(request, ovnha_ocf_from_outcome(plan.outcome), "");
     }
     return is_in_order;
 }
@@ -142,20 +141,15 @@ static void say_how_it_is(const struct resident *r,
                           const struct ovnha_invocation *invocation,
                           struct ovnha_request *request)
 {
-    struct ovnha_job_facts *facts = calloc(1, sizeof *facts);
-    struct ovnha_job_plan plan;
+    struct ovnha_facts facts;
+    struct ovnha_plan plan;
 
-    if (!facts) {
-        ovnha_request_refuse(request, "out of memory");
-        return;
+    take_what_is_known(r, invocation, &facts);
+    if (facts.northd == OVNHA_NORTHD_UNKNOWN && facts.memory.northd_paused) {
+        facts.northd = OVNHA_NORTHD_PAUSED; /* it is not asked during a job */
     }
-    take_what_is_known(r, invocation, &facts->base);
-    if (facts->base.northd == OVNHA_NORTHD_UNKNOWN && facts->base.memory.northd_paused) {
-        facts->base.northd = OVNHA_NORTHD_PAUSED; /* it is not asked during a job */
-    }
-    ovnha_job_decide(facts, &plan);
-    reply(request, ovnha_ocf_from_outcome(plan.base.outcome), plan.base.reason);
-    free(facts);
+    ovnha_job_decide(&facts, &plan);
+    reply(request, ovnha_ocf_from_outcome(plan.outcome), plan.reason);
 }
 
 /* Fails a recurring monitor with a hard error if Pacemaker must move this instance. */
@@ -334,7 +328,7 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
         !answer_with_departure(r, true, request)) {
         reply(request, operation->answer.code, operation->answer.reason);
     }
-    if (operation->action != OVNHA_MONITOR || operation->facts.base.probe) {
+    if (operation->action != OVNHA_MONITOR || operation->facts.probe) {
         ovnha_resident_publish_anew(r);
     }
 }

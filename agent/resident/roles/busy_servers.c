@@ -105,9 +105,9 @@ bool ovnha_roles_restart_was_delayed(const struct resident *r,
 
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         const bool has_survived =
-            restart->facts.base.server[i].presence == OVNHA_PRESENCE_RUNNING;
+            restart->facts.server[i].presence == OVNHA_PRESENCE_RUNNING;
         const bool has_delayed =
-            has_survived && (ovnha_busy_is_silent(&restart->facts.base.server[i]) ||
+            has_survived && (ovnha_busy_is_silent(&restart->facts.server[i]) ||
                              ovnha_busy_is_silent(&facts->server[i]));
 
         if (has_delayed) {

@@ -36,7 +36,7 @@ void plan_tell_helper(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 bool lacks_listener(const struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (!facts->server[i].replicas_open[0]) {
+        if (facts->server[i].replica_port == OVNHA_REPLICA_PORT_CLOSED) {
             return true;
         }
     }

@@ -30,7 +30,8 @@ bool ovnha_facts_northd_waits_hot(const struct ovnha_facts *facts)
 bool ovnha_facts_listens(const struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (facts->server[i].clients_open || facts->server[i].replicas_open[0]) {
+        if (facts->server[i].clients_open ||
+            facts->server[i].replica_port != OVNHA_REPLICA_PORT_CLOSED) {
             return true;
         }
     }

@@ -220,7 +220,8 @@ static void decide_with_free_ports(const struct ovnha_facts *facts,
             ovnha_plan_add(&all, OVNHA_STEP_CLOSE_CLIENTS, i);
             ovnha_plan_add(&all, OVNHA_STEP_CLOSE_REPLICAS, i);
             judged->server[i].clients_open = false;
-            judged->server[i].replicas_open[0] = '\0';
+            judged->server[i].replica_port = OVNHA_REPLICA_PORT_CLOSED;
+            judged->server[i].replica_address[0] = '\0';
         }
     }
     ovnha_decide_steps(judged, plan);

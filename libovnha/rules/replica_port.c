@@ -1,29 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Stores the state of a replication port in the released facts, and plans its change. */
+/* The state of a replication port, and the plan for its change. */
 #include "replica_port.h"
 
 #include <string.h>
 
-#include <ovnha/text.h>
-
 #include "libovnha/base/earlier.h"
 
-/* Replicas of earlier versions do not confirm. */
+/* A replica whose daemon is absent or blocked does not confirm. */
 #define CONFIRM_MS 8000
 
-void ovnha_replica_port_set(struct ovnha_server_facts *server,
-                            enum ovnha_replica_port port, const char *address)
+bool ovnha_replica_port_matches(const struct ovnha_server_facts *server,
+                                const char *address)
 {
-    const char *const texts[] = {[OVNHA_REPLICA_PORT_OPEN] = address,
-                                 [OVNHA_REPLICA_PORT_UNKNOWN] = "unknown",
-                                 [OVNHA_REPLICA_PORT_WRITABLE] = "writable"};
-
-    ovnha_text_copy(server->replicas_open, sizeof server->replicas_open, texts[port]);
+    if (!address[0]) {
+        return server->replica_port == OVNHA_REPLICA_PORT_CLOSED;
+    }
+    return strcmp(server->replica_address, address) == 0;
 }
 
-const char *ovnha_replica_port_address(const struct ovnha_server_facts *server)
+const char *ovnha_replica_port_describe(const struct ovnha_server_facts *server)
 {
-    return strchr(server->replicas_open, ':') ? server->replicas_open : "";
+    switch (server->replica_port) {
+    case OVNHA_REPLICA_PORT_UNKNOWN:
+        return "unknown";
+    case OVNHA_REPLICA_PORT_WRITABLE:
+        return "writable";
+    case OVNHA_REPLICA_PORT_CLOSED:
+    case OVNHA_REPLICA_PORT_OPEN:
+        break;
+    }
+    return server->replica_address;
 }
 
 struct ovnha_port_change_plan

@@ -5,25 +5,12 @@
 #include <ovnha/deadline.h>
 #include <ovnha/facts.h>
 
-/* The state of a server's replication port.
- *
- * The released facts and the daemon's status have a single string for it, replicas_open.
- * For an open port without a known address, it holds a word that equals no address, so a
- * monitor replaces that listener.  Code that needs an address calls the function below.
- */
+/* Whether the server's replication port is open at `address`, or closed if that is "". */
+bool ovnha_replica_port_matches(const struct ovnha_server_facts *server,
+                                const char *address);
 
-enum ovnha_replica_port {
-    OVNHA_REPLICA_PORT_OPEN,
-    OVNHA_REPLICA_PORT_UNKNOWN,  /* open, but the note of its address is missing */
-    OVNHA_REPLICA_PORT_WRITABLE, /* a bare TCP remote, which accepts writes */
-};
-
-/* `address` is a passive method, and is used only with OVNHA_REPLICA_PORT_OPEN. */
-void ovnha_replica_port_set(struct ovnha_server_facts *server,
-                            enum ovnha_replica_port port, const char *address);
-
-/* Returns "" if the port is closed, or its address is not known. */
-const char *ovnha_replica_port_address(const struct ovnha_server_facts *server);
+/* For messages and the status: the address, "unknown", "writable", or "" if closed. */
+const char *ovnha_replica_port_describe(const struct ovnha_server_facts *server);
 
 /* A replica, while the active node passes a replication port to another database. */
 struct ovnha_port_change_facts {

@@ -19,6 +19,7 @@
 #include <ovnha/text.h>
 
 #include "decisions.h"
+#include "replica_port.h"
 
 static bool runs(const struct ovnha_server_facts *server)
 {
@@ -40,7 +41,7 @@ void ovnha_convert_close(const struct ovnha_facts *facts, struct ovnha_plan *pla
         if (facts->server[i].clients_open) {
             ovnha_plan_add(plan, OVNHA_STEP_CLOSE_CLIENTS, i);
         }
-        if (facts->server[i].replicas_open[0]) {
+        if (facts->server[i].replica_port != OVNHA_REPLICA_PORT_CLOSED) {
             ovnha_plan_add(plan, OVNHA_STEP_CLOSE_REPLICAS, i);
         }
     }
@@ -66,14 +67,15 @@ static void complete_rows(const struct ovnha_facts *facts, struct ovnha_plan *pl
 static void complete_replicas(const struct ovnha_facts *facts, struct ovnha_plan *plan,
                               size_t i, bool closed)
 {
-    const char *open = closed ? "" : facts->server[i].replicas_open;
+    static const struct ovnha_server_facts without_port;
+    const struct ovnha_server_facts *server = closed ? &without_port : &facts->server[i];
     char listener[OVNHA_METHOD_SIZE];
 
     ovnha_source_replicas_listener(facts, i, listener);
-    if (strcmp(open, listener) == 0 || is_in_doubt(facts, listener)) {
+    if (ovnha_replica_port_matches(server, listener) || is_in_doubt(facts, listener)) {
         return;
     }
-    if (open[0]) {
+    if (server->replica_port != OVNHA_REPLICA_PORT_CLOSED) {
         ovnha_plan_add(plan, OVNHA_STEP_CLOSE_REPLICAS, i);
     }
     if (listener[0]) {
@@ -206,7 +208,8 @@ static void close_remotes(const struct ovnha_facts *facts, struct ovnha_plan *pl
         if (server->clients_open || (runs(server) && !server->answered)) {
             ovnha_plan_add(plan, OVNHA_STEP_CLOSE_CLIENTS, i);
         }
-        if (runs(server) && (server->replicas_open[0] || !server->answered)) {
+        if (runs(server) &&
+            (server->replica_port != OVNHA_REPLICA_PORT_CLOSED || !server->answered)) {
             ovnha_plan_add(plan, OVNHA_STEP_CLOSE_REPLICAS, i);
         }
     }

@@ -50,7 +50,9 @@ void model_look(const struct model_server *server, struct ovnha_server_facts *fa
         set_text(facts->sync.source, sizeof facts->sync.source, server->source);
     }
     facts->clients_open = server->clients;
-    set_text(facts->replicas_open, sizeof facts->replicas_open, server->replicas);
+    facts->replica_port =
+        server->replicas[0] ? OVNHA_REPLICA_PORT_OPEN : OVNHA_REPLICA_PORT_CLOSED;
+    set_text(facts->replica_address, sizeof facts->replica_address, server->replicas);
 }
 
 static void know_nodes(bool blind, struct ovnha_facts *facts)

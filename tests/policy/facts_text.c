@@ -152,7 +152,12 @@ static bool take_server_word(struct ovnha_facts *facts, const struct word *word)
     } else if (strcmp(word->key, "rows-missing") == 0) {
         server->rows_in_place = OVNHA_NO;
     } else if (strcmp(word->key, "replicas-open") == 0) {
-        return take_text(word, server->replicas_open, sizeof server->replicas_open);
+        server->replica_port = OVNHA_REPLICA_PORT_OPEN;
+        return take_text(word, server->replica_address, sizeof server->replica_address);
+    } else if (strcmp(word->key, "replicas-writable") == 0) {
+        server->replica_port = OVNHA_REPLICA_PORT_WRITABLE;
+    } else if (strcmp(word->key, "replicas-unknown") == 0) {
+        server->replica_port = OVNHA_REPLICA_PORT_UNKNOWN;
     } else {
         return false;
     }

@@ -97,7 +97,8 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
         return OVNHA_OK;
     }
     const struct ovnha_server_facts *server = &facts->server[i];
-    const bool holds_ports = server->clients_open || server->replicas_open[0] ||
+    const bool holds_ports = server->clients_open ||
+                             server->replica_port != OVNHA_REPLICA_PORT_CLOSED ||
                              ovnha_any_gate_is_wanted(context, i);
     char first[OVNHA_METHOD_SIZE];
     struct ovnha_gate_config config;

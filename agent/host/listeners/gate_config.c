@@ -12,7 +12,6 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
-#include "libovnha/rules/replica_port.h"
 #include "replica_listeners.h"
 
 static int number_at(const json_t *array, size_t k)
@@ -301,8 +300,7 @@ enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
         !ovnha_socket_is_bound(context->paths.private_socket[i])) {
         return result;
     }
-    result = ovnha_gate_config_read(context, facts, i,
-                                    ovnha_replica_port_address(&facts->server[i]),
+    result = ovnha_gate_config_read(context, facts, i, facts->server[i].replica_address,
                                     &config, deadline, err);
     if (result == OVNHA_OK && config.ports &&
         ovnha_gate_config_is_running(context, i, &config)) {

@@ -163,7 +163,7 @@ bool ovnha_port_is_reassigned(const struct ovnha_context *context,
 {
     struct ovnha_connection replicas;
 
-    ovnha_connection_parse_target(facts->server[i].replicas_open, &replicas);
+    ovnha_connection_parse_target(facts->server[i].replica_address, &replicas);
     for (size_t k = 0; k < facts->settings.n_dbs; k++) {
         const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, k);
         const uint16_t ports[] = {db->port, db->privileged_port, db->replication_port};

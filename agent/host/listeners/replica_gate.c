@@ -88,7 +88,7 @@ enum ovnha_result ovnha_replica_gate_check(const struct ovnha_context *context,
                                            enum ovnha_replica_repair *repair,
                                            ovnha_msec deadline, struct ovnha_err *err)
 {
-    const bool is_open = first[0] && strcmp(first, facts->server[i].replicas_open) == 0;
+    const bool is_open = first[0] && strcmp(first, facts->server[i].replica_address) == 0;
 
     *repair = OVNHA_REPLICAS_INTACT;
     if (!is_open) {

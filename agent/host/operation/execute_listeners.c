@@ -104,7 +104,7 @@ static enum ovnha_result reopen_replicas(struct step_run *s, struct ovnha_err *e
     struct ovnha_err obstacle;
 
     ovnha_gather_server(s->context, s->db, s->x->deadline, &server);
-    if (!server.replicas_open[0]) {
+    if (server.replica_port == OVNHA_REPLICA_PORT_CLOSED) {
         return OVNHA_OK; /* an earlier step of a promotion has closed it */
     }
     if (check_new_gate(s->x, &obstacle) != OVNHA_OK) {

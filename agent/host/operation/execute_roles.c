@@ -18,6 +18,7 @@
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/preserve/set_aside.h"
+#include "libovnha/rules/replica_port.h"
 
 /* Between two looks at a server that is about to change. */
 #define LOOK_AGAIN_MS 10
@@ -43,7 +44,7 @@ static bool is_as_awaited(const struct ovnha_server_facts *server,
             server->sync.state == awaited->state) &&
            (!awaited->source || strcmp(server->sync.source, awaited->source) == 0) &&
            (!awaited->replicas ||
-            strcmp(server->replicas_open, awaited->replicas) == 0) &&
+            ovnha_replica_port_matches(server, awaited->replicas)) &&
            (awaited->clients == OVNHA_UNKNOWN ||
             server->clients_open == (awaited->clients == OVNHA_YES));
 }
@@ -75,7 +76,7 @@ enum ovnha_result ovnha_execute_verify(const struct execution *x,
         "client listener %s%s%s",
         ovnha_execute_database(x)->name, ovnha_presence_to_str(server.presence),
         ovnha_sync_state_to_str(server.sync.state), server.sync.source,
-        server.replicas_open, server.clients_open ? "open" : "closed",
+        ovnha_replica_port_describe(&server), server.clients_open ? "open" : "closed",
         server.trouble[0] ? ": " : "", server.trouble);
 }
 

@@ -10,11 +10,9 @@
 #include "agent/host/listeners/gate_config.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/gate_process.h"
-#include "libovnha/rules/replica_port.h"
 
-/* A bare TCP remote accepts writes.  It is reported under a name that no plan asks for,
- * so that a monitor replaces it.  Beside a gate, it is removed on its own (gate_audit.h),
- * which ends no session. */
+/* A bare TCP remote accepts writes.  No plan asks for one, so a monitor replaces it.
+ * Beside a gate, it is removed on its own (gate_audit.h), which ends no session. */
 static void read_remotes(const struct ovnha_context *context, size_t i, char *list,
                          struct ovnha_server_facts *server)
 {
@@ -27,15 +25,14 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
             server->clients_open = true;
         } else if (!has_gate && (strncmp(remote, "ptcp:", 5) == 0 ||
                                  strncmp(remote, "pssl:", 5) == 0)) {
-            ovnha_replica_port_set(server, OVNHA_REPLICA_PORT_WRITABLE, "");
+            server->replica_port = OVNHA_REPLICA_PORT_WRITABLE;
+            server->replica_address[0] = '\0';
         } else if (ovnha_replica_listeners_use(context, i, remote) &&
-                   !server->replicas_open[0]) {
-            char first[OVNHA_METHOD_SIZE];
-
-            ovnha_replica_listeners_first(context, i, first);
-            ovnha_replica_port_set(
-                server, first[0] ? OVNHA_REPLICA_PORT_OPEN : OVNHA_REPLICA_PORT_UNKNOWN,
-                first);
+                   server->replica_port == OVNHA_REPLICA_PORT_CLOSED) {
+            ovnha_replica_listeners_first(context, i, server->replica_address);
+            server->replica_port = server->replica_address[0]
+                                       ? OVNHA_REPLICA_PORT_OPEN
+                                       : OVNHA_REPLICA_PORT_UNKNOWN;
         }
     }
 }

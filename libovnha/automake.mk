@@ -49,8 +49,7 @@ libovnha_libcore_la_SOURCES = \
 	libovnha/ovnha/tail.h \
 	libovnha/ovnha/text.h \
 	libovnha/ovnha/unix_connect.h \
-	libovnha/ovnha/unixctl.h \
-	libovnha/ovnha/withdrawal.h
+	libovnha/ovnha/unixctl.h
 libovnha_libcore_la_LIBADD = $(NETTLE_LIBS)
 libovnha_libcore_la_LDFLAGS = $(AM_LDFLAGS)
 core_libs = libovnha/libcore.a $(NETTLE_LIBS)

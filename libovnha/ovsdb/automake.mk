@@ -51,7 +51,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/snapshot_file.c \
 	libovnha/ovsdb/snapshot_file.h \
 	libovnha/ovsdb/sync_status.c \
-	libovnha/ovsdb/sync_details.h \
 	libovnha/ovsdb/unix_bind.h \
 	libovnha/ovsdb/unix_connect.c \
 	libovnha/ovsdb/unixctl.c \

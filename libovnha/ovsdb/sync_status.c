@@ -6,7 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sync_details.h"
+/* The name of a feeder's socket ends with this and the feeder's own source, as in
+ * "unix:/run/ovnha/ovndb/sb-feeder@tcp:192.0.2.1:6644".  The parsed status has that
+ * source, so that the rules need not know whether a replica has a feeder. */
+#define FEEDER_MARK "-feeder@"
 
 /* Where lines stand differs by version, what they say does not: so every line
  * is looked at by itself and counted.  `database:` and `exclude:` lines, and
@@ -103,25 +106,23 @@ static void conclude(const struct tally *tally, struct ovnha_sync_status *status
 static bool skip_feeder(char *source)
 {
     const char *name = strncmp(source, "unix:", 5) == 0 ? strrchr(source, '/') : NULL;
-    const char *mark = name ? strstr(name, OVNHA_FEEDER_MARK) : NULL;
+    const char *mark = name ? strstr(name, FEEDER_MARK) : NULL;
 
     if (mark) {
-        mark += strlen(OVNHA_FEEDER_MARK);
+        mark += strlen(FEEDER_MARK);
         memmove(source, mark, strlen(mark) + 1);
     }
     return mark != NULL;
 }
 
-enum ovnha_result ovnha_sync_details_parse(const char *text,
-                                           struct ovnha_sync_status *status,
-                                           struct ovnha_sync_details *details,
-                                           struct ovnha_err *err)
+enum ovnha_result ovnha_sync_status_parse(const char *text,
+                                          struct ovnha_sync_status *status,
+                                          struct ovnha_err *err)
 {
     struct tally tally = {0};
     struct ovnha_sync_status found = {0};
 
     memset(status, 0, sizeof *status);
-    memset(details, 0, sizeof *details);
     for (const char *line = text; *line;) {
         const size_t length = strcspn(line, "\n");
         const enum ovnha_result result =
@@ -137,17 +138,8 @@ enum ovnha_result ovnha_sync_details_parse(const char *text,
                           "sync-status reported no state: \"%.64s\"", text);
     }
     conclude(&tally, &found);
-    details->is_fed = skip_feeder(found.source);
-    details->has_exclusions = tally.excludes;
+    found.is_fed = skip_feeder(found.source);
+    found.has_exclusions = tally.excludes;
     *status = found;
     return OVNHA_OK;
-}
-
-enum ovnha_result ovnha_sync_status_parse(const char *text,
-                                          struct ovnha_sync_status *status,
-                                          struct ovnha_err *err)
-{
-    struct ovnha_sync_details details;
-
-    return ovnha_sync_details_parse(text, status, &details, err);
 }

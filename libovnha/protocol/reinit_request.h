@@ -2,7 +2,8 @@
 #ifndef OVNHA_PROTOCOL_REINIT_REQUEST_H
 #define OVNHA_PROTOCOL_REINIT_REQUEST_H
 
-#include "libovnha/rules/job_facts.h"
+#include <ovnha/facts.h>
+
 #include "repl_state.h"
 
 /* What `ovnha reinit` and the agent exchange.

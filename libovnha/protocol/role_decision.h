@@ -5,7 +5,6 @@
 #include <ovnha/condition.h>
 #include <ovnha/eligibility.h>
 
-#include "../rules/job_facts.h"
 #include "../rules/takeover.h"
 #include "promotion.h"
 

@@ -3,7 +3,6 @@
 #define OVNHA_PROTOCOL_WITHDRAWAL_H
 
 #include <ovnha/deadline.h>
-#include <ovnha/withdrawal.h> /* struct ovnha_withdrawal */
 
 #include "repl_state.h"
 
@@ -65,6 +64,12 @@ enum ovnha_withdrawal_cause ovnha_withdrawal_parse(const char *text,
  * If the active node's daemon had left the group before, only the quorum service reports
  * the loss.  One heartbeat can then overtake that report, and count.
  */
+
+/* Starts as zeros. */
+struct ovnha_withdrawal {
+    char attachment[OVNHA_UUID_SIZE]; /* which has ended unrecorded; "" none */
+    unsigned beats;
+};
 
 struct ovnha_own_beat_facts {
     ovnha_msec now;

@@ -205,9 +205,9 @@ static bool read_outage(void)
 
 static bool read_guarded_peer(void)
 {
-    static struct ovnha_job_facts facts;
+    static struct ovnha_facts facts;
 
-    facts = (struct ovnha_job_facts){.base.action = OVNHA_DEMOTE};
+    facts = (struct ovnha_facts){.action = OVNHA_DEMOTE};
     ovnha_mixed_guard_gather(r->context, 0, &facts);
     return true;
 }

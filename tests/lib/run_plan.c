@@ -82,12 +82,12 @@ static enum ovnha_result run(const struct ovnha_context *context, enum ovnha_ocf
     enum ovnha_result result = OVNHA_OK;
 
     if (ovnha_operation_init(&op, context->invocation, context->deadline)) {
-        ovnha_gather(context, op.action, &op.helper, &op.facts.base);
+        ovnha_gather(context, op.action, &op.helper, &op.facts);
         ovnha_gather_schemas(context, context->deadline, &op.facts);
         ovnha_job_decide(&op.facts, &op.plan);
-        print_plan(&op.plan.base, &op.facts.base.settings);
-        *code = ovnha_ocf_from_outcome(op.plan.base.outcome);
-        return ovnha_execute(context, &op.facts.base, &op.plan.base, err);
+        print_plan(&op.plan, &op.facts.settings);
+        *code = ovnha_ocf_from_outcome(op.plan.outcome);
+        return ovnha_execute(context, &op.facts, &op.plan, err);
     }
     if (strcmp(context->invocation->action, "mark") == 0) {
         *code = ovnha_previous_files_mark(context, 0, 2) ? *code : OVNHA_OCF_ERR_GENERIC;

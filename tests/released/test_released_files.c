@@ -471,7 +471,7 @@ static void test_bundle(void **state)
 
 static void test_guarded_peer(void **state)
 {
-    static struct ovnha_job_facts facts = {.base.action = OVNHA_DEMOTE};
+    static struct ovnha_facts facts = {.action = OVNHA_DEMOTE};
     struct ovnha_lineage_facts lineage = {.known = false};
 
     (void)state;

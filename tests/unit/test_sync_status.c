@@ -11,8 +11,6 @@
 
 #include <ovnha/sync_status.h>
 
-#include "libovnha/ovsdb/sync_details.h"
-
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 
 #define OK(state, link, source) OVNHA_OK, OVNHA_SYNC_##state, OVNHA_LINK_##link, source
@@ -134,23 +132,22 @@ static void test_names(void **state)
 static void test_a_feeder_stands_for_its_source(void **state)
 {
     struct ovnha_sync_status status;
-    struct ovnha_sync_details details;
 
     (void)state;
-    assert_int_equal(ovnha_sync_details_parse(
+    assert_int_equal(ovnha_sync_status_parse(
                          "state: backup\n"
                          "replicating: unix:/run/ovnha/db/sb-feeder@ssl:[fd00::1]:6644\n"
                          "database: OVN_Southbound\nexclude: OVN_Southbound:Chassis\n",
-                         &status, &details, NULL),
+                         &status, NULL),
                      OVNHA_OK);
     assert_string_equal(status.source, "ssl:[fd00::1]:6644");
-    assert_true(details.is_fed && details.has_exclusions);
+    assert_true(status.is_fed && status.has_exclusions);
     assert_int_equal(
-        ovnha_sync_details_parse("state: backup\nconnecting: unix:/a-feeder@b/nobody:0\n",
-                                 &status, &details, NULL),
+        ovnha_sync_status_parse("state: backup\nconnecting: unix:/a-feeder@b/nobody:0\n",
+                                &status, NULL),
         OVNHA_OK);
     assert_string_equal(status.source, "unix:/a-feeder@b/nobody:0");
-    assert_false(details.is_fed || details.has_exclusions);
+    assert_false(status.is_fed || status.has_exclusions);
 }
 
 int main(void)

@@ -12,7 +12,6 @@
 #include "agent/host/service/orphans.h"
 #include "libovnha/base/disk_wait.h"
 #include "libovnha/base/server_progress.h"
-#include "libovnha/ovsdb/sync_details.h"
 
 /* What a server is asked, in one go. */
 enum { SYNC_STATUS, REMOTES, CLUSTER, QUESTIONS_N };
@@ -47,10 +46,9 @@ static enum ovnha_result read_sync(const struct ovnha_context *context, size_t i
                                    const char *reply, struct ovnha_sync_status *sync,
                                    struct ovnha_err *err)
 {
-    struct ovnha_sync_details details;
-    const enum ovnha_result result = ovnha_sync_details_parse(reply, sync, &details, err);
+    const enum ovnha_result result = ovnha_sync_status_parse(reply, sync, err);
 
-    if (details.is_fed ? !ovnha_feeder_runs(context, i) : details.has_exclusions) {
+    if (sync->is_fed ? !ovnha_feeder_runs(context, i) : sync->has_exclusions) {
         sync->link = OVNHA_LINK_CONNECTING;
         sync->source[0] = '\0';
     }

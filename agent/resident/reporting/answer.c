@@ -38,6 +38,7 @@
 #include "answer_fields.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wall_clock.h"
+#include "libovnha/rules/replica_port.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100

@@ -30,9 +30,8 @@ bool ovnha_synchronous_is_recovering(const struct resident *r);
 bool ovnha_synchronous_has_failed(const struct resident *r);
 /* On the active node: whether the gate of a synchronous database is not running. */
 bool ovnha_synchronous_lacks_gate(const struct resident *r);
-/* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
- * is that of ovsdb-server, or NULL. */
-json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
+/* The "synchronous" member of the status answer, or NULL with the mode off. */
+json_t *ovnha_synchronous_to_json(const struct resident *r);
 /* A new object {NODE: NUMBER} of the listed replicas that have not returned to a gate.
  * The number changes when a gate is replaced. */
 json_t *ovnha_synchronous_missing_to_json(const struct resident *r);

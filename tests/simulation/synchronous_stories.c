@@ -634,7 +634,7 @@ static void a_bypass_is_reported(void **state)
     active->bypass = "ptcp:6999";
     pass(WRITTEN_MS);
     assert_shows(active, "synchronous", "bypassed");
-    assert_reports(active, "untested-version", "absent");
+    assert_reports(active, "probe", "absent");
 }
 
 static void a_failed_probe_is_reported(void **state)
@@ -647,8 +647,7 @@ static void a_failed_probe_is_reported(void **state)
     hosts[2].probe_error = "timed out";
     active = start(others);
     pass(10000);
-    assert_reports(&hosts[0], "untested-version", "absent");
-    assert_reports(&hosts[1], "untested-version", "\"4.0.0\"");
+    assert_reports(&hosts[0], "probe", "absent");
     assert_reports(&hosts[1], "probe", "\"wrong order\"");
     assert_reports(&hosts[2], "probe", "absent");
     pass(130000);

@@ -299,10 +299,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         {NULL, NULL}});
 
     if (ovnha_synchronous_is_on(r)) {
-        const json_t *version = json_object_get(json_array_get(databases, 0), "version");
-
-        json_object_set_new(answer, "synchronous",
-                            ovnha_synchronous_to_json(r, json_string_value(version)));
+        json_object_set_new(answer, "synchronous", ovnha_synchronous_to_json(r));
         if (*ovnha_takeover_gate_obstacle(r)) {
             json_object_set_new(json_object_get(answer, "synchronous"), "obstacle",
                                 json_string(ovnha_takeover_gate_obstacle(r)));

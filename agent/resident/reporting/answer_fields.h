@@ -218,8 +218,7 @@
     X(FLAG, strict, "strict")                                                            \
     X(FLAG, durable, "durable")                                                          \
     X(NUMBER, exclusions, "exclusions")                                                  \
-    X(WORD, untested_version, "untested-version")                                        \
-    X(MESSAGE, probe, "probe")       /* why that version failed the ordering probe */    \
+    X(MESSAGE, probe, "probe")       /* why its server failed the ordering probe */      \
     X(MESSAGE, obstacle, "obstacle") /* why the gates of a replica could not start */
 
 /* One of "synchronous.databases": its gate, which runs only on the active node. */

@@ -271,7 +271,7 @@ static bool is_durable(const struct resident *r)
     return r->context->params.synchronous_durable;
 }
 
-json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
+json_t *ovnha_synchronous_to_json(const struct resident *r)
 {
     if (!ovnha_synchronous_is_on(r)) {
         return NULL;
@@ -288,8 +288,6 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
                   (json_int_t)r->synchronous->n_exclusions, "databases", databases);
 
     if (r->synchronous->probe.problem.text[0]) {
-        json_object_set_new(report, "untested-version",
-                            json_string(version ? version : "?"));
         json_object_set_new(report, "probe",
                             json_string(r->synchronous->probe.problem.text));
     }

@@ -18,14 +18,26 @@
 static constexpr char TOKEN_PREFIX = '~';
 static constexpr char GENERATION_PREFIX = '^';
 
-bool ovnha_entry_lags(const char *entry)
+static bool has_prefix(const char *entry)
 {
     return entry[0] == TOKEN_PREFIX || entry[0] == GENERATION_PREFIX;
 }
 
+enum ovnha_listing ovnha_repl_listing(const struct ovnha_repl_state *record,
+                                      const char *node)
+{
+    const char *entry = ovnha_repl_entry(record, node);
+
+    if (entry) {
+        return has_prefix(entry) ? OVNHA_LISTING_LAGGING : OVNHA_LISTING_CURRENT;
+    }
+    return ovnha_members_find(&record->leaving, node) ? OVNHA_LISTING_LEAVING
+                                                      : OVNHA_LISTING_ABSENT;
+}
+
 static const char *without_prefix(const char *id)
 {
-    return ovnha_entry_lags(id) ? id + 1 : id;
+    return has_prefix(id) ? id + 1 : id;
 }
 
 bool ovnha_lag_same_id(const char *a, const char *b)
@@ -62,7 +74,7 @@ static void put_lagging(struct ovnha_repl_state *record,
     char id[OVNHA_UUID_SIZE];
 
     assert(entry);
-    if (ovnha_entry_lags(entry)) {
+    if (has_prefix(entry)) {
         ovnha_text_copy(id, sizeof id, entry);
     } else if (entry[0]) {
         snprintf(id, sizeof id, "%c%.*s", TOKEN_PREFIX, ID_LENGTH, entry);

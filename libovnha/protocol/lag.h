@@ -22,9 +22,6 @@
  * Entries of the record.
  */
 
-/* For repl_state.c.  Other code asks ovnha_repl_listing(). */
-bool ovnha_entry_lags(const char *entry);
-
 /* Whether a withdrawal of the attachment or entry `withdrawn` applies to `entry`.  It
  * also applies to the lagging entry that replaces its token. */
 bool ovnha_entry_is_withdrawn(const char *entry, const char *withdrawn);

@@ -6,8 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "lag.h"
-
 /*
  * Sets of members.
  */
@@ -81,18 +79,6 @@ const char *ovnha_repl_entry(const struct ovnha_repl_state *record, const char *
     const struct ovnha_member *member = ovnha_members_find(&record->in_sync, node);
 
     return member ? member->attachment : nullptr;
-}
-
-enum ovnha_listing ovnha_repl_listing(const struct ovnha_repl_state *record,
-                                      const char *node)
-{
-    const char *entry = ovnha_repl_entry(record, node);
-
-    if (entry) {
-        return ovnha_entry_lags(entry) ? OVNHA_LISTING_LAGGING : OVNHA_LISTING_CURRENT;
-    }
-    return ovnha_members_find(&record->leaving, node) ? OVNHA_LISTING_LEAVING
-                                                      : OVNHA_LISTING_ABSENT;
 }
 
 bool ovnha_repl_lists_attachment(const struct ovnha_repl_state *record, const char *node,

@@ -60,6 +60,7 @@ enum ovnha_listing {
     OVNHA_LISTING_CURRENT,
 };
 
+/* In lag.c, which alone knows how a lagging entry is written. */
 enum ovnha_listing ovnha_repl_listing(const struct ovnha_repl_state *record,
                                       const char *node);
 

@@ -125,7 +125,8 @@
       "The client listener; the target of a user's `Connection` row if that row "        \
       "replaces the agent's listener.")                                                  \
     X(METHOD, replicas, "replicas", json_string(ovnha_replica_port_describe(server)),    \
-      "replicas", "The replication listener; `writable` while it accepts writes (see "   \
+      "replicas",                                                                        \
+      "The replication listener; `writable` while it accepts writes (see "               \
       "`replication-writable`).")                                                        \
     X(MESSAGE, trouble, "trouble", json_string(server->trouble), "trouble",              \
       "A problem with the server, as human-readable text.")                              \

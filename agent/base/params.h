@@ -54,7 +54,7 @@ struct ovnha_choices {
     const char *word[OVNHA_CHOICES_MAX + 1]; /* indexed by the enum; NULL ends them */
     const char *wrong; /* describes any other value; NULL: "is not a valid choice" */
 
-    /* For a parameter that was released as a string: the metadata does not list the
+    /* For a parameter whose type in the metadata is string: the metadata does not list the
      * choices, and only the value's first word counts. */
     bool is_string;
 };

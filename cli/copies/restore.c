@@ -394,7 +394,7 @@ static enum ovnha_result carry_out(struct job *job, struct ovnha_err *err)
     enum ovnha_result result = OVNHA_OK;
     char *reply = NULL;
 
-    /* Only for the history, so an older daemon may refuse it. */
+    /* Only for the history, so a failure does not matter. */
     (void)!ovnha_cli_ask(job->site.view.resource, "ovnha/note-restore", &reply, err);
     free(reply);
     for (size_t i = 0; i < job->n_parts && result == OVNHA_OK; i++) {

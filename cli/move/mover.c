@@ -536,8 +536,7 @@ static int move_after_wait(struct ovnha_cli_work *work, struct move m)
 
 static const char relay[] = "the relay", score[] = "the promotion score";
 
-/* Returns what is loading, or NULL.  An unguarded instance has no daemon, and an older
- * daemon refuses the command. */
+/* Returns what is loading, or NULL.  An unguarded instance has no daemon. */
 static const char *find_loading(const char *resource, const char *node)
 {
     json_t *json = ovnha_cli_try_ask(resource, "ovnha/prepare", node, ASK_MS);

@@ -20,8 +20,8 @@
  *   ovnha-RESOURCE-inherited = GENERATION:END[@POSITION][:confirmed] ...
  *
  * END is "open=AUTHOR", "all", "pending=HEIR", or "HASH,...[+OLDER]" with up to 16
- * hashes. Versions up to 1.0.0 read and write only "pending" and the hashes, and skip the
- * rest.  Versions before 1.4.0 drop ":confirmed", which only makes changes count as lost.
+ * hashes. A key from 1.0.0 or earlier has only "pending" and the hashes.  One from before
+ * 1.4.0 lacks ":confirmed", which only makes changes count as lost.
  */
 
 #define OVNHA_INHERITED_SUFFIX "-inherited"

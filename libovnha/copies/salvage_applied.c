@@ -3,7 +3,7 @@
  *
  * It is a text file beside the preserved database.  Each run appends a line with the
  * format's number, and a line for each change: [TABLE:]UUID [COLUMN [KEY]].  Only a UUID
- * that occurs in several tables has the table; versions before 1.3.0 refuse such files.
+ * that occurs in several tables has the table.
  */
 
 #include "salvage_model.h"

@@ -67,8 +67,7 @@ static void add_next_step(enum ovnha_result result, const char *path,
         ovnha_err_wrap(err, "the ovnha daemon is not running on this node; start the "
                             "resource here, or use a node where it runs (crm_mon -1)");
     } else if (result == OVNHA_ERR_REFUSED) {
-        ovnha_err_wrap(err, "the local ovnha daemon refused the request; if it is an "
-                            "older version, the next monitor replaces it");
+        ovnha_err_wrap(err, "the local ovnha daemon refused the request");
     }
 }
 

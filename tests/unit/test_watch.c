@@ -181,14 +181,14 @@ static void without_a_helper_it_says_what_to_do(void **state)
     assert_says(peer->path);
 }
 
-static void an_older_helper_does_not_tell(void **state)
+static void a_refusal_is_passed_on(void **state)
 {
     struct peer *peer = *state;
     const pid_t pid =
         begin(peer, "{\"id\":0,\"result\":null,\"error\":\"unknown command\"}");
 
     assert_opens_not(peer, OVNHA_ERR_REFUSED);
-    assert_says("if it is an older version, the next monitor replaces it");
+    assert_says("refused the request");
     assert_says("unknown command");
     peer_reap(pid);
 }
@@ -214,7 +214,7 @@ int main(void)
         TEST(it_asks_for_what_it_does_not_know),
         TEST(the_helpers_end_is_an_error),
         TEST(without_a_helper_it_says_what_to_do),
-        TEST(an_older_helper_does_not_tell),
+        TEST(a_refusal_is_passed_on),
         TEST(nonsense_is_an_error),
     };
 

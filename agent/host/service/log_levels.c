@@ -79,7 +79,7 @@ static void remove_options(struct ovnha_words *words, const char *text)
     struct ovnha_words own = {0};
 
     add_options(&own, text);
-    /* A server that an earlier release started lacks some of the forced levels. */
+    /* A server that ovnha has not started may lack some of the forced levels. */
     for (; own.n > 0 && words->n > 0; own.n--) {
         if (strcmp(own.argv[own.n - 1], words->argv[words->n - 1]) == 0) {
             words->n--;

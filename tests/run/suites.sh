@@ -24,9 +24,8 @@ readonly SANITIZED_IN_CI='tests/(unit|policy|decision|fuzz|released)/.+|tests/si
 
 # A release runs these on Debian 12, and all other cluster and field tests on Debian 13.
 # - OVN's own agent cannot start on Debian 13: ovn-ctl misreads the sync-status of Open vSwitch 3.5.
-# - An earlier release is built with this machine's libraries; see upgrade/debian13.
 # - The model and the simulator run no program of the distribution.
-readonly DEBIAN12_ONLY='field/test-(migration|migration-large|bundle-tripleo|resume-upgrade|model|simulation)'
+readonly DEBIAN12_ONLY='field/test-(migration|migration-large|bundle-tripleo|model|simulation)'
 # These start no hosts, so they run in the Debian 13 tree itself.
 readonly WITHOUT_HOSTS='field/test-(cib-reader|feeder-scale|feeder-trials|home-install)'
 

@@ -17,7 +17,8 @@ python3 "$OVNHA_SRCDIR/tests/released/interface.py" "$OVNHA_BUILDDIR/agent/ovndb
 	"$OVNHA_BUILDDIR/tests/released/overview" "$OVNHA_SRCDIR" >"$work/printed" ||
 	bail_out "they do not answer"
 sort -u "$work/printed" >"$work/present"
-grep -v '^#' "$OVNHA_SRCDIR/tests/released/1.4.0/interface" | sort -u >"$work/released"
+grep -v '^#' "$OVNHA_SRCDIR/tests/released/1.4.0/interface" |
+	grep -vxFf "$OVNHA_SRCDIR/tests/released/1.4.0/retired" | sort -u >"$work/released"
 while read -r kind; do
 	is "each $kind is there" \
 		"$(comm -23 <(grep "^$kind" "$work/released") "$work/present")" ""

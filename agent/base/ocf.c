@@ -52,7 +52,6 @@ enum ovnha_ocf ovnha_ocf_from_outcome(enum ovnha_outcome outcome)
     case OVNHA_OUTCOME_DEGRADED_PROMOTED:
         return OVNHA_OCF_DEGRADED_PROMOTED;
     case OVNHA_OUTCOME_FAILED:
-    case OVNHA_OUTCOME_DECIDE_AGAIN: /* nothing that an operation may end with */
         break;
     }
     return OVNHA_OCF_ERR_GENERIC;

@@ -292,8 +292,6 @@ static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *p
 /* What has died is dealt with before anything else is decided. */
 static bool leave_it_to_recovery(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    const bool asks = facts->action == OVNHA_MONITOR || facts->action == OVNHA_DEMOTE;
-
     /* Pacemaker knows of the quorum, too: it keeps no failure over that. */
     if (facts->restart_under_way && ovnha_condition(facts) == OVNHA_COPY_BACKUP) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_PROMOTED,
@@ -303,14 +301,6 @@ static bool leave_it_to_recovery(const struct ovnha_facts *facts, struct ovnha_p
     if (facts->restart_under_way) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
                        "a crashed server is being restarted in place");
-        return true;
-    }
-    /* The resident helper comes first, once in an operation: what was acknowledged is in
-     * the dead server's file, and can be handed over once it runs again. */
-    if (asks && !facts->recovery_awaited && ovnha_facts_guarded(facts) &&
-        ovnha_recovery_is_due(facts)) {
-        plan_try(plan, OVNHA_STEP_AWAIT_RECOVERY);
-        ovnha_plan_end(plan, OVNHA_OUTCOME_DECIDE_AGAIN, "%s", "");
         return true;
     }
     return false;

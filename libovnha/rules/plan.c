@@ -85,7 +85,6 @@ static const struct {
     [OVNHA_STEP_START_HELPER] = {"start-helper", PLAIN},
     [OVNHA_STEP_STOP_HELPER] = {"stop-helper", PLAIN},
     [OVNHA_STEP_TELL_HELPER] = {"tell-helper", PLAIN},
-    [OVNHA_STEP_AWAIT_RECOVERY] = {"await-recovery", PLAIN},
     [OVNHA_STEP_RECORD_ATTEMPT] = {"record-attempt", PLAIN},
     [OVNHA_STEP_WRITE_MARKER] = {"write-marker", DB},
     [OVNHA_STEP_AWAIT_BARRIER] = {"await-barrier", PLAIN},

@@ -272,20 +272,19 @@ static bool record_handover(struct run *run)
 }
 
 /* The helper starts again in place what it can: all is as it was before the death. */
-static bool recover(struct run *run)
+void model_recover(struct world *world)
 {
     for (size_t i = 0; i < 2; i++) {
-        struct model_server *server = &run->world->server[i];
+        struct model_server *server = &world->server[i];
 
         if (server->process == GONE) {
             be_gone(server, false);
             server->process = UP;
             server->active = server->rows = server->clients = true;
             snprintf(server->replicas, OVNHA_METHOD_SIZE, "ptcp:664%zu:10.77.0.1", 3 + i);
-            set_text(run->world->memory.remote[i], OVNHA_METHOD_SIZE, server->replicas);
+            set_text(world->memory.remote[i], OVNHA_METHOD_SIZE, server->replicas);
         }
     }
-    return true;
 }
 
 static bool do_step(struct run *run, const struct ovnha_step *step)
@@ -329,8 +328,6 @@ static bool do_step(struct run *run, const struct ovnha_step *step)
     case OVNHA_STEP_SETTLE_COPIES:
     case OVNHA_STEP_AWAIT_BARRIER:
         return true;
-    case OVNHA_STEP_AWAIT_RECOVERY:
-        return recover(run);
     case OVNHA_STEP_RECORD_HANDOVER:
         return record_handover(run);
     case OVNHA_STEP_PUBLISH_SCORE:
@@ -379,7 +376,6 @@ static bool is_about_a_server(const struct ovnha_step *step)
     case OVNHA_STEP_NOTE_DOUBT:
     case OVNHA_STEP_SETTLE_COPIES:
     case OVNHA_STEP_AWAIT_BARRIER:
-    case OVNHA_STEP_AWAIT_RECOVERY:
     case OVNHA_STEP_RECORD_HANDOVER:
     case OVNHA_STEP_PUBLISH_SCORE:
     case OVNHA_STEP_FORGET_COST:

@@ -62,6 +62,9 @@ void model_look(const struct model_server *server, struct ovnha_server_facts *fa
 void model_gather(const struct world *world, enum ovnha_tristate managed, bool blind,
                   struct ovnha_facts *facts);
 
+/* The daemon restarts the crashed servers in place. */
+void model_recover(struct world *world);
+
 /* For ovnha_plan_run(); `aux` is the run. */
 ovnha_steps_run model_steps;
 ovnha_step_done model_step_done;

@@ -208,13 +208,13 @@ static bool succeeded(const struct attempt *a)
 {
     return a->result == OVNHA_OK && a->plan.outcome != OVNHA_OUTCOME_FAILED &&
            a->plan.outcome != OVNHA_OUTCOME_FAILED_PROMOTED &&
-           a->plan.outcome != OVNHA_OUTCOME_DECIDE_AGAIN;
+           !a->plan.awaits_daemon;
 }
 
 static void decide(struct attempt *a)
 {
     init_facts(&a->facts, a->kind);
-    a->facts.recovery_awaited = a->awaited;
+    a->facts.has_recovered = a->awaited;
     model_gather(&a->before, a->kind->managed, a->kind->blind, &a->facts);
     a->facts.promotion.is_manual = a->kind->is_manual;
     a->facts.promotion.n_probes = 1;
@@ -236,18 +236,19 @@ static void perform(struct attempt *a, int fail_at, enum fault fault, int fail_a
     a->result = ovnha_plan_run(&a->plan, model_steps, model_step_done, &a->run, &a->err);
 }
 
-/* The first of two plans, whose only step works or does not; then the second one. */
+/* The daemon restarts what has crashed, or fails to; then the second plan is made. */
 static void decide_again(struct attempt *a, bool recovers)
 {
-    perform(a, recovers ? -1 : 0, FAULT_WITHOUT_EFFECT, -1);
-    a->before = a->after;
+    if (recovers) {
+        model_recover(&a->before);
+    }
     a->awaited = true;
     decide(a);
 }
 
 static bool is_to_be_decided_again(const struct attempt *a)
 {
-    return a->plan.outcome == OVNHA_OUTCOME_DECIDE_AGAIN;
+    return a->plan.awaits_daemon;
 }
 
 /* Another action after it, with no fault; nobody restarts anything. */

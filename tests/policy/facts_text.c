@@ -363,10 +363,8 @@ static bool take_helper_word(struct ovnha_facts *facts, const struct word *word)
 
 static bool take_recovery_word(struct ovnha_facts *facts, const struct word *word)
 {
-    facts->recovery_awaited = strcmp(word->key, "awaited") == 0;
     facts->restart_under_way = strcmp(word->key, "under-way") == 0;
-    return facts->recovery_awaited || facts->restart_under_way ||
-           strcmp(word->key, "untried") == 0;
+    return facts->restart_under_way || strcmp(word->key, "untried") == 0;
 }
 
 static bool take_aside_word(struct ovnha_facts *facts, const struct word *word)
@@ -421,7 +419,7 @@ static void forget_helper(struct ovnha_facts *facts)
 
 static void forget_recovery(struct ovnha_facts *facts)
 {
-    facts->recovery_awaited = facts->restart_under_way = false;
+    facts->restart_under_way = false;
 }
 
 static void forget_aside(struct ovnha_facts *facts)

@@ -12,7 +12,6 @@ static const char *const outcome_names[] = {
     [OVNHA_OUTCOME_FAILED_PROMOTED] = "failed-promoted",
     [OVNHA_OUTCOME_DEGRADED] = "degraded",
     [OVNHA_OUTCOME_DEGRADED_PROMOTED] = "degraded-promoted",
-    [OVNHA_OUTCOME_DECIDE_AGAIN] = "decide-again",
 };
 
 #endif

@@ -31,7 +31,6 @@ MOCK(void, ovnha_gather, const struct ovnha_context *context, enum ovnha_action 
     *facts = found;
     facts->action = action;
     facts->helper_runs = helper->runs ? OVNHA_YES : OVNHA_NO;
-    facts->recovery_awaited = true;
 }
 
 MOCK(enum ovnha_result, ovnha_execute_part, const struct ovnha_context *context,

@@ -420,7 +420,6 @@ static void take_helper_facts(const struct ovnha_helper_facts *helper, bool is_p
                               struct ovnha_facts *facts)
 {
     facts->helper_runs = helper->runs ? OVNHA_YES : OVNHA_NO;
-    facts->recovery_awaited = true; /* job_plan.c handles a crash */
     /* An active that is read-only, and was not told to be. */
     facts->restart_under_way = helper->awaits_quorum && facts->action == OVNHA_MONITOR &&
                                !facts->probe && facts->expected == OVNHA_ROLE_ACTIVE &&

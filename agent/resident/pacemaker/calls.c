@@ -105,7 +105,6 @@ static void take_what_is_known(const struct resident *r,
     facts->unnotified = invocation->unnotified;
     facts->expected = invocation->expected;
     facts->helper_runs = OVNHA_YES;
-    facts->recovery_awaited = true;
     facts->northd = ovnha_resident_northd_status(r);
     ovnha_text_copy(facts->recorded_active, OVNHA_NODE_SIZE,
                     ovnha_sync_record(r)->active);

@@ -3,7 +3,6 @@
 #define OVNHA_GATE_ADDRESS_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 
 struct gate_address {

@@ -2,8 +2,6 @@
 #ifndef OVNHA_GATE_BARRIER_H
 #define OVNHA_GATE_BARRIER_H
 
-#include <stdbool.h>
-
 #include "ids.h"
 
 /* Decides which output may be released.  Until the first order, none. */

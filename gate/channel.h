@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_CHANNEL_H
 #define OVNHA_GATE_CHANNEL_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <openssl/ssl.h>

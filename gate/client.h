@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_CLIENT_H
 #define OVNHA_GATE_CLIENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_COMMAND_LINE_H
 #define OVNHA_GATE_COMMAND_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Parsing and checks of the command line.  These functions exit on an error. */

@@ -2,8 +2,6 @@
 #ifndef OVNHA_GATE_DATABASE_LIST_H
 #define OVNHA_GATE_DATABASE_LIST_H
 
-#include <stdbool.h>
-
 #include "buffer.h"
 
 /* Hides the database of the gate's backends from a session that begins with list_dbs.

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_EPOCH_H
 #define OVNHA_GATE_EPOCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The epoch counts the changes of the database file that the gate has noticed. */

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_FLUSHER_H
 #define OVNHA_GATE_FLUSHER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The child that flushes a durable database for a gate or a feeder.  A thread on a hung

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_FRAMER_H
 #define OVNHA_GATE_FRAMER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "libovnha/ovsdb/json_nesting.h"

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_IDS_H
 #define OVNHA_GATE_IDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

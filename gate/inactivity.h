@@ -2,8 +2,6 @@
 #ifndef OVNHA_GATE_INACTIVITY_H
 #define OVNHA_GATE_INACTIVITY_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 
 /* The inactivity probe of one session.  ovsdb-server sends none on a Unix socket. */

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_LOOP_H
 #define OVNHA_GATE_LOOP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/epoll.h>
 

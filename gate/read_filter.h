@@ -2,8 +2,6 @@
 #ifndef OVNHA_GATE_READ_FILTER_H
 #define OVNHA_GATE_READ_FILTER_H
 
-#include <stdbool.h>
-
 #include "buffer.h"
 #include "framer.h"
 

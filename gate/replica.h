@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_REPLICA_H
 #define OVNHA_GATE_REPLICA_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_ROUND_H
 #define OVNHA_GATE_ROUND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "buffer.h"

@@ -12,8 +12,8 @@ void gate_tls_open(const struct gate_credentials *files,
                    const struct gate_tls_policy *policy);
 
 /* Replaces the credentials with PEM text.  On failure, the previous ones stay in use. */
-enum ovnha_result gate_tls_load(const struct gate_credentials *pem,
-                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result gate_tls_load(const struct gate_credentials *pem,
+                                              struct ovnha_err *err);
 
 /* These return the server or client side of a new TLS session, or NULL if TLS is off.
  * `target` names the server in the log, and must remain valid. */

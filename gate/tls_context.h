@@ -2,7 +2,6 @@
 #ifndef OVNHA_GATE_TLS_CONTEXT_H
 #define OVNHA_GATE_TLS_CONTEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <openssl/ssl.h>

@@ -14,8 +14,8 @@
 
 void ovnha_machine(char machine[OVNHA_MACHINE_SIZE])
 {
-    (void)!ovnha_text_file_read("/sys/class/dmi/id/product_uuid", machine,
-                                OVNHA_MACHINE_SIZE, NULL);
+    (void)ovnha_text_file_read("/sys/class/dmi/id/product_uuid", machine,
+                               OVNHA_MACHINE_SIZE, NULL);
     machine[strcspn(machine, " \n")] = '\0';
 }
 

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_BUNDLE_HOST_H
 #define OVNHA_AGENT_BASE_BUNDLE_HOST_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include <ovnha/facts.h>

@@ -46,7 +46,7 @@ static long read_mount(int fd)
     char name[64], text[256];
 
     snprintf(name, sizeof name, "/proc/self/fdinfo/%d", fd);
-    (void)!ovnha_text_file_read(name, text, sizeof text, NULL);
+    (void)ovnha_text_file_read(name, text, sizeof text, NULL);
     const char *line = strstr(text, key);
 
     return line ? strtol(line + strlen(key), NULL, 10) : -1;

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_CONTAINER_H
 #define OVNHA_AGENT_BASE_CONTAINER_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include "context.h"

@@ -14,8 +14,9 @@ void ovnha_database_directory_find(struct ovnha_context *context);
 
 /* Before a start.  OVNHA_ERR_REFUSED when two directories have databases with rows, and
  * nothing says which are to be served; or when they would go with a container. */
-enum ovnha_result ovnha_database_directory_check(const struct ovnha_context *context,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_database_directory_check(const struct ovnha_context *context,
+                               struct ovnha_err *err);
 
 /* Whether the directory that was used last, which is stored in `last`, has databases and
  * context->database_dir has none. */

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_FILE_LIMIT_H
 #define OVNHA_AGENT_BASE_FILE_LIMIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -21,9 +21,9 @@ struct ovnha_northd_params {
 
 /* Also checks the shared parameters.  OVNHA_ERR_INVALID names the parameter, its value
  * and what is expected. */
-enum ovnha_result ovnha_northd_params_parse(ovnha_params_get *get, void *aux,
-                                            struct ovnha_northd_params *params,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_northd_params_parse(ovnha_params_get *get, void *aux,
+                          struct ovnha_northd_params *params, struct ovnha_err *err);
 
 /* For a monitor or a stop: an invalid value counts as absent. */
 void ovnha_northd_params_parse_leniently(ovnha_params_get *get, void *aux,

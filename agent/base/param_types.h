@@ -8,8 +8,9 @@
 
 /* Parses `text` as the value of `param`, into `value`.  OVNHA_ERR_INVALID names the
  * parameter, the invalid text and what is expected. */
-enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char *text,
-                                    void *value, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_param_parse(const struct ovnha_param *param,
+                                                  const char *text, void *value,
+                                                  struct ovnha_err *err);
 
 /* The value that `text` stands for, written to `value`, which points to the member of
  * struct ovnha_params that a parameter of this type has.  Returns what is wrong with the
@@ -25,9 +26,10 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
 #define OVNHA_SPLITS_ADDRESS OVNHA_SPLITS_PATH ","
 
 /* Fails if the parameter `name` has one of `splitters`. */
-enum ovnha_result ovnha_param_check_unsplit(const char *name, const char *path,
-                                            const char *splitters,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_param_check_unsplit(const char *name,
+                                                          const char *path,
+                                                          const char *splitters,
+                                                          struct ovnha_err *err);
 
 /* The path in `param` if that is a TLS file in use, and otherwise "". */
 const char *ovnha_params_tls_file(const struct ovnha_params *params,

@@ -42,9 +42,9 @@ struct ovnha_relay_params {
 };
 
 /* OVNHA_ERR_INVALID names the parameter, its value and what is expected. */
-enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
-                                           struct ovnha_relay_params *params,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
+                         struct ovnha_relay_params *params, struct ovnha_err *err);
 
 /* For what looks or takes down: a wrong value counts as absent. */
 void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,
@@ -57,7 +57,8 @@ bool ovnha_relay_address_is_any(const char *address);
 bool ovnha_relay_params_use_tls(const struct ovnha_relay_params *params);
 
 /* Look at this host: the files for TLS must be readable, where it is used. */
-enum ovnha_ocf ovnha_relay_params_check_host(const struct ovnha_relay_params *params,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_ocf
+ovnha_relay_params_check_host(const struct ovnha_relay_params *params,
+                              struct ovnha_err *err);
 
 #endif

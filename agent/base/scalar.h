@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_SCALAR_H
 #define OVNHA_AGENT_BASE_SCALAR_H
 
-#include <stdbool.h>
-
 /* Pacemaker's Booleans, scores and durations.  The resource agents use these parsers too,
  * so they need none of Pacemaker's libraries.  `text` may be NULL. */
 

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_SCOPE_H
 #define OVNHA_AGENT_BASE_SCOPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_SERVER_OPTIONS_H
 #define OVNHA_AGENT_BASE_SERVER_OPTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The parameters that become options of ovsdb-server and ovn-northd, for all agents.

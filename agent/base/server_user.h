@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_BASE_SERVER_USER_H
 #define OVNHA_AGENT_BASE_SERVER_USER_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <ovnha/err.h>
@@ -20,21 +19,22 @@ struct ovnha_server_user {
 /* Looks up "USER[:GROUP]", the value of ovn_user.  Without a value, the user is a system
  * account that owns a database in 'directory' or, unless root owns one, the directory.
  * 'directory' may be NULL or missing.  Fails only for a configured name. */
-enum ovnha_result ovnha_server_user_find(const char *configured, const char *directory,
-                                         struct ovnha_server_user *user,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_server_user_find(const char *configured,
+                                                       const char *directory,
+                                                       struct ovnha_server_user *user,
+                                                       struct ovnha_err *err);
 
 /* The same for the database servers.  On a node without databases, the last resort is
  * OVN_USER_ID in /etc/sysconfig/ovn, where the RPM packages name the user of OVN's own
  * units.  ovn-ctl would otherwise give OVN's shared directories to root. */
-enum ovnha_result ovnha_server_user_for_databases(const char *configured,
-                                                  const char *directory,
-                                                  struct ovnha_server_user *user,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_user_for_databases(const char *configured, const char *directory,
+                                struct ovnha_server_user *user, struct ovnha_err *err);
 
 /* The account of a running server, whoever has started it. */
-enum ovnha_result ovnha_server_user_of_process(pid_t pid, struct ovnha_server_user *user,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_user_of_process(pid_t pid, struct ovnha_server_user *user,
+                             struct ovnha_err *err);
 
 /* Whether root has to switch to it. */
 bool ovnha_server_user_is_unprivileged(const struct ovnha_server_user *user);
@@ -45,16 +45,16 @@ bool ovnha_server_user_is_unprivileged(const struct ovnha_server_user *user);
  *
  * ovsdb-server creates a lock file beside each database, so it needs the directory of a
  * database as well. */
-enum ovnha_result ovnha_server_user_give(const struct ovnha_server_user *user,
-                                         const char *path,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_user_give(const struct ovnha_server_user *user, const char *path,
+                       struct ovnha_err *err);
 
 /* Calls 'work' with the rights that a server has: in a child process, and without
  * supplementary groups.  Only the result and 'err' come back, and 'work' must not log. */
 typedef enum ovnha_result ovnha_server_user_work(const void *aux, struct ovnha_err *err);
 
-enum ovnha_result ovnha_server_user_run(const struct ovnha_server_user *user,
-                                        ovnha_server_user_work *work, const void *aux,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_user_run(const struct ovnha_server_user *user, ovnha_server_user_work *work,
+                      const void *aux, struct ovnha_err *err);
 
 #endif

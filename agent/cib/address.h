@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_ADDRESS_H
 #define OVNHA_AGENT_CIB_ADDRESS_H
 
-#include <stdbool.h>
-
 #include "config.h"
 
 /* "fd00:0::1", "[fd00::1]" and "FD00::1" are equal.  False if either is invalid. */

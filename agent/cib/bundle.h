@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_BUNDLE_H
 #define OVNHA_AGENT_CIB_BUNDLE_H
 
-#include <stdbool.h>
-
 #include "config.h"
 
 /* Bundles in Pacemaker's XML.  All strings belong to the document. */

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_CONSTRAINTS_H
 #define OVNHA_AGENT_CIB_CONSTRAINTS_H
 
-#include <stdbool.h>
-
 #include "config.h"
 
 /* What the constraints say at the time of `config`. */

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_MANAGED_H
 #define OVNHA_AGENT_CIB_MANAGED_H
 
-#include <stdbool.h>
-
 #include "config.h"
 
 /* Whether Pacemaker manages a resource on a node.  It does not if the cluster, the node

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_NVPAIRS_H
 #define OVNHA_AGENT_CIB_NVPAIRS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The value of a name in the CIB.  It is absent if `text` is NULL and it is not unknown.

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CIB_RESOURCES_H
 #define OVNHA_AGENT_CIB_RESOURCES_H
 
-#include <stdbool.h>
-
 #include <libxml/tree.h>
 
 /* The tree of primitives, groups, clones and bundles.  `section` is the <resources>

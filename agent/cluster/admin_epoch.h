@@ -11,9 +11,8 @@
  *
  * Raises admin_epoch if `fresh`, which is about to replace `old` in the CIB, brings a
  * history that `ovnha accept-loss` has chosen. */
-enum ovnha_result ovnha_admin_epoch_follow_choice(struct ovnha_cib_connection *connection,
-                                                  const struct ovnha_repl_state *old,
-                                                  const struct ovnha_repl_state *fresh,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_admin_epoch_follow_choice(
+    struct ovnha_cib_connection *connection, const struct ovnha_repl_state *old,
+    const struct ovnha_repl_state *fresh, struct ovnha_err *err);
 
 #endif

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_CIB_CONNECTION_H
 #define OVNHA_AGENT_CLUSTER_CIB_CONNECTION_H
 
-#include <stdbool.h>
-
 #include <crm/cib.h>
 #include <libxml/tree.h>
 
@@ -21,20 +19,21 @@ struct ovnha_cib_connection {
     bool is_doubtful; /* a call has failed, or was not answered in time */
 };
 
-enum ovnha_result ovnha_cib_connect(struct ovnha_cib_connection *connection,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cib_connect(struct ovnha_cib_connection *connection,
+                                                  struct ovnha_err *err);
 void ovnha_cib_disconnect(struct ovnha_cib_connection *connection);
 
 /* Converts libcib's result of a call, which was to `verb` `what`. */
-enum ovnha_result ovnha_cib_result(struct ovnha_cib_connection *connection, int rc,
-                                   const char *verb, const char *what,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cib_result(struct ovnha_cib_connection *connection,
+                                                 int rc, const char *verb,
+                                                 const char *what, struct ovnha_err *err);
 
 /* *found is the match of the XPath `path`, an <xpath-query> with several, or NULL.
  * `options` is 0 or cib_no_children. */
-enum ovnha_result ovnha_cib_query(struct ovnha_cib_connection *connection,
-                                  const char *what, const char *path, int options,
-                                  xmlNode **found, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cib_query(struct ovnha_cib_connection *connection,
+                                                const char *what, const char *path,
+                                                int options, xmlNode **found,
+                                                struct ovnha_err *err);
 void ovnha_cib_free_result(xmlNode *result);
 
 #endif

@@ -18,10 +18,10 @@ struct ovnha_cib_copy {
 };
 
 /* After a failure, the copy is empty. */
-enum ovnha_result ovnha_cib_copy_update(struct ovnha_cib_copy *copy,
-                                        struct ovnha_cib_connection *connection,
-                                        const char *resource, const char *what,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cib_copy_update(struct ovnha_cib_copy *copy,
+                      struct ovnha_cib_connection *connection, const char *resource,
+                      const char *what, struct ovnha_err *err);
 void ovnha_cib_copy_clear(struct ovnha_cib_copy *copy);
 
 #endif

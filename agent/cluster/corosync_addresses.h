@@ -7,7 +7,7 @@
 /* Gives each link that corosync.conf names by a host the address that Corosync uses for
  * it, whatever the resolver would answer now.  Changes nothing on failure.  Blocks like
  * ovnha_corosync_nodes(). */
-enum ovnha_result ovnha_corosync_addresses(struct ovnha_cluster_node *node,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_corosync_addresses(struct ovnha_cluster_node *node,
+                                                         struct ovnha_err *err);
 
 #endif

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_COROSYNC_STALL_H
 #define OVNHA_AGENT_CLUSTER_COROSYNC_STALL_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 
 /* Whether, in the last `ms`, Corosync has come out of a stall of about its token timeout

@@ -23,9 +23,10 @@ struct ovnha_forecast {
 /* Simulates a move of the primitive `resource` between two hosts, on a copy of the live
  * CIB.  Writes no file, and blocks for some seconds, or with a large CIB for up to
  * OVNHA_FORECAST_MAX_MS.  Fails if one of Pacemaker's tools fails. */
-enum ovnha_result ovnha_forecast_ask(const char *resource, const char *from,
-                                     const char *to, struct ovnha_forecast *forecast,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_forecast_ask(const char *resource, const char *from,
+                                                   const char *to,
+                                                   struct ovnha_forecast *forecast,
+                                                   struct ovnha_err *err);
 
 struct ovnha_forecast_question {
     const char *resource, *from, *to;
@@ -38,10 +39,8 @@ struct _xmlDoc;
 
 /* Simulates a switchover on a copy of `cib`: `during` is the state with its constraint,
  * and `after` the state once that is removed. */
-enum ovnha_result
-ovnha_forecast_switchover(struct _xmlDoc *cib,
-                          const struct ovnha_forecast_question *question,
-                          struct ovnha_forecast *during, struct ovnha_forecast *after,
-                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_forecast_switchover(
+    struct _xmlDoc *cib, const struct ovnha_forecast_question *question,
+    struct ovnha_forecast *during, struct ovnha_forecast *after, struct ovnha_err *err);
 
 #endif

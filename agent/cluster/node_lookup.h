@@ -9,7 +9,7 @@
  * of a process of its own, which may be killed at any time.
  *
  * OVNHA_ERR_UNAVAILABLE when there is no corosync. */
-enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_node_lookup(const struct ovnha_context *context,
+                                                  struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_PLACEMENT_H
 #define OVNHA_AGENT_CLUSTER_PLACEMENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <ovnha/err.h>
@@ -38,8 +37,9 @@ bool ovnha_placement_read(const char *xml, const char *resource,
 
 /* Ask it about the cluster as it is, or about the configuration in `file`: 0.1 s of a
  * processor, and two seconds at most. */
-enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
-                                      struct ovnha_placement *placement,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_placement_ask(const char *resource,
+                                                    const char *file,
+                                                    struct ovnha_placement *placement,
+                                                    struct ovnha_err *err);
 
 #endif

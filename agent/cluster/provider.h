@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_PROVIDER_H
 #define OVNHA_AGENT_CLUSTER_PROVIDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,7 @@
 #include "libovnha/protocol/quorum_site.h"
 
 /* Reads the settings of the running Corosync.  Blocks like ovnha_corosync_nodes(). */
-enum ovnha_result ovnha_quorum_settings_read(struct ovnha_quorum_settings *settings,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_quorum_settings_read(struct ovnha_quorum_settings *settings, struct ovnha_err *err);
 
 #endif

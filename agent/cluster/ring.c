@@ -282,7 +282,7 @@ bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
     if (ovnha_task_take(&ring->counter, &outcome, &count)) {
         ring->counted = outcome.result == OVNHA_OK && !count.lacks_quorum;
     } else if (!ovnha_task_is_pending(&ring->counter)) {
-        (void)!ovnha_task_start(&ring->counter, &count_task, ring, NULL);
+        (void)ovnha_task_start(&ring->counter, &count_task, ring, NULL);
     }
     return count.lacks_quorum;
 }

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_RING_H
 #define OVNHA_AGENT_CLUSTER_RING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -18,8 +17,8 @@
 struct ovnha_ring;
 
 /* *fd becomes readable when the members change, or Corosync reloads its configuration. */
-enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, int *fd,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, int *fd,
+                                                struct ovnha_err *err);
 void ovnha_ring_close(struct ovnha_ring *ring);
 
 /* Reads the changes, and stores whether a reload was among them.  Returns false if the

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_SAVED_CIB_H
 #define OVNHA_AGENT_CLUSTER_SAVED_CIB_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The configuration that Pacemaker has saved on this node's disk.  It writes the file on

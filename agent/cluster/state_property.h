@@ -13,8 +13,9 @@
 xmlNode *ovnha_state_property_make(const char *resource,
                                    const struct ovnha_repl_state *state);
 
-enum ovnha_result ovnha_state_property_read(const xmlNode *set, const char *resource,
-                                            struct ovnha_repl_state *state,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_state_property_read(const xmlNode *set,
+                                                          const char *resource,
+                                                          struct ovnha_repl_state *state,
+                                                          struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_CLUSTER_WITNESS_SESSION_H
 #define OVNHA_AGENT_CLUSTER_WITNESS_SESSION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The connection of corosync-qdevice to the witness.  provider.h describes both. */

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_LOOP_CONTROL_LINK_H
 #define OVNHA_AGENT_LOOP_CONTROL_LINK_H
 
-#include <stdbool.h>
-
 #include <qb/qbloop.h>
 
 #include <ovnha/unixctl.h>
@@ -31,8 +29,8 @@ struct ovnha_control_link {
 /* The link must not move while it is open.  Fails with OVNHA_ERR_UNAVAILABLE if there is
  * no socket, OVNHA_ERR_REFUSED if no process listens on it, and OVNHA_ERR_TIMEOUT if its
  * backlog is full.  Other failures are local. */
-enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
-                                          const char *path) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
+                                                        const char *path);
 
 /* Does nothing if the link is closed. */
 void ovnha_control_link_close(struct ovnha_control_link *link);

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_LOOP_TASK_H
 #define OVNHA_AGENT_LOOP_TASK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <qb/qbloop.h>
@@ -49,16 +48,16 @@ struct ovnha_task_outcome {
 };
 
 /* The task must not be pending.  The child has a copy of whatever `aux` points to. */
-enum ovnha_result ovnha_task_start(struct ovnha_task *task,
-                                   const struct ovnha_task_class *class, void *aux,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_task_start(struct ovnha_task *task,
+                                                 const struct ovnha_task_class *class,
+                                                 void *aux, struct ovnha_err *err);
 
 /* Likewise, and makes `loop` call `ended`, which must take the outcome, when the task has
  * ended.  The task must not send messages. */
-enum ovnha_result
+[[nodiscard]] enum ovnha_result
 ovnha_task_start_watched(struct ovnha_task *task, const struct ovnha_task_class *class,
                          void *aux, qb_loop_t *loop, enum qb_loop_priority priority,
-                         void (*ended)(void *aux), struct ovnha_err *err) OVNHA_MUST_USE;
+                         void (*ended)(void *aux), struct ovnha_err *err);
 
 bool ovnha_task_is_pending(const struct ovnha_task *task);
 

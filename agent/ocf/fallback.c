@@ -360,8 +360,8 @@ void ovnha_fallback_finish(struct ovnha_fallback *fallback,
     } else if (is_action(invocation, "stop") && fallback->stored) {
         char path[OVNHA_PATH_SIZE];
 
-        (void)!ovnha_state_write(OVNHA_STATE_STOPPED, locate_stop(invocation, path), "",
-                                 NULL);
+        (void)ovnha_state_write(OVNHA_STATE_STOPPED, locate_stop(invocation, path), "",
+                                NULL);
     }
     json_decref(fallback->stored);
     json_decref(fallback->values);

@@ -13,18 +13,18 @@ void ovnha_proxy_pidfile(const struct ovnha_context *context,
                          char path[OVNHA_WIRE_PATH_SIZE]);
 
 /* On the host.  OVNHA_ERR_UNAVAILABLE: the proxy is not running. */
-enum ovnha_result ovnha_proxy_check(const struct ovnha_context *context,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_proxy_check(const struct ovnha_context *context,
+                                                  struct ovnha_err *err);
 /* Replaces a proxy that does not respond.  OVNHA_ERR_UNAVAILABLE: there is no Corosync.
  */
-enum ovnha_result ovnha_proxy_start(const struct ovnha_context *context,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_proxy_stop(const struct ovnha_context *context,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_proxy_start(const struct ovnha_context *context,
+                                                  struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result ovnha_proxy_stop(const struct ovnha_context *context,
+                                                 struct ovnha_err *err);
 
 /* In the container: waits until the proxy responds. */
-enum ovnha_result ovnha_proxy_await(const struct ovnha_context *context,
-                                    ovnha_msec deadline,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_proxy_await(const struct ovnha_context *context,
+                                                  ovnha_msec deadline,
+                                                  struct ovnha_err *err);
 
 #endif

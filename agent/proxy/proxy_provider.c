@@ -121,7 +121,7 @@ static enum ovnha_result remote_look_up_nodes(const struct ovnha_provider *p, in
 
 static void remote_refresh_nodes(const struct ovnha_provider *p)
 {
-    (void)!ovnha_proxy_look_up_nodes(p->context, true, OVNHA_PROXY_LOOKUP_MAX_MS, NULL);
+    (void)ovnha_proxy_look_up_nodes(p->context, true, OVNHA_PROXY_LOOKUP_MAX_MS, NULL);
 }
 
 /*

@@ -12,8 +12,8 @@ extern const struct ovnha_provider_class ovnha_proxy_provider;
 bool ovnha_proxy_provider_needs_restart(void);
 
 /* Has the proxy write the node list, like ovnha_node_lookup() on a host. */
-enum ovnha_result ovnha_proxy_look_up_nodes(const struct ovnha_context *context,
-                                            bool again, int ms,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_proxy_look_up_nodes(const struct ovnha_context *context, bool again, int ms,
+                          struct ovnha_err *err);
 
 #endif

@@ -37,24 +37,23 @@ void ovnha_remote_events_init(struct ovnha_remote_events *events,
                               const struct ovnha_context *context);
 void ovnha_remote_events_destroy(struct ovnha_remote_events *events);
 
-enum ovnha_result ovnha_remote_group_join(const struct ovnha_provider *p,
-                                          const char *name,
-                                          const struct ovnha_group_callbacks *callbacks,
-                                          void *aux, struct ovnha_group **group,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_remote_group_join(const struct ovnha_provider *p, const char *name,
+                        const struct ovnha_group_callbacks *callbacks, void *aux,
+                        struct ovnha_group **group, struct ovnha_err *err);
 void ovnha_remote_group_leave(struct ovnha_group *base);
-enum ovnha_result ovnha_remote_group_dispatch(struct ovnha_group *base) OVNHA_MUST_USE;
-enum ovnha_result ovnha_remote_group_send(struct ovnha_group *base, json_t *message,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_remote_group_dispatch(struct ovnha_group *base);
+[[nodiscard]] enum ovnha_result
+ovnha_remote_group_send(struct ovnha_group *base, json_t *message, struct ovnha_err *err);
 void ovnha_remote_group_try_send(struct ovnha_group *base, json_t *message);
 void ovnha_remote_group_set_will(struct ovnha_group *base, json_t *message);
 
-enum ovnha_result ovnha_remote_quorum_track(const struct ovnha_provider *p,
-                                            ovnha_quorum_callback *changed, void *aux,
-                                            bool *quorate, int *fd,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_remote_quorum_dispatch(const struct ovnha_provider *p,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_remote_quorum_track(const struct ovnha_provider *p,
+                                                          ovnha_quorum_callback *changed,
+                                                          void *aux, bool *quorate,
+                                                          int *fd, struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result
+ovnha_remote_quorum_dispatch(const struct ovnha_provider *p, struct ovnha_err *err);
 enum ovnha_outage ovnha_remote_check_outage(struct ovnha_remote_events *events);
 
 #endif

@@ -13,8 +13,8 @@
  * Corosync stops. */
 
 /* Locks the pidfile, describes the host (bundle_host.h) and listens on *fd. */
-enum ovnha_result ovnha_proxy_listen(const struct ovnha_context *context, int *fd,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_proxy_listen(const struct ovnha_context *context,
+                                                   int *fd, struct ovnha_err *err);
 
 /* Accepts connections until the process is terminated. */
 _Noreturn void ovnha_proxy_run(const struct ovnha_context *context,

@@ -60,8 +60,8 @@ static void emit(struct stream *stream, json_t *message)
 static void end_with(struct stream *stream, json_t *message)
 {
     emit(stream, message);
-    (void)!ovnha_wire_flush(stream->wire,
-                            ovnha_deadline_after(ovnha_now(), LAST_WORDS_MS), NULL);
+    (void)ovnha_wire_flush(stream->wire, ovnha_deadline_after(ovnha_now(), LAST_WORDS_MS),
+                           NULL);
     stream->ended = true;
 }
 

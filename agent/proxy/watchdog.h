@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_PROXY_WATCHDOG_H
 #define OVNHA_AGENT_PROXY_WATCHDOG_H
 
-#include <stdbool.h>
-
 /* A hung session would hide the loss of quorum from its daemon, and stay in the Corosync
  * group after that daemon has gone.  The kernel therefore kills it, which works even for
  * a stopped process, and both sides see the connection close. */

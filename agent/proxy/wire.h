@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_PROXY_WIRE_H
 #define OVNHA_AGENT_PROXY_WIRE_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include <ovnha/deadline.h>
@@ -43,9 +41,9 @@ struct ovnha_wire {
 /* Takes ownership of `fd`.  Returns false, with the wire closed, if out of memory. */
 bool ovnha_wire_init(struct ovnha_wire *wire, int fd);
 /* OVNHA_ERR_UNAVAILABLE on any failure. */
-enum ovnha_result ovnha_wire_connect(struct ovnha_wire *wire,
-                                     const struct ovnha_context *context,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_wire_connect(struct ovnha_wire *wire,
+                                                   const struct ovnha_context *context,
+                                                   struct ovnha_err *err);
 void ovnha_wire_close(struct ovnha_wire *wire);
 
 /* Whether the other side has closed the connection. */
@@ -54,31 +52,33 @@ bool ovnha_wire_is_hung_up(const struct ovnha_wire *wire);
 /* Takes the reference to `message`.  Returns false if it is NULL or the queue is full. */
 bool ovnha_wire_queue(struct ovnha_wire *wire, json_t *message);
 /* Writes the queue.  After OVNHA_ERR_TIMEOUT, the rest remains queued. */
-enum ovnha_result ovnha_wire_flush(struct ovnha_wire *wire, ovnha_msec deadline,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_wire_flush(struct ovnha_wire *wire, ovnha_msec deadline, struct ovnha_err *err);
 /* Returns the next object.  With a deadline that has passed, OVNHA_ERR_TIMEOUT means that
  * none is complete yet. */
-enum ovnha_result ovnha_wire_receive(struct ovnha_wire *wire, json_t **message,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_wire_receive(struct ovnha_wire *wire,
+                                                   json_t **message, ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 /* Sends a request with `arguments`, whose reference it takes, and waits for the reply.
  * Events behind the reply stay in the socket.  Success means only that a reply arrived.
  */
-enum ovnha_result ovnha_wire_call(struct ovnha_wire *wire, const char *method,
-                                  json_t *arguments, json_t **reply, ovnha_msec deadline,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_wire_call(struct ovnha_wire *wire,
+                                                const char *method, json_t *arguments,
+                                                json_t **reply, ovnha_msec deadline,
+                                                struct ovnha_err *err);
 
 /* Builds a reply.  Takes the reference to `values`, which may be NULL. */
 json_t *ovnha_wire_reply(enum ovnha_result result, const struct ovnha_err *err,
                          json_t *values);
 /* The result and the error in a reply. */
-enum ovnha_result ovnha_wire_result(const json_t *reply,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_wire_result(const json_t *reply,
+                                                  struct ovnha_err *err);
 
 /* Makes one request on a new connection, and returns its result. */
-enum ovnha_result ovnha_wire_ask(const struct ovnha_context *context, const char *method,
-                                 json_t *arguments, ovnha_msec deadline,
-                                 struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_wire_ask(const struct ovnha_context *context,
+                                               const char *method, json_t *arguments,
+                                               ovnha_msec deadline,
+                                               struct ovnha_err *err);
 
 #endif

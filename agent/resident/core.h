@@ -10,10 +10,10 @@
 typedef void ovnha_resident_ready(enum ovnha_result result, const struct ovnha_err *err);
 
 /* Starts the daemon without running its loop. */
-enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
-                                     const struct ovnha_provider_class *provider,
-                                     struct resident **opened,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_resident_new(const struct ovnha_invocation *invocation,
+                   const struct ovnha_provider_class *provider, struct resident **opened,
+                   struct ovnha_err *err);
 void ovnha_resident_free(struct resident *r);
 /* Runs until the daemon exits, and returns an exit code for main(). */
 int ovnha_resident_run(const struct ovnha_invocation *invocation,

@@ -78,23 +78,25 @@ void ovnha_resident_look_routinely(struct resident *r);
 
 /* ovnha's keys in the local databases. */
 
-enum ovnha_result ovnha_resident_write_marker(struct resident *r, const char *uuid,
-                                              const char *parent,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_write_marker(struct resident *r,
+                                                            const char *uuid,
+                                                            const char *parent,
+                                                            struct ovnha_err *err);
 /* Marks the databases as having all writes of the recorded generation. */
-enum ovnha_result ovnha_resident_write_complete(struct resident *r,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *node,
-                                             const char *uuid,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_write_complete(struct resident *r,
+                                                              struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result ovnha_resident_write_token(struct resident *r,
+                                                           const char *node,
+                                                           const char *uuid,
+                                                           struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
+                                                             struct ovnha_err *err);
 
 /* Wakes the loop when a process exits, or an IP address is added or removed. */
 
 void ovnha_resident_watch_servers(struct resident *r);
-enum ovnha_result ovnha_resident_watch_addresses(struct resident *r,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_watch_addresses(struct resident *r,
+                                                               struct ovnha_err *err);
 void ovnha_resident_watch_end(struct resident *r);
 
 /* Restarts ovn-northd between operations if it exits, hangs or has the wrong status. */

@@ -40,10 +40,10 @@ struct resident_cluster_events {
     void (*lost)(struct resident *r); /* the connection to Corosync */
 };
 
-enum ovnha_result
+[[nodiscard]] enum ovnha_result
 ovnha_resident_watch_quorum(struct resident *r,
                             const struct resident_cluster_events *events,
-                            struct ovnha_err *err) OVNHA_MUST_USE;
+                            struct ovnha_err *err);
 /* Call on every turn.  Detects a loss of quorum before Corosync reports it. */
 void ovnha_resident_check_ring(struct resident *r);
 /* For a daemon that lacks Corosync: whether only the way to Corosync has failed, so that
@@ -85,8 +85,8 @@ void ovnha_membership_recall_witness(struct resident *r, const json_t *json,
 /* The list of nodes. */
 
 /* Reads it for the first time.  OVNHA_ERR_UNAVAILABLE without Corosync. */
-enum ovnha_result ovnha_resident_know_nodes(struct resident *r,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_know_nodes(struct resident *r,
+                                                          struct ovnha_err *err);
 /* A node has reported its name. */
 void ovnha_resident_learn_name(struct resident *r, uint32_t nodeid, const char *name);
 /* Schedules a lookup because the list may have changed. */

@@ -48,8 +48,8 @@ void ovnha_resident_keep_calls(struct resident *r);
 /* Jobs.  Workers execute the steps that may block, and the daemon those that change
  * the record. */
 
-enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
+                                                                struct ovnha_err *err);
 /* Whether the daemon may start a job of its own. */
 bool ovnha_resident_may_begin(struct resident *r);
 /* Returns false if another job is running or a queued operation has priority. */

@@ -228,11 +228,11 @@ const char *ovnha_peers_relocation_target(const struct resident *r);
 
 /* Messages. */
 
-enum ovnha_result ovnha_peers_join(struct resident *r,
-                                   const struct ovnha_group_callbacks *callbacks,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_peers_send_state(struct resident *r, json_t *message,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_peers_join(struct resident *r, const struct ovnha_group_callbacks *callbacks,
+                 struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result
+ovnha_peers_send_state(struct resident *r, json_t *message, struct ovnha_err *err);
 /* Adds the members of this module, and `urgent`, to the heartbeat.  Takes both. */
 void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent);
 /* Whether the last heartbeat had these members, and nothing else is urgent. */
@@ -296,9 +296,8 @@ const struct resident_gate_answer *ovnha_peers_ask_replica_gate(const struct res
 /* As ovnha_stream_look() for a replica's `stream` of database `i`.  `backlogged` also
  * covers output that has yet to pass a replica gate.  If the position is `unconfirmed`,
  * it says nothing about the server's output. */
-enum ovnha_result ovnha_peers_look_at_stream(const struct resident *r, size_t i,
-                                             const char *stream,
-                                             struct ovnha_stream_position *position,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_peers_look_at_stream(const struct resident *r, size_t i, const char *stream,
+                           struct ovnha_stream_position *position, struct ovnha_err *err);
 
 #endif

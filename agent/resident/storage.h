@@ -85,8 +85,8 @@ void ovnha_storage_request_compaction(struct resident *r, size_t i);
 bool ovnha_storage_awaits_compaction(const struct resident *r, size_t i);
 
 /* Starts the child that flushes the files. */
-enum ovnha_result ovnha_resident_keep_files(struct resident *r,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_keep_files(struct resident *r,
+                                                          struct ovnha_err *err);
 void ovnha_resident_watch_files(struct resident *r);
 json_t *ovnha_resident_files_to_json(const struct resident *r);
 /* At startup: checks that the files are the ones that this node held. */

@@ -72,20 +72,20 @@ void ovnha_resident_load_record(struct resident *r);
 /* Stores the record of the cluster view if it is a newer one of the same history. */
 void ovnha_sync_obey_shared(struct resident *r);
 /* The same, but fails if that record is unknown. */
-enum ovnha_result ovnha_resident_read_shared(struct resident *r,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_read_shared(struct resident *r,
+                                                           struct ovnha_err *err);
 /* Stores and announces a revision of this node's record. */
-enum ovnha_result ovnha_resident_change_record(struct resident *r,
-                                               const struct ovnha_repl_state *fresh,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_resident_change_record(struct resident *r, const struct ovnha_repl_state *fresh,
+                             struct ovnha_err *err);
 /* The same for a promotion attempt, which replaces exactly ovnha_sync_shared(). */
-enum ovnha_result ovnha_resident_replace_record(struct resident *r,
-                                                const struct ovnha_repl_state *fresh,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_resident_replace_record(struct resident *r, const struct ovnha_repl_state *fresh,
+                              struct ovnha_err *err);
 /* The same for the end of a promotion.  The CIB is updated later. */
-enum ovnha_result ovnha_resident_open_record(struct resident *r,
-                                             const struct ovnha_repl_state *fresh,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_resident_open_record(struct resident *r, const struct ovnha_repl_state *fresh,
+                           struct ovnha_err *err);
 /* Accepts the record that `peer` has just reported, if it supersedes ours and its history
  * counts.  On a slow disk, it is saved and takes effect after the return. */
 void ovnha_sync_hear_peer(struct resident *r, const struct resident_peer *peer);

@@ -10,8 +10,8 @@
  * (agent/host/service/gate_process.h).  With the mode off, only the replica gates are
  * supervised. */
 
-enum ovnha_result ovnha_synchronous_start(struct resident *r,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_synchronous_start(struct resident *r,
+                                                        struct ovnha_err *err);
 /* The gates keep running with their awaited sets, and the next daemon adopts them. */
 void ovnha_synchronous_stop(struct resident *r);
 

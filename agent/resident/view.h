@@ -87,9 +87,9 @@ void ovnha_view_read_saved(struct resident *r);
 /* Replaces exactly the view's record in the CIB, and waits up to 2 s for the result,
  * which is that of swap_record in provider.h.  After a conflict, the view has the CIB's
  * record.  If the view is slow afterwards, the swap may still happen. */
-enum ovnha_result ovnha_view_swap_record(struct resident *r,
-                                         const struct ovnha_repl_state *fresh,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_view_swap_record(struct resident *r, const struct ovnha_repl_state *fresh,
+                       struct ovnha_err *err);
 
 /* Quorum, taking no-quorum-policy=ignore into account. */
 enum ovnha_tristate ovnha_resident_quorum(const struct resident *r);

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_STATE_BOUNDED_IO_H
 #define OVNHA_AGENT_STATE_BOUNDED_IO_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_STATE_FILES_H
 #define OVNHA_AGENT_STATE_FILES_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* The files in a resource's runtime directory, /run/ovnha/RESOURCE, and in its state

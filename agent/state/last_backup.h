@@ -10,8 +10,8 @@
  * has a file of its own because a backup can be written anywhere, and is often moved to
  * another host.  `sibling` is the path of any other file in the state directory. */
 
-enum ovnha_result ovnha_last_backup_write(const char *sibling, int64_t taken,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_last_backup_write(const char *sibling, int64_t taken, struct ovnha_err *err);
 
 /* Returns -1 if there is no valid file. */
 int64_t ovnha_last_backup_read(const char *sibling);

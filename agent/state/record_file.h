@@ -11,18 +11,18 @@
 /* An absent file is a record that does not exist.  One that cannot be read or
  * understood is an error: history must not be taken for absent.  After an error *record
  * does not exist either. */
-enum ovnha_result ovnha_record_file_read(const char *path,
-                                         struct ovnha_repl_state *record,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_record_file_read(const char *path,
+                                                       struct ovnha_repl_state *record,
+                                                       struct ovnha_err *err);
 
 /* `path` is absolute; directories that are missing are made.  Blocks for the disk, and
  * leaves errno set after a failure. */
-enum ovnha_result ovnha_record_file_write(const char *path,
-                                          const struct ovnha_repl_state *record,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_record_file_write(const char *path, const struct ovnha_repl_state *record,
+                        struct ovnha_err *err);
 
 /* Reads a short text file; one that is absent is "". */
-enum ovnha_result ovnha_text_file_read(const char *path, char *text, size_t size,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_text_file_read(const char *path, char *text,
+                                                     size_t size, struct ovnha_err *err);
 
 #endif

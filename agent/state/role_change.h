@@ -100,15 +100,14 @@ bool ovnha_role_changes_add(struct ovnha_role_changes *list,
 
 /* A missing file is an empty list.  Damaged lines are skipped and counted; a file of a
  * later format is an error. */
-enum ovnha_result ovnha_role_changes_read(const char *path,
-                                          struct ovnha_role_changes *list,
-                                          size_t *n_damaged,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_role_changes_read(const char *path,
+                                                        struct ovnha_role_changes *list,
+                                                        size_t *n_damaged,
+                                                        struct ovnha_err *err);
 
 /* Adds `fresh` to the file and drops its damaged lines.  Waits for the disk. */
-enum ovnha_result ovnha_role_changes_merge(const char *path,
-                                           const struct ovnha_role_changes *fresh,
-                                           size_t *n_damaged,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_role_changes_merge(const char *path, const struct ovnha_role_changes *fresh,
+                         size_t *n_damaged, struct ovnha_err *err);
 
 #endif

@@ -20,21 +20,22 @@ void ovnha_state_bound_writes(int limit_ms);
 
 /* Replaces the file atomically.  A persistent regular file is on disk on return.  For a
  * symbolic link, `text` is the target. */
-enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,
-                                    const char *text,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_state_write(enum ovnha_state_file file,
+                                                  const char *path, const char *text,
+                                                  struct ovnha_err *err);
 
 /* `flags` are those of json_dumps(). */
-enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
-                                         const json_t *json, size_t flags,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file,
+                                                       const char *path,
+                                                       const json_t *json, size_t flags,
+                                                       struct ovnha_err *err);
 
 /* How long the daemon waits for a write that can continue in the background. */
 #define OVNHA_STATE_BRIEFLY_MS 200
 
 /* Converts the errno value of a write, which may be 0. */
-enum ovnha_result ovnha_state_result(int errnum, const char *path,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_state_result(int errnum, const char *path,
+                                                   struct ovnha_err *err);
 
 /* Appended to the name of a persistent file while it is written. */
 #define OVNHA_STATE_TEMPORARY ".new"
@@ -45,8 +46,9 @@ int ovnha_state_replace(enum ovnha_state_file file, const char *path, const char
                         enum ovnha_durability durability);
 
 /* Creates or removes a file that has no contents. */
-enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *path,
-                                       bool exists, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file,
+                                                     const char *path, bool exists,
+                                                     struct ovnha_err *err);
 
 /* As open(2), for a file that is locked or changed in place. */
 int ovnha_state_open(enum ovnha_state_file file, const char *path, int flags);

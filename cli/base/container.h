@@ -3,7 +3,6 @@
 #define OVNHA_CLI_BASE_CONTAINER_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Access from a host to the running container of a bundle.

@@ -21,7 +21,7 @@ static pid_t first_child(pid_t pid)
     char path[64], text[16];
 
     snprintf(path, sizeof path, "/proc/%d/task/%d/children", (int)pid, (int)pid);
-    (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+    (void)ovnha_text_file_read(path, text, sizeof text, NULL);
     return (pid_t)strtol(text, NULL, 10);
 }
 

@@ -3,7 +3,6 @@
 #define OVNHA_CLI_BASE_TEMPORARY_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* A private directory, STEM.partial.SUFFIX, that does not outlive the command.  A signal

@@ -12,9 +12,9 @@
 /* Checks the files, compares each replica with the active server, and removes diverged
  * replicas from the in-sync set.  *results is the array "results" of the JSON output,
  * a new reference; NULL after a failure, which means that nothing was checked. */
-enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
-                                         json_t **results, ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_verification_run(struct ovnha_verify_session *session, json_t **results,
+                       ovnha_msec deadline, struct ovnha_err *err);
 
 /* The exit code for `results`. */
 int ovnha_verification_exit_code(const json_t *results);

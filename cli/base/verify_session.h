@@ -28,10 +28,9 @@ void ovnha_verify_session_init(struct ovnha_verify_session *session,
 
 /* Takes `step`.  The first one waits for another session to end.  *answers is a new
  * reference, or NULL after a failure. */
-enum ovnha_result ovnha_verify_session_step(struct ovnha_verify_session *session,
-                                            json_t *step, json_t **answers,
-                                            ovnha_msec deadline,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_verify_session_step(struct ovnha_verify_session *session, json_t *step,
+                          json_t **answers, ovnha_msec deadline, struct ovnha_err *err);
 
 void ovnha_verify_session_end(struct ovnha_verify_session *session);
 

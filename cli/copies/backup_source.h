@@ -12,8 +12,8 @@ struct ovnha_backup_source {
 
 /* A manifest stands for its directory.  A directory that contains backups is refused,
  * with an example for ovnha's `command`. */
-enum ovnha_result ovnha_backup_source_find(const char *given, const char *command,
-                                           struct ovnha_backup_source *source,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_backup_source_find(const char *given, const char *command,
+                         struct ovnha_backup_source *source, struct ovnha_err *err);
 
 #endif

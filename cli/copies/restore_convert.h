@@ -6,9 +6,9 @@
 
 /* Like ovnha_cli_restore_file_load(), for a file that has another schema than `schema`.
  * Converts a copy in `scratch`, and prints what the conversion drops. */
-enum ovnha_result ovnha_cli_restore_convert(const char *path, pid_t container,
-                                            struct ovnha_cli_scratch *scratch,
-                                            json_t *schema, struct ovnha_row_store **rows,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_restore_convert(const char *path, pid_t container,
+                          struct ovnha_cli_scratch *scratch, json_t *schema,
+                          struct ovnha_row_store **rows, struct ovnha_err *err);
 
 #endif

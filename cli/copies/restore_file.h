@@ -14,17 +14,16 @@
  * accepted. */
 
 /* Verifies all checksums.  An error names the file and the offset. */
-enum ovnha_result ovnha_cli_restore_file_check(const char *path,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cli_restore_file_check(const char *path,
+                                                             struct ovnha_err *err);
 
 /* Replays the file with the server's `schema`, and confirms the result with ovsdb-tool.
  * The tool runs in `container`, on a file in the open `scratch`.  The caller frees
  * *rows even after a failure. */
-enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
-                                              const struct ovnha_cli_scratch *scratch,
-                                              json_t *schema,
-                                              struct ovnha_row_store **rows,
-                                              ovnha_msec deadline,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_restore_file_load(const char *path, pid_t container,
+                            const struct ovnha_cli_scratch *scratch, json_t *schema,
+                            struct ovnha_row_store **rows, ovnha_msec deadline,
+                            struct ovnha_err *err);
 
 #endif

@@ -10,9 +10,9 @@
  *
  * These rows describe a site rather than its data.  A restore therefore closes no
  * listener and changes no key, and opens only listeners that cannot be in the way. */
-enum ovnha_result ovnha_restore_keep_listeners(const struct ovnha_cli_site *site,
-                                               const struct ovnha_cli_server *server,
-                                               struct ovnha_row_store *saved,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_restore_keep_listeners(const struct ovnha_cli_site *site,
+                             const struct ovnha_cli_server *server,
+                             struct ovnha_row_store *saved, struct ovnha_err *err);
 
 #endif

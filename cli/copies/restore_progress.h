@@ -23,19 +23,19 @@ void ovnha_restore_progress_add(struct ovnha_restore_progress *progress,
                                 const struct ovnha_cli_server *server);
 
 /* Prepares the record, and changes nothing.  The arguments must outlive `progress`. */
-enum ovnha_result ovnha_restore_progress_begin(struct ovnha_restore_progress *progress,
-                                               const struct ovnha_cli_site *site,
-                                               const char *source, const char *saved,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_restore_progress_begin(struct ovnha_restore_progress *progress,
+                             const struct ovnha_cli_site *site, const char *source,
+                             const char *saved, struct ovnha_err *err);
 
 /* The operation that writes the record; a new reference. */
 json_t *ovnha_restore_progress_operation(const struct ovnha_restore_progress *progress,
                                          const struct ovnha_database *database);
 
 /* Removes the record of this restore, and of any earlier one. */
-enum ovnha_result
+[[nodiscard]] enum ovnha_result
 ovnha_restore_progress_end(const struct ovnha_restore_progress *progress,
-                           struct ovnha_err *err) OVNHA_MUST_USE;
+                           struct ovnha_err *err);
 
 void ovnha_restore_progress_free(struct ovnha_restore_progress *progress);
 

@@ -17,13 +17,13 @@
 
 /* Waits for any other restore on this node, excludes later ones until the process exits,
  * and updates the backups for which a link remains. */
-enum ovnha_result ovnha_restore_take_over(const struct ovnha_cli_site *site,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_restore_take_over(const struct ovnha_cli_site *site,
+                                                        struct ovnha_err *err);
 
 /* Replaces the server's rows with `rows`, and prints the result. */
-enum ovnha_result ovnha_restore_transact(struct ovnha_restore_progress *progress,
-                                         const struct ovnha_cli_server *server,
-                                         const struct ovnha_row_store *rows,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_restore_transact(struct ovnha_restore_progress *progress,
+                       const struct ovnha_cli_server *server,
+                       const struct ovnha_row_store *rows, struct ovnha_err *err);
 
 #endif

@@ -7,9 +7,8 @@
 
 /* Replaces the file of one database in a backup that this node has taken.  The backup
  * matches its manifest at every moment. */
-enum ovnha_result ovnha_cli_saved_update(const char *directory,
-                                         const struct ovnha_cli_server *server,
-                                         struct ovnha_snapshot *snapshot,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_saved_update(const char *directory, const struct ovnha_cli_server *server,
+                       struct ovnha_snapshot *snapshot, struct ovnha_err *err);
 
 #endif

@@ -21,25 +21,25 @@ struct ovnha_cli_scratch {
 
 /* Creates the directory, unless 'scratch' has one.  'scratch' starts out zeroed.
  * 'container' is where the programs run (cli/base/container.h). */
-enum ovnha_result ovnha_cli_scratch_open(struct ovnha_cli_scratch *scratch,
-                                         pid_t container, const char *resource,
-                                         const char *purpose,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_scratch_open(struct ovnha_cli_scratch *scratch, pid_t container,
+                       const char *resource, const char *purpose, struct ovnha_err *err);
 
 /* The path of the file 'name' for the programs. */
 void ovnha_cli_scratch_path(const struct ovnha_cli_scratch *scratch, const char *name,
                             char path[PATH_MAX]);
 
 /* Copies 'file' to the new file 'name'. */
-enum ovnha_result ovnha_cli_scratch_copy(const struct ovnha_cli_scratch *scratch,
-                                         const char *file, const char *name,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_scratch_copy(const struct ovnha_cli_scratch *scratch, const char *file,
+                       const char *name, struct ovnha_err *err);
 
 /* Opens the regular file 'name' that a program has written, and stores a path under which
  * this process can read it.  Only one file can be held. */
-enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
-                                         const char *name, char path[PATH_MAX],
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
+                                                       const char *name,
+                                                       char path[PATH_MAX],
+                                                       struct ovnha_err *err);
 
 /* Removes the directory and its files. */
 void ovnha_cli_scratch_close(struct ovnha_cli_scratch *scratch);

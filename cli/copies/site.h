@@ -32,8 +32,8 @@ struct ovnha_cli_site {
 
 /* Waits for as long as a server of this node is silent but not hung, and says so.  If
  * `reply` is not NULL, it receives the daemon's last judgement; free() it. */
-enum ovnha_result ovnha_cli_await_servers(const char *resource, char **reply,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_await_servers(const char *resource, char **reply, struct ovnha_err *err);
 
 /* False, and said why, when that is not known.  The site is zeroed before. */
 bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site);
@@ -49,7 +49,7 @@ void ovnha_cli_site_place(const struct ovnha_cli_site *site,
 
 /* Asks the daemon again, and fails if this node is now an out-of-sync replica.  A replica
  * empties its databases when it resynchronizes, so what was read meanwhile is suspect. */
-enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site, struct ovnha_err *err);
 
 #endif

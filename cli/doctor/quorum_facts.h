@@ -2,7 +2,6 @@
 #ifndef OVNHA_CLI_DOCTOR_QUORUM_FACTS_H
 #define OVNHA_CLI_DOCTOR_QUORUM_FACTS_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "libovnha/protocol/quorum_site.h"

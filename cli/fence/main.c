@@ -139,7 +139,7 @@ static int wait_for_turn(const struct ovnha_fence_request *request)
 
 static bool has_address(struct ovnha_cluster_node *node, const char *address)
 {
-    (void)!ovnha_corosync_addresses(node, NULL);
+    (void)ovnha_corosync_addresses(node, NULL);
     for (size_t i = 0; i < node->n_links; i++) {
         if (strcmp(node->link[i].addr, address) == 0) {
             return true;

@@ -23,9 +23,9 @@ struct ovnha_fence_request {
 
 /* Reads the arguments or, without any, the NAME=VALUE lines of standard input.  After an
  * error, the request still has all valid options, so that a race can use them. */
-enum ovnha_result ovnha_fence_request_read(char *const *arguments,
-                                           struct ovnha_fence_request *request,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_fence_request_read(char *const *arguments, struct ovnha_fence_request *request,
+                         struct ovnha_err *err);
 
 /* The agent's description, in XML. */
 extern const char ovnha_fence_metadata[];

@@ -37,8 +37,9 @@ bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
                                 struct ovnha_cli_constraint *constraint);
 
 /* Fails if a constraint with the same ID exists, so there is one of each kind at most. */
-enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work, const char *xml,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work,
+                                                         const char *xml,
+                                                         struct ovnha_err *err);
 
 /* `xml` has the new end.  After a failure, the next renewal is still in time. */
 void ovnha_cli_constraint_renew(struct ovnha_cli_work *work, const char *xml);

@@ -52,7 +52,7 @@ static void check_files(const struct reinit *reinit, struct ovnha_verify_session
     struct ovnha_err err;
 
     ovnha_activity_step("Checking the database files on %s", active);
-    (void)!ovnha_verify_session_step(
+    (void)ovnha_verify_session_step(
         session, json_pack("{s:s,s:[s]}", "op", "files", "nodes", active), &answers,
         ovnha_cli_work_limit(reinit->work).deadline, &err);
     ovnha_verify_session_end(session);

@@ -2,8 +2,6 @@
 #ifndef OVNHA_CLI_MOVE_REMOVAL_H
 #define OVNHA_CLI_MOVE_REMOVAL_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
 

@@ -7,10 +7,10 @@
 
 /* Adds the values of --set to `rollout`, and checks the result for every running
  * instance, and against this node's accounts, files and programs.  Changes nothing. */
-enum ovnha_result ovnha_restart_take_values(const struct ovnha_cli_work *work,
-                                            const struct ovnha_cli_cluster *cluster,
-                                            struct ovnha_cli_rollout *rollout,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_restart_take_values(const struct ovnha_cli_work *work,
+                          const struct ovnha_cli_cluster *cluster,
+                          struct ovnha_cli_rollout *rollout, struct ovnha_err *err);
 
 /* What the instance on `node` reports if it has rejected a parameter of `rollout`, or
  * NULL. */

@@ -2,8 +2,6 @@
 #ifndef OVNHA_CLI_MOVE_SERVED_H
 #define OVNHA_CLI_MOVE_SERVED_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include <ovnha/deadline.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_CLI_REPORT_REDACT_H
 #define OVNHA_CLI_REPORT_REDACT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <time.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_CLI_STATUS_TEXT_H
 #define OVNHA_CLI_STATUS_TEXT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "cli/view/overview.h"

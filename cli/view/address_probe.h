@@ -2,8 +2,6 @@
 #ifndef OVNHA_CLI_VIEW_ADDRESS_PROBE_H
 #define OVNHA_CLI_VIEW_ADDRESS_PROBE_H
 
-#include <stdbool.h>
-
 #include "cluster.h"
 
 /* Asks this host's network who has `address`, by ARP or neighbor discovery, and waits a

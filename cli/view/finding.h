@@ -2,7 +2,6 @@
 #ifndef OVNHA_CLI_VIEW_FINDING_H
 #define OVNHA_CLI_VIEW_FINDING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

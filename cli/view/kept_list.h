@@ -7,10 +7,10 @@
 #include "agent/state/kept_list.h"
 
 /* ovnha_kept_list_all() for `resource`. */
-enum ovnha_result ovnha_cli_list_kept(const char *resource,
-                                      const struct ovnha_aside_store *aside,
-                                      struct ovnha_kept_list *list,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_cli_list_kept(const char *resource,
+                                                    const struct ovnha_aside_store *aside,
+                                                    struct ovnha_kept_list *list,
+                                                    struct ovnha_err *err);
 
 /* The number of database resources that have files on this node, and one of them.  Relays
  * and separate ovn-northd resources also have a directory, but do not count. */

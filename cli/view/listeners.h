@@ -2,7 +2,6 @@
 #ifndef OVNHA_CLI_VIEW_LISTENERS_H
 #define OVNHA_CLI_VIEW_LISTENERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <jansson.h>

@@ -2,8 +2,6 @@
 #ifndef OVNHA_CLI_VIEW_MOVE_CONSTRAINT_H
 #define OVNHA_CLI_VIEW_MOVE_CONSTRAINT_H
 
-#include <stdbool.h>
-
 #include "cluster.h"
 
 /* A constraint's ID comes from the clone, so only one of each kind can exist.  The ID of

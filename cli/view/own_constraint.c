@@ -79,8 +79,8 @@ static void format_namespace(char text[NAMESPACE_SIZE])
     if (stat("/proc/self/ns/pid", &status) != 0) {
         return;
     }
-    (void)!ovnha_text_file_read("/proc/sys/kernel/random/boot_id", boot, sizeof boot,
-                                NULL);
+    (void)ovnha_text_file_read("/proc/sys/kernel/random/boot_id", boot, sizeof boot,
+                               NULL);
     for (const char *c = boot; *c; c++) {
         if (isxdigit((unsigned char)*c)) {
             boot[n++] = *c;

@@ -11,10 +11,9 @@ bool ovnha_cli_is_service(const struct ovnha_cli_resource *resource);
 
 /* Like ovnha_cli_cluster_read(), but `resource` can also name a service.  That is then
  * `cluster->db`, and its instances count as replicas. */
-enum ovnha_result ovnha_cli_cluster_read_any(const char *resource,
-                                             struct ovnha_cli_limit limit,
-                                             struct ovnha_cli_cluster *cluster,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_cli_cluster_read_any(const char *resource, struct ovnha_cli_limit limit,
+                           struct ovnha_cli_cluster *cluster, struct ovnha_err *err);
 
 /* Whether it is a relay that serves chassis at the virtual IP. */
 bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource);

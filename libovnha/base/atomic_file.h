@@ -2,8 +2,6 @@
 #ifndef OVNHA_BASE_ATOMIC_FILE_H
 #define OVNHA_BASE_ATOMIC_FILE_H
 
-#include <stdbool.h>
-
 /* Atomic file replacement: readers see either the old or the complete new contents. */
 
 /* What a power failure can leave behind after a successful replacement. */

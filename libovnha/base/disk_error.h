@@ -3,7 +3,6 @@
 #define OVNHA_BASE_DISK_ERROR_H
 
 #include <errno.h>
-#include <stdbool.h>
 
 /* Whether an errno value means that a file system needs a repair, not just free space. */
 static inline bool ovnha_disk_has_failed(int errnum)

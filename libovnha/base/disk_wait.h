@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_DISK_WAIT_H
 #define OVNHA_BASE_DISK_WAIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -2,8 +2,6 @@
 #ifndef OVNHA_BASE_FILE_ACCESS_H
 #define OVNHA_BASE_FILE_ACCESS_H
 
-#include <stdbool.h>
-
 /* Gives the file 'fd' the owner, group and permissions of the file that 'original' leads
  * to, which it replaces.  Follows links as owned_file.h describes.  Does nothing if there
  * is no such file.  Returns 0, or an errno value that is also left in errno. */

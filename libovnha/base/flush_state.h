@@ -3,7 +3,6 @@
 #define OVNHA_BASE_FLUSH_STATE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

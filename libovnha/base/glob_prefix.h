@@ -3,7 +3,6 @@
 #define LIBOVNHA_GLOB_PREFIX_H
 
 #include <glob.h>
-#include <stdbool.h>
 
 /* Internal: as glob(3), for the paths that begin with the literal text 'prefix' and
  * continue with a match of 'pattern'.  Returns false, and an empty list, if there is

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_BASE_JSON_MEMBER_H
 #define LIBOVNHA_BASE_JSON_MEMBER_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #include <jansson.h>

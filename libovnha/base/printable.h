@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_PRINTABLE_H
 #define OVNHA_BASE_PRINTABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

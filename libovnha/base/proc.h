@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_PROC_H
 #define OVNHA_BASE_PROC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 #include <sys/types.h>

@@ -2,7 +2,6 @@
 /* Quotes the words of printed commands for a shell. */
 #include "shell_word.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "printable.h"

@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_SOCKET_DIAG_H
 #define OVNHA_BASE_SOCKET_DIAG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
@@ -41,7 +40,7 @@ void ovnha_diag_ask_for(struct ovnha_diag_question *question, unsigned char fami
 void ovnha_diag_ask_for_unix(struct ovnha_diag_question *question, unsigned states,
                              unsigned show);
 
-enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err);
 
 /* A Unix socket has only `unix_message` and `size`. */
 struct ovnha_socket {

@@ -10,14 +10,14 @@
 
 /* Creates a file in /var/tmp that has no name, so it disappears however the process
  * ends.  Close it with fclose(). */
-enum ovnha_result ovnha_spool_open(FILE **spool, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_spool_open(FILE **spool, struct ovnha_err *err);
 
 /* Ends writing, reports any write that failed, and goes back to the start. */
-enum ovnha_result ovnha_spool_rewind(FILE *spool, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_spool_rewind(FILE *spool, struct ovnha_err *err);
 
 /* As ovnha_spawn_capture(), but into `file`, whose write errors the caller checks. */
-enum ovnha_result ovnha_spawn_to_file(const struct ovnha_spawn *spawn, FILE *file,
-                                      ovnha_msec deadline,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_spawn_to_file(const struct ovnha_spawn *spawn,
+                                                    FILE *file, ovnha_msec deadline,
+                                                    struct ovnha_err *err);
 
 #endif

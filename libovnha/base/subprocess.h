@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_SUBPROCESS_H
 #define OVNHA_BASE_SUBPROCESS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* The three ways to create a process: run a program, run a function, and daemonize.

@@ -2,7 +2,6 @@
 #ifndef OVNHA_BASE_TEXT_MATCH_H
 #define OVNHA_BASE_TEXT_MATCH_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool ovnha_starts_with(const char *text, const char *prefix)

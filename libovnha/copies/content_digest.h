@@ -2,7 +2,6 @@
 #ifndef OVNHA_COPIES_CONTENT_DIGEST_H
 #define OVNHA_COPIES_CONTENT_DIGEST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

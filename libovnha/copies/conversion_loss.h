@@ -18,10 +18,8 @@ struct ovnha_conversion_loss {
     struct ovnha_dropped values; /* of the remaining rows; defaults do not count */
 };
 
-enum ovnha_result ovnha_conversion_loss(const struct ovnha_row_store *original,
-                                        const struct ovnha_row_store *converted,
-                                        struct ovnha_conversion_loss *loss,
-                                        ovnha_msec deadline,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_conversion_loss(
+    const struct ovnha_row_store *original, const struct ovnha_row_store *converted,
+    struct ovnha_conversion_loss *loss, ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -22,7 +22,7 @@ enum ovnha_result ovnha_saved_copy_schema(const char *path, json_t **schema,
         return ovnha_fail_errno(err, errno, "cannot read %s", path);
     }
     if (ovnha_db_log_read_header(&log, 0, &record) == OVNHA_DB_LOG_OK) {
-        (void)!ovnha_row_stream_record_json(&record.json, schema, INT64_MAX, NULL);
+        (void)ovnha_row_stream_record_json(&record.json, schema, INT64_MAX, NULL);
     }
     close(log.fd);
     return *schema ? OVNHA_OK

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_INHERITANCE_H
 #define LIBOVNHA_INHERITANCE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -111,13 +110,14 @@ bool ovnha_inheritance_is_author(const struct ovnha_inheritance_request *request
 
 /* Advances the server's list, and sets *is_pending if an entry awaits its hashes.
  * OVNHA_ERR_CONFLICT if the server lacks the marker of the generation. */
-enum ovnha_result
+[[nodiscard]] enum ovnha_result
 ovnha_inheritance_publish(const struct ovnha_inheritance_request *request,
-                          bool *is_pending, struct ovnha_err *err) OVNHA_MUST_USE;
+                          bool *is_pending, struct ovnha_err *err);
 
 /* Replays the file for each pending entry, and stores the hashes.  An entry gets none if
  * a compaction or a resync has removed that history. */
-enum ovnha_result ovnha_inheritance_hash(const struct ovnha_inheritance_request *request,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_inheritance_hash(const struct ovnha_inheritance_request *request,
+                       struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_COPIES_KEPT_COPY_H
 #define OVNHA_COPIES_KEPT_COPY_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "libovnha/base/atomic_file.h"

@@ -88,17 +88,16 @@ extern const struct ovnha_kept_kind ovnha_kept_kinds[OVNHA_KEPT_N_STORES];
 
 /* Calls `visit` for each name in `directory` until it returns false, which means that it
  * has no memory.  A directory that does not exist is empty. */
-enum ovnha_result ovnha_kept_read(const char *directory,
-                                  bool (*visit)(const char *name, void *aux), void *aux,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_kept_read(const char *directory, bool (*visit)(const char *name, void *aux),
+                void *aux, struct ovnha_err *err);
 
 /* Adds the files in the `directory` of `store`, which is not that of the preserved
  * databases.  `database` is NULL for all databases. */
-enum ovnha_result ovnha_kept_list_store(enum ovnha_kept_store store,
-                                        const char *directory,
-                                        const struct ovnha_database *database,
-                                        struct ovnha_kept_list *list,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_kept_list_store(enum ovnha_kept_store store, const char *directory,
+                      const struct ovnha_database *database, struct ovnha_kept_list *list,
+                      struct ovnha_err *err);
 
 /* Inserts `file`, by database and oldest first.  Returns false without memory. */
 bool ovnha_kept_insert(struct ovnha_kept_list *list, const struct ovnha_kept_file *file);

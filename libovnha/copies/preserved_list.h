@@ -11,9 +11,9 @@ struct ovnha_preserved_list {
 };
 
 /* Lists all marks and copies, oldest first. */
-enum ovnha_result ovnha_preserved_read(const struct ovnha_aside_store *store,
-                                       struct ovnha_preserved_list *list,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_preserved_read(const struct ovnha_aside_store *store,
+                     struct ovnha_preserved_list *list, struct ovnha_err *err);
 
 /* The directory for the marks of the file at `path`.  It follows a symbolic link, because
  * a hard link must be on the file system of the file itself. */

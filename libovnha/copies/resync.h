@@ -2,7 +2,6 @@
 #ifndef OVNHA_COPIES_RESYNC_H
 #define OVNHA_COPIES_RESYNC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_SALVAGE_PLAN_H
 #define LIBOVNHA_SALVAGE_PLAN_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include <jansson.h>
@@ -52,16 +51,16 @@ struct ovnha_salvage_summary {
 
 /* The request must outlive the plan.  OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and
  * OVNHA_ERR_LOST mean that a later attempt may succeed. */
-enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request,
-                                     struct salvage **plan,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_salvage_plan(const struct ovnha_salvage_request *request, struct salvage **plan,
+                   struct ovnha_err *err);
 void ovnha_salvage_free(struct salvage *plan);
 const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *plan);
 
 /* Stores the result beside the file (OVNHA_ASIDE_LOST), unless a valid one is there, so
  * that later comparisons are not misled by later changes, including salvage's own. */
-enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
+                                                       struct ovnha_err *err);
 
 /* Whether the file has not been compared, or its stored result is in doubt.  Cheap. */
 bool ovnha_salvage_is_in_doubt(const struct ovnha_aside_store *store,
@@ -73,8 +72,8 @@ bool ovnha_salvage_is_unacknowledged(const struct ovnha_aside_store *store,
 
 /* Adds the changes that ovnha_salvage_apply() has applied to a list beside the file.  If
  * they are missing again later, they are conflicts. */
-enum ovnha_result ovnha_salvage_note_applied(struct salvage *plan,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_salvage_note_applied(struct salvage *plan,
+                                                           struct ovnha_err *err);
 
 /* Prints one JSON object: the members of `head` (borrowed), then the changes. */
 void ovnha_salvage_print_json(struct salvage *plan, json_t *head, FILE *out);
@@ -91,14 +90,14 @@ void ovnha_salvage_print_script(struct salvage *plan, json_t *dangling, FILE *ou
 json_t *ovnha_salvage_schema(const struct salvage *plan);
 
 /* OVNHA_OK unless memory ran out while printing. */
-enum ovnha_result ovnha_salvage_status(const struct salvage *plan,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_salvage_status(const struct salvage *plan,
+                                                     struct ovnha_err *err);
 
 /* Applies the changes that are not skipped in one durable transaction on `method`, after
  * one that removes any dangling references.  OVNHA_ERR_CONFLICT if an affected row has
  * changed since the comparison. */
-enum ovnha_result ovnha_salvage_apply(struct salvage *plan, const char *method,
-                                      const char *comment, ovnha_msec deadline,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_salvage_apply(struct salvage *plan, const char *method, const char *comment,
+                    ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

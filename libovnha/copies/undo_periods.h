@@ -2,7 +2,6 @@
 #ifndef OVNHA_COPIES_UNDO_PERIODS_H
 #define OVNHA_COPIES_UNDO_PERIODS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -39,9 +38,9 @@ void ovnha_undo_period_format(const struct ovnha_undo_period *period,
 bool ovnha_undo_period_parse(const char *line, struct ovnha_undo_period *period);
 
 /* Invalid lines are left out, and a missing file is empty. */
-enum ovnha_result ovnha_undo_periods_read(const char *directory,
-                                          struct ovnha_undo_periods *periods,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_undo_periods_read(const char *directory, struct ovnha_undo_periods *periods,
+                        struct ovnha_err *err);
 
 /* The active node's report on the time from its `previous` report until `at`. */
 struct ovnha_undo_writes {

@@ -55,15 +55,15 @@ struct ovnha_undo {
 
 /* OVNHA_ERR_INVALID for an unknown ID, table or action.  Call ovnha_undo_free() whatever
  * the result, and do not move `undo` until then. */
-enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
-                                  struct ovnha_undo *undo,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
+                                                struct ovnha_undo *undo,
+                                                struct ovnha_err *err);
 void ovnha_undo_free(struct ovnha_undo *undo);
 
 /* Finds the start of the history without a server.  `schema` is that of `request->file`.
  * Of `request`, only the database, the file, the directory and the deadline are used. */
-enum ovnha_result ovnha_undo_find_earliest(const struct ovnha_undo_request *request,
-                                           json_t *schema, int64_t *earliest,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_undo_find_earliest(const struct ovnha_undo_request *request, json_t *schema,
+                         int64_t *earliest, struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_DATUM_H
 #define LIBOVNHA_DATUM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <jansson.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_OVSDB_DB_LOG_H
 #define OVNHA_OVSDB_DB_LOG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -116,8 +115,9 @@ bool ovnha_db_log_is_torn(const struct ovnha_db_log_report *report);
 
 /* Verifies the file at 'path'.  Returns OVNHA_ERR_PROTOCOL, naming the file and the
  * offset, if it is neither intact nor merely torn. */
-enum ovnha_result ovnha_db_log_check(const char *path, struct ovnha_db_log_report *report,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_db_log_check(const char *path,
+                                                   struct ovnha_db_log_report *report,
+                                                   struct ovnha_err *err);
 
 /* Writes 'json' as a record.  On failure, returns false and sets errno. */
 bool ovnha_db_log_write(int fd, const json_t *json);

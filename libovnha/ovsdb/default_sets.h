@@ -21,9 +21,10 @@ enum ovnha_misreading {
 /* Finds out how such a server would load `log`, a verified file with `schema`.  Unless
  * `correction` is NULL, it receives NULL or, for OVNHA_MISREADS_VALUES, a new record that
  * restates the misread sets.  That record changes nothing for any other reader. */
-enum ovnha_result ovnha_default_sets_find(struct ovnha_db_log *log, json_t *schema,
-                                          enum ovnha_misreading *misreading,
-                                          json_t **correction,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_default_sets_find(struct ovnha_db_log *log,
+                                                        json_t *schema,
+                                                        enum ovnha_misreading *misreading,
+                                                        json_t **correction,
+                                                        struct ovnha_err *err);
 
 #endif

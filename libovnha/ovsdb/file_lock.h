@@ -2,7 +2,6 @@
 #ifndef OVNHA_OVSDB_FILE_LOCK_H
 #define OVNHA_OVSDB_FILE_LOCK_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <ovnha/err.h>

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_JSON_NESTING_H
 #define LIBOVNHA_JSON_NESTING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Internal: the state needed to find the end of a JSON value without parsing it. */

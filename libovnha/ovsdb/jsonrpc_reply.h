@@ -2,8 +2,6 @@
 #ifndef LIBOVNHA_JSONRPC_REPLY_H
 #define LIBOVNHA_JSONRPC_REPLY_H
 
-#include <stdbool.h>
-
 #include "jsonrpc_socket.h"
 
 /* Internal: separates the replies of a database server from the requests and
@@ -23,24 +21,25 @@ bool jsonrpc_is_reply(const json_t *message);
 
 /* Handles a message that is not a reply.  Answers an echo request, because a server
  * closes a connection that does not, and passes any other message to `handler`. */
-enum ovnha_result jsonrpc_dispatch(struct jsonrpc_socket *sock, const json_t *message,
-                                   const struct jsonrpc_handler *handler,
-                                   ovnha_msec deadline,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result jsonrpc_dispatch(struct jsonrpc_socket *sock,
+                                                 const json_t *message,
+                                                 const struct jsonrpc_handler *handler,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err);
 
 /* Receives and dispatches one message while no request is pending.  Discards a reply. */
-enum ovnha_result jsonrpc_dispatch_next(struct jsonrpc_socket *sock,
-                                        const struct jsonrpc_handler *handler,
-                                        ovnha_msec deadline,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+jsonrpc_dispatch_next(struct jsonrpc_socket *sock, const struct jsonrpc_handler *handler,
+                      ovnha_msec deadline, struct ovnha_err *err);
 
 /* Sends a request, taking over `params`, and dispatches messages until its reply arrives.
  * *reply is a new reference, which may report an error, or NULL on failure.  Replies with
  * a lower `id` are discarded: they belong to calls that timed out. */
-enum ovnha_result jsonrpc_call(struct jsonrpc_socket *sock, json_int_t id,
-                               const char *method, json_t *params,
-                               const struct jsonrpc_handler *handler, json_t **reply,
-                               ovnha_msec deadline, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result jsonrpc_call(struct jsonrpc_socket *sock, json_int_t id,
+                                             const char *method, json_t *params,
+                                             const struct jsonrpc_handler *handler,
+                                             json_t **reply, ovnha_msec deadline,
+                                             struct ovnha_err *err);
 
 #pragma GCC visibility pop
 #endif

@@ -2,8 +2,6 @@
 #ifndef LIBOVNHA_OWNERSHIP_H
 #define LIBOVNHA_OWNERSHIP_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 #include <ovnha/database.h>
 

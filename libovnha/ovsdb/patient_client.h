@@ -12,15 +12,14 @@
  * every later request wait for as long as the server makes progress (base/patience.h).
  * `patience` is copied.  Otherwise these are like the functions without the suffix. */
 
-enum ovnha_result ovnha_ovsdb_open_patiently(const char *method,
-                                             const struct ovnha_patience *patience,
-                                             ovnha_msec deadline, struct ovnha_ovsdb **db,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_ovsdb_open_patiently(const char *method, const struct ovnha_patience *patience,
+                           ovnha_msec deadline, struct ovnha_ovsdb **db,
+                           struct ovnha_err *err);
 
-enum ovnha_result ovnha_unixctl_open_patiently(const char *path,
-                                               const struct ovnha_patience *patience,
-                                               ovnha_msec deadline,
-                                               struct ovnha_unixctl **ctl,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_unixctl_open_patiently(const char *path, const struct ovnha_patience *patience,
+                             ovnha_msec deadline, struct ovnha_unixctl **ctl,
+                             struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_OVSDB_PRIVATE_SOCKET_H
 #define OVNHA_OVSDB_PRIVATE_SOCKET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The default socket of a synchronous database, DIRECTORY/NAME.sock, belongs to the gate

@@ -23,41 +23,38 @@ struct ovnha_row_replay {
 };
 
 /* Call this before the rows of each record are applied to `rows`. */
-enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
-                                           struct ovnha_row_store *rows,
-                                           const struct ovnha_record_body *body,
-                                           ovnha_msec deadline,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_replay_prepare(struct ovnha_row_replay *replay, struct ovnha_row_store *rows,
+                         const struct ovnha_record_body *body, ovnha_msec deadline,
+                         struct ovnha_err *err);
 
 /* The same, followed by ovnha_row_store_apply_record(). */
-enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
-                                         struct ovnha_row_store *rows,
-                                         const struct ovnha_record_body *body,
-                                         ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_replay_apply(struct ovnha_row_replay *replay, struct ovnha_row_store *rows,
+                       const struct ovnha_record_body *body, ovnha_msec deadline,
+                       struct ovnha_err *err);
 
 /* Leaves `replay` ready for another store. */
 void ovnha_row_replay_clear(struct ovnha_row_replay *replay);
 
 /* Checks a row of a record against `schema` without applying it, and rewrites its values
  * in the form that a server writes.  `row` is NULL for a deletion. */
-enum ovnha_result ovnha_row_normalize(json_t *schema, const char *table, const char *uuid,
-                                      json_t *row, bool is_diff,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_row_normalize(json_t *schema, const char *table,
+                                                    const char *uuid, json_t *row,
+                                                    bool is_diff, struct ovnha_err *err);
 
 /* A new store with the contents of a file, which is read by ovnha_row_stream_file().
  * `schema` is NULL for the file's own. */
-enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
-                                       struct ovnha_row_store **store,
-                                       struct ovnha_db_log_report *report,
-                                       ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
+                                                     struct ovnha_row_store **store,
+                                                     struct ovnha_db_log_report *report,
+                                                     ovnha_msec deadline,
+                                                     struct ovnha_err *err);
 
 /* The same with the file's own schema, but with the references of a server that loads the
  * file: see `is_literal`. */
-enum ovnha_result ovnha_row_store_load_literally(const char *path,
-                                                 struct ovnha_row_store **store,
-                                                 ovnha_msec deadline,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_store_load_literally(const char *path, struct ovnha_row_store **store,
+                               ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

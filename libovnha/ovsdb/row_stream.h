@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_ROW_STREAM_H
 #define LIBOVNHA_ROW_STREAM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -46,22 +45,21 @@ typedef enum ovnha_result ovnha_record_fn(void *aux, size_t index,
 /* Verifies a file with ovnha_db_log_check(), and then calls `visit` for each record; the
  * first is the schema.  A torn tail is no error: see *report.  Errors name the file and
  * the offset of the record. */
-enum ovnha_result ovnha_row_stream_file(const char *path, ovnha_record_fn *visit,
-                                        void *aux, struct ovnha_db_log_report *report,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_row_stream_file(const char *path,
+                                                      ovnha_record_fn *visit, void *aux,
+                                                      struct ovnha_db_log_report *report,
+                                                      struct ovnha_err *err);
 
 /* Parses a whole record, such as the schema; a new reference. */
-enum ovnha_result ovnha_row_stream_record_json(const struct ovnha_record_body *body,
-                                               json_t **json, ovnha_msec deadline,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_stream_record_json(const struct ovnha_record_body *body, json_t **json,
+                             ovnha_msec deadline, struct ovnha_err *err);
 
 /* Reads a transaction record.  `info` and `visitor` may each be NULL.  With both, the
  * record is read twice, so that *info is complete before the first row. */
-enum ovnha_result ovnha_row_stream_record(const struct ovnha_record_body *body,
-                                          struct ovnha_record_info *info,
-                                          const struct ovnha_row_visitor *visitor,
-                                          ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_row_stream_record(
+    const struct ovnha_record_body *body, struct ovnha_record_info *info,
+    const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err);
 
 /*
  * From the results of a transaction; row_stream_results.c.  Errors are those of
@@ -71,29 +69,24 @@ enum ovnha_result ovnha_row_stream_record(const struct ovnha_record_body *body,
  */
 
 /* Runs `operations` (a borrowed array), of which any may be a select. */
-enum ovnha_result ovnha_row_stream_transact(const char *method, const char *database,
-                                            json_t *operations,
-                                            const struct ovnha_row_visitor *visitor,
-                                            ovnha_msec deadline,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_stream_transact(const char *method, const char *database, json_t *operations,
+                          const struct ovnha_row_visitor *visitor, ovnha_msec deadline,
+                          struct ovnha_err *err);
 
 /* Runs a transaction of any size.  It begins with `first` (a borrowed array, or NULL),
  * which may have selects.  `operations` is a spool (spool.h), or NULL, to which `n`
  * further operations without selects were written, each preceded by a comma. */
-enum ovnha_result ovnha_row_stream_transact_after(const char *method,
-                                                  const char *database, json_t *first,
-                                                  FILE *operations, size_t n,
-                                                  const struct ovnha_row_visitor *visitor,
-                                                  ovnha_msec deadline,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_row_stream_transact_after(
+    const char *method, const char *database, json_t *first, FILE *operations, size_t n,
+    const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err);
 
 /* Runs `operations` on a file with `ovsdb-tool query`.  The tool fails on a damaged
  * record or a torn tail, but silently stops at a record that violates a constraint.
  * `tool` is the command line that runs ovsdb-tool, or NULL for the one in PATH. */
-enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *path,
-                                         const char *database, json_t *operations,
-                                         const struct ovnha_row_visitor *visitor,
-                                         ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_stream_query(const char *const *tool, const char *path, const char *database,
+                       json_t *operations, const struct ovnha_row_visitor *visitor,
+                       ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

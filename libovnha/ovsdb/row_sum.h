@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_ROW_SUM_H
 #define LIBOVNHA_ROW_SUM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/tail.h>

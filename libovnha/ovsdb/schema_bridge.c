@@ -2,7 +2,6 @@
 /* Decides whether a replica's schema accepts everything that the active's does. */
 #include "schema_bridge.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include <ovnha/schema.h>

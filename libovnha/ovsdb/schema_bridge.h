@@ -17,7 +17,8 @@
  * On success, *presented is NULL if the replica can replicate directly.  Otherwise it is
  * a new reference to the schema that the feeder presents in place of `active`.
  * `presented` may be NULL. */
-enum ovnha_result ovnha_schema_bridge(json_t *replica, json_t *active, json_t **presented,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_schema_bridge(json_t *replica, json_t *active,
+                                                    json_t **presented,
+                                                    struct ovnha_err *err);
 
 #endif

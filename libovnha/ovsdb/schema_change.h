@@ -2,8 +2,6 @@
 #ifndef LIBOVNHA_SCHEMA_CHANGE_H
 #define LIBOVNHA_SCHEMA_CHANGE_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 /* Internal: how one schema (RFC 7047, 3.2) differs from another.  Either may be in the

@@ -2,7 +2,6 @@
 #ifndef LIBOVNHA_SCRATCH_SERVER_H
 #define LIBOVNHA_SCRATCH_SERVER_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "jsonrpc_socket.h"
@@ -31,18 +30,18 @@ struct ovnha_scratch_options {
 
 /* Returns OVNHA_ERR_MISSING if Open vSwitch's programs are not in PATH.  Call
  * ovnha_scratch_server_stop() even after a failure. */
-enum ovnha_result ovnha_scratch_server_start(struct ovnha_scratch_server *server,
-                                             const struct ovnha_scratch_options *options,
-                                             ovnha_msec deadline,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_scratch_server_start(struct ovnha_scratch_server *server,
+                           const struct ovnha_scratch_options *options,
+                           ovnha_msec deadline, struct ovnha_err *err);
 
 /* Kills the server and removes its directory. */
 void ovnha_scratch_server_stop(struct ovnha_scratch_server *server);
 
 /* Waits for a replica to connect to its source.  A failure leaves nothing to close. */
-enum ovnha_result ovnha_scratch_server_accept(const struct ovnha_scratch_server *server,
-                                              ovnha_msec deadline,
-                                              struct jsonrpc_socket *session,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_scratch_server_accept(const struct ovnha_scratch_server *server,
+                            ovnha_msec deadline, struct jsonrpc_socket *session,
+                            struct ovnha_err *err);
 
 #endif

@@ -20,8 +20,9 @@ struct ovnha_snapshot {
 };
 
 /* Borrows `schema`.  Call ovnha_snapshot_close() even after a failure. */
-enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot, json_t *schema,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot,
+                                                    json_t *schema,
+                                                    struct ovnha_err *err);
 void ovnha_snapshot_close(struct ovnha_snapshot *snapshot);
 
 /* Adds the rows that it visits.  Those of one table must arrive together. */
@@ -29,12 +30,13 @@ struct ovnha_row_visitor ovnha_snapshot_visitor(struct ovnha_snapshot *snapshot)
 
 /* Creates or replaces the file, atomically and durably, and keeps its owner and mode.
  * Call it only once. */
-enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, const char *path,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot,
+                                                     const char *path,
+                                                     struct ovnha_err *err);
 
 /* All of the above for the rows of a store. */
-enum ovnha_result ovnha_snapshot_of_store(const struct ovnha_row_store *rows,
-                                          const char *comment, const char *path,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_snapshot_of_store(const struct ovnha_row_store *rows, const char *comment,
+                        const char *path, struct ovnha_err *err);
 
 #endif

@@ -12,10 +12,9 @@ int unixctl_fd(const struct ovnha_unixctl *ctl);
 
 /* What is answered to `command`, the last one that ovnha_unixctl_send() sent;
  * free(*reply). After OVNHA_ERR_TIMEOUT it may be waited for again. */
-enum ovnha_result unixctl_receive(struct ovnha_unixctl *ctl,
-                                  const struct ovnha_unixctl_command *command,
-                                  char **reply, ovnha_msec deadline,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+unixctl_receive(struct ovnha_unixctl *ctl, const struct ovnha_unixctl_command *command,
+                char **reply, ovnha_msec deadline, struct ovnha_err *err);
 
 #pragma GCC visibility pop
 #endif

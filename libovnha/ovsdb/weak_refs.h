@@ -22,20 +22,22 @@ json_t *ovnha_weak_refs_schema(json_t *schema);
  * references.  The members are "table", "uuid" and "column"; "value" and "rest", the
  * dangling and the other elements as a set or map; and "targets", an array of
  * [TABLE, UUID] of the missing rows. */
-enum ovnha_result ovnha_weak_refs_find(const struct ovnha_row_store *rows,
-                                       json_t **dangling,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_weak_refs_find(const struct ovnha_row_store *rows,
+                                                     json_t **dangling,
+                                                     struct ovnha_err *err);
 
 /* The same for the database with `schema` on the server at `method`. */
-enum ovnha_result ovnha_weak_refs_query(const char *method, json_t *schema,
-                                        json_t **dangling, ovnha_msec deadline,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_weak_refs_query(const char *method, json_t *schema,
+                                                      json_t **dangling,
+                                                      ovnha_msec deadline,
+                                                      struct ovnha_err *err);
 
 /* Removes the dangling references on that server, and returns them in *removed unless
  * that is NULL.  No new reference to a missing row can arise, so the rows that were
  * missing before this call can then be inserted. */
-enum ovnha_result ovnha_weak_refs_remove(const char *method, json_t *schema,
-                                         json_t **removed, ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_weak_refs_remove(const char *method, json_t *schema,
+                                                       json_t **removed,
+                                                       ovnha_msec deadline,
+                                                       struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_DRAIN_H
 #define OVNHA_PROTOCOL_DRAIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Finds where the writes end in a replication stream of a read-only server.  A replica

@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_HISTORY_H
 #define OVNHA_PROTOCOL_HISTORY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

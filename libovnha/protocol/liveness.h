@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_LIVENESS_H
 #define OVNHA_PROTOCOL_LIVENESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/facts.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_MAJORITY_H
 #define OVNHA_PROTOCOL_MAJORITY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Majorities of voters.  Corosync's quorum is always required but never sufficient,

@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_QUORUM_SITE_H
 #define OVNHA_PROTOCOL_QUORUM_SITE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

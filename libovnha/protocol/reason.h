@@ -2,8 +2,6 @@
 #ifndef OVNHA_PROTOCOL_REASON_H
 #define OVNHA_PROTOCOL_REASON_H
 
-#include <stdbool.h>
-
 /* Why a node can or cannot be promoted.  The daemon sends the name of a code beside the
  * text of each reason.  Programs act on the code; the text is only displayed. */
 

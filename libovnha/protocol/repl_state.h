@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_REPL_STATE_H
 #define OVNHA_PROTOCOL_REPL_STATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/err.h>
@@ -166,14 +165,15 @@ char *ovnha_repl_format(const struct ovnha_repl_state *record);
 char *ovnha_repl_format_shared(const struct ovnha_repl_state *record);
 
 /* Reads both formats.  After an error, the record does not exist. */
-enum ovnha_result ovnha_repl_parse(const char *text, struct ovnha_repl_state *record,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_repl_parse(const char *text,
+                                                 struct ovnha_repl_state *record,
+                                                 struct ovnha_err *err);
 
 /* For logs and display only: these omit and ignore the voters and the history.  After an
  * error, the record is undefined. */
 char *ovnha_repl_format_brief(const struct ovnha_repl_state *record);
-enum ovnha_result ovnha_repl_parse_brief(const char *text,
-                                         struct ovnha_repl_state *record,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_repl_parse_brief(const char *text,
+                                                       struct ovnha_repl_state *record,
+                                                       struct ovnha_err *err);
 
 #endif

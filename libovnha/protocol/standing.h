@@ -2,8 +2,6 @@
 #ifndef OVNHA_PROTOCOL_STANDING_H
 #define OVNHA_PROTOCOL_STANDING_H
 
-#include <stdbool.h>
-
 /* A node's standing: what it knows about whether it has every write.
  *
  * The replication state names the nodes that may be promoted.  The standing adds what

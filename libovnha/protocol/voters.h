@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_VOTERS_H
 #define OVNHA_PROTOCOL_VOTERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <ovnha/record.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_PROTOCOL_WITNESS_H
 #define OVNHA_PROTOCOL_WITNESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Whether one of two nodes, alone with the vote of a witness, has missed nothing.

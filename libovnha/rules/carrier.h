@@ -2,8 +2,6 @@
 #ifndef OVNHA_RULES_CARRIER_H
 #define OVNHA_RULES_CARRIER_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 #include <ovnha/facts.h>
 

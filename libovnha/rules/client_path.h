@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_CLIENT_PATH_H
 #define OVNHA_RULES_CLIENT_PATH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "reachability.h"

@@ -70,11 +70,10 @@ struct ovnha_connection_changes {
  * A listener gets no row if a user's row on its port serves the same clients or is more
  * restrictive.  The only change to a user's row is that it gets the role of a listener
  * that it overlaps, if it has none. */
-enum ovnha_result ovnha_connections_compare(const struct ovnha_database *database,
-                                            const char *resource,
-                                            const struct ovnha_listener_spec *specs,
-                                            size_t n_specs, json_t *results,
-                                            struct ovnha_connection_changes *changes,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_connections_compare(const struct ovnha_database *database, const char *resource,
+                          const struct ovnha_listener_spec *specs, size_t n_specs,
+                          json_t *results, struct ovnha_connection_changes *changes,
+                          struct ovnha_err *err);
 
 #endif

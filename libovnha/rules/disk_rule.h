@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_DISK_RULE_H
 #define OVNHA_RULES_DISK_RULE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/stall.h>

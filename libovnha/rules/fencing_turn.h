@@ -2,8 +2,6 @@
 #ifndef OVNHA_RULES_FENCING_TURN_H
 #define OVNHA_RULES_FENCING_TURN_H
 
-#include <stdbool.h>
-
 /* When a node may fence the other one, in steps from the start of the race.  Pure.
  *
  * A step is longer than a device takes to cut the power, so only one node survives if the

@@ -2,8 +2,6 @@
 #ifndef OVNHA_RULES_GATE_TASKS_H
 #define OVNHA_RULES_GATE_TASKS_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 
 /* When the daemon runs the background tasks of synchronous mode. */

@@ -24,9 +24,9 @@ typedef enum ovnha_result ovnha_preparation_run(enum ovnha_preparation preparati
                                                 void *aux, struct ovnha_err *err);
 
 /* Runs the preparations in order, and returns the first failure that ends the job. */
-enum ovnha_result ovnha_job_prepare(const struct ovnha_plan *plan,
-                                    ovnha_preparation_run *run, void *aux,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_job_prepare(const struct ovnha_plan *plan,
+                                                  ovnha_preparation_run *run, void *aux,
+                                                  struct ovnha_err *err);
 
 /* Whether the plan opens listeners in a new generation that another node could open
  * instead.  The daemon then decides by the checks of a start whether to go on. */

@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_NORTHD_STALL_H
 #define OVNHA_RULES_NORTHD_STALL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_OUTAGE_RULE_H
 #define OVNHA_RULES_OUTAGE_RULE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Whether the failing client ports of the active node are a reason to move the role.

@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_REACHABILITY_H
 #define OVNHA_RULES_REACHABILITY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <ovnha/facts.h>

@@ -2,8 +2,6 @@
 #ifndef OVNHA_RULES_RELAY_RULE_H
 #define OVNHA_RULES_RELAY_RULE_H
 
-#include <stdbool.h>
-
 /* Compares the relays that would serve the chassis at the virtual IP. */
 
 /* From worst to best. */

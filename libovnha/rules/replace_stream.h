@@ -31,9 +31,9 @@ struct ovnha_replacement_outcome {
 
 /* Compares the server's rows with `saved`, and sends one transaction.  Errors are those
  * of ovnha_ovsdb_transact(); a concurrent write can cause OVNHA_ERR_REFUSED. */
-enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replacement,
-                                       struct ovnha_replacement_outcome *outcome,
-                                       ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_replace_stream(const struct ovnha_replacement *replacement,
+                     struct ovnha_replacement_outcome *outcome, ovnha_msec deadline,
+                     struct ovnha_err *err);
 
 #endif

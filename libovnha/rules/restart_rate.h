@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_RESTART_RATE_H
 #define OVNHA_RULES_RESTART_RATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <ovnha/deadline.h>

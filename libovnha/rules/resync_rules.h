@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_RESYNC_RULES_H
 #define OVNHA_RULES_RESYNC_RULES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/facts.h>

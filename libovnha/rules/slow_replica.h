@@ -2,7 +2,6 @@
 #ifndef OVNHA_RULES_SLOW_REPLICA_H
 #define OVNHA_RULES_SLOW_REPLICA_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <ovnha/deadline.h>

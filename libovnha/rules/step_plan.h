@@ -15,9 +15,10 @@ typedef enum ovnha_result ovnha_substep_run(enum ovnha_substep kind, void *aux,
 /* Runs the substeps, and decides again after each one.  Returns the failure that ended
  * the step, OVNHA_ERR_REFUSED for a refusal, or else the first failure of a substep that
  * `continues`. */
-enum ovnha_result ovnha_step_run(const struct ovnha_facts *facts,
-                                 const struct ovnha_step *step,
-                                 struct ovnha_step_facts *found, ovnha_substep_run *run,
-                                 void *aux, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_step_run(const struct ovnha_facts *facts,
+                                               const struct ovnha_step *step,
+                                               struct ovnha_step_facts *found,
+                                               ovnha_substep_run *run, void *aux,
+                                               struct ovnha_err *err);
 
 #endif

@@ -114,7 +114,7 @@ static bool check_record(const char *bytes, size_t length)
 #define PORTS(TYPE)                                                                      \
     SET("{'type':'uuid','refTable':'Logical_Switch_Port','refType':'" TYPE "'}")
 #define STRINGS SET("'string'")
-#define COMMON  "'name':{'type':'string'},'external_ids':" SET("'string','value':'string'")
+#define COMMON "'name':{'type':'string'},'external_ids':" SET("'string','value':'string'")
 
 #define ID(N)      "'0000000" #N "-0000-0000-0000-000000000000'"
 #define UUID(N)    "['uuid'," ID(N) "]"
@@ -367,7 +367,7 @@ static void check_notes(const struct ovnha_salvage_request *request, struct salv
     assert_int_equal(ovnha_salvage_remember(plan, &err), OVNHA_OK);
     assert_int_equal(ovnha_salvage_note_applied(plan, &err), OVNHA_OK);
     snprintf(path, sizeof path, "%s/%s", fuzz_directory(), name);
-    (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+    (void)ovnha_text_file_read(path, text, sizeof text, NULL);
     fuzz_file(name, text, fuzz_damage(text, strlen(text), sizeof text));
     (void)ovnha_salvage_is_in_doubt(request->store, request->entry);
     assert_int_equal(ovnha_salvage_plan(request, &again, &err), OVNHA_OK);

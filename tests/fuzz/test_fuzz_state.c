@@ -283,7 +283,7 @@ static bool read_log_position(void)
     struct ovnha_server_log log = {0};
     struct stat file;
 
-    (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+    (void)ovnha_text_file_read(path, text, sizeof text, NULL);
     assert_int_equal(stat(fuzz_file("ovsdb-server-nb.log", "a\nb\n", 4), &file), 0);
     const char *mark = strstr(text, "INODE");
 

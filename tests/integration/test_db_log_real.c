@@ -194,7 +194,7 @@ static void reads_what_open_vswitch_reads(void **state)
         seed = round * 2654435761u;
         damage();
         write_bytes(path, damaged.bytes, damaged.length);
-        (void)!ovnha_db_log_check(path, &report, NULL);
+        (void)ovnha_db_log_check(path, &report, NULL);
         compare("ovsdb-tool", BY_TOOL, path, report.n_records, round);
         if (round % 4 == 0) {
             compare("ovsdb-server", BY_SERVER, path, report.n_records, round);

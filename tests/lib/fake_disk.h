@@ -2,8 +2,6 @@
 #ifndef OVNHA_TESTS_LIB_FAKE_DISK_H
 #define OVNHA_TESTS_LIB_FAKE_DISK_H
 
-#include <stdbool.h>
-
 /* A directory of real files that knows what a power loss would leave of them.
  *
  * It replaces fsync() and fdatasync(), also in the test's children, and keeps only what

@@ -5,7 +5,6 @@
  * Loaded into every process of a host (/etc/ld.so.preload).  Once the file SWITCH
  * exists, fsync() and fdatasync() hang in /var/lib/ovn and /var/lib/ovnha. */
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/syscall.h>

@@ -40,7 +40,7 @@ static json_t *read_rows(const char *path)
     }
     const struct ovnha_row_visitor visitor = {.row = collect, .aux = json_object()};
 
-    (void)!ovnha_row_store_visit(store, NULL, &visitor, &err);
+    (void)ovnha_row_store_visit(store, NULL, &visitor, &err);
     ovnha_row_store_free(store);
     return visitor.aux;
 }

@@ -2,7 +2,6 @@
 #ifndef OVNHA_TESTS_LIB_WIRE_H
 #define OVNHA_TESTS_LIB_WIRE_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <jansson.h>

@@ -2,7 +2,6 @@
 #ifndef OVNHA_TESTS_MODEL_PROTOCOL_H
 #define OVNHA_TESTS_MODEL_PROTOCOL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

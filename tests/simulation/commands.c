@@ -277,8 +277,8 @@ static void note_removed_id(struct host *host)
     char path[96];
 
     snprintf(path, sizeof path, "%s/lib/ovndb/member", host->directory);
-    (void)!ovnha_text_file_read(path, host->removed_ids + used,
-                                sizeof host->removed_ids - used, NULL);
+    (void)ovnha_text_file_read(path, host->removed_ids + used,
+                               sizeof host->removed_ids - used, NULL);
 }
 
 bool remove_node(struct host *host)

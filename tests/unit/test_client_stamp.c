@@ -2,7 +2,6 @@
 /* Which changes of a database file count as the write of a client. */
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

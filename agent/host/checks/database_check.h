@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_DATABASE_CHECK_H
 #define OVNHA_AGENT_HOST_DATABASE_CHECK_H
 
-#include <stdbool.h>
-
 #include <ovnha/database.h>
 #include <ovnha/err.h>
 
@@ -11,8 +9,8 @@
  * ovsdb-server would serve although it is something else, or refuse without saying why.
  * An empty file, as a full disk or a power loss leaves one, is removed: what is not there
  * is created. */
-enum ovnha_result ovnha_stored_database_prepare(const char *path,
-                                                const struct ovnha_database *database,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_stored_database_prepare(const char *path, const struct ovnha_database *database,
+                              struct ovnha_err *err);
 
 #endif

@@ -14,7 +14,7 @@
  *
  * Returns OVNHA_ERR_CONFLICT if the server uses another order, and OVNHA_ERR_MISSING if
  * it is not in PATH.  Any other failure leaves the question open. */
-enum ovnha_result ovnha_ordering_probe(unsigned padding, ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_ordering_probe(unsigned padding, ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_SBD_CHECK_H
 #define OVNHA_AGENT_HOST_SBD_CHECK_H
 
-#include <stdbool.h>
-
 /* The pidfile of sbd.service, which Pacemaker reads too. */
 #define OVNHA_SBD_PIDFILE "/run/sbd.pid"
 

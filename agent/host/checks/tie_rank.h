@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 #define OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 
-#include <stdbool.h>
-
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
 enum ovnha_tie_rank {

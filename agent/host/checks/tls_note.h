@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_TLS_NOTE_H
 #define OVNHA_AGENT_HOST_TLS_NOTE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

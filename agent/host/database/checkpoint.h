@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_CHECKPOINT_H
 #define OVNHA_AGENT_HOST_CHECKPOINT_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* How far a file's checkpoint (file_notes.h) may advance.

@@ -17,16 +17,16 @@
  * older reports lack, means that another file was put in place; "offset" is then 0. */
 
 /* Blocks on the disk and does not log. */
-enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,
-                                            const struct ovnha_integrity_verdict *verdict,
-                                            const char *preserved, bool running,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_damage_report_write(const struct ovnha_context *context, size_t i,
+                          const struct ovnha_integrity_verdict *verdict,
+                          const char *preserved, bool running, struct ovnha_err *err);
 
 /* Reports that 'preserved' was put in place under a running server, unless that file has
  * a report already. */
-enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *context,
-                                               size_t i, const char *preserved,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_damage_report_replaced(const struct ovnha_context *context, size_t i,
+                             const char *preserved, struct ovnha_err *err);
 
 /* The latest report for database 'i' with its own path added as "report" (new
  * reference), or NULL. */

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_DISK_PROBE_H
 #define OVNHA_AGENT_HOST_DISK_PROBE_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "libovnha/base/disk_error.h"

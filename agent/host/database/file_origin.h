@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_DATABASE_FILE_ORIGIN_H
 #define OVNHA_AGENT_HOST_DATABASE_FILE_ORIGIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A copy of a database file may lack writes, because the server may have gone on writing

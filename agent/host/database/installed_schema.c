@@ -100,7 +100,7 @@ void ovnha_installed_schema_calibrate(const struct ovnha_context *context, size_
     ovnha_context_db_path(context, OVNHA_STATE_SCHEMA_UNKNOWN, i, flag);
     const bool is_unknown = compare(context, i, &mismatch);
 
-    (void)!ovnha_state_set_flag(OVNHA_STATE_SCHEMA_UNKNOWN, flag, is_unknown, NULL);
+    (void)ovnha_state_set_flag(OVNHA_STATE_SCHEMA_UNKNOWN, flag, is_unknown, NULL);
     if (!is_unknown) {
         return;
     }

@@ -8,11 +8,11 @@
  * later carries no marker of it, and nobody could be promoted; one that is left out and
  * comes back would be old.  So a resource with a record keeps to its databases: a start
  * with others is refused.  Without a record these are noted, beside where it will be. */
-enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
+                                                  struct ovnha_err *err);
 
 /* The same without writing anything. */
-enum ovnha_result ovnha_served_check(const struct ovnha_context *context,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_served_check(const struct ovnha_context *context,
+                                                   struct ovnha_err *err);
 
 #endif

@@ -6,7 +6,7 @@
 
 /* Tells the neighbors that this host has `address`, as IPaddr2 does when it starts.  It
  * does nothing unless an Ethernet interface has that address. */
-enum ovnha_result ovnha_announce_address(const char *address,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_announce_address(const char *address,
+                                                       struct ovnha_err *err);
 
 #endif

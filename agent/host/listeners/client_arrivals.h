@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_CLIENT_ARRIVALS_H
 #define OVNHA_AGENT_HOST_CLIENT_ARRIVALS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

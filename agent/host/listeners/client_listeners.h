@@ -11,15 +11,14 @@ void ovnha_client_listeners_remote(const struct ovnha_database *database,
                                    char remote[OVNHA_METHOD_SIZE]);
 
 /* Compares the rows with the parameters, and an open gate with the rows. */
-enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *context,
-                                               const struct ovnha_facts *facts, size_t i,
-                                               bool *up_to_date, ovnha_msec deadline,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_client_listeners_check(const struct ovnha_context *context,
+                             const struct ovnha_facts *facts, size_t i, bool *up_to_date,
+                             ovnha_msec deadline, struct ovnha_err *err);
 
 /* Brings the rows up to date.  If `*role_changed`, open listeners must be reopened. */
-enum ovnha_result ovnha_client_listeners_update(const struct ovnha_context *context,
-                                                const struct ovnha_facts *facts, size_t i,
-                                                bool *role_changed, ovnha_msec deadline,
-                                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_client_listeners_update(
+    const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
+    bool *role_changed, ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -68,9 +68,9 @@ struct ovnha_client_queue {
 struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port);
 
 /* Have the server `pid` keep `length`, by listening once more on its own socket. */
-enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
-                                              pid_t pid, int length,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue, pid_t pid, int length,
+                            struct ovnha_err *err);
 
 #define OVNHA_EXEMPT_MAX 128
 
@@ -84,9 +84,8 @@ struct ovnha_client_filter {
 
 /* Sets the filter of the listener of process `pid`.  It lasts until `permille` is set to
  * 0, or the socket is closed.  The clients repeat their attempts. */
-enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
-                                          pid_t pid,
-                                          const struct ovnha_client_filter *filter,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_client_queue_drop(const struct ovnha_client_queue *queue, pid_t pid,
+                        const struct ovnha_client_filter *filter, struct ovnha_err *err);
 
 #endif

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_CLIENT_WAKE_H
 #define OVNHA_AGENT_HOST_CLIENT_WAKE_H
 
-#include <stdbool.h>
-
 #include <ovnha/err.h>
 
 #include "client_sessions.h"
@@ -16,9 +14,9 @@
 bool ovnha_client_address_is_here(const char *address);
 
 /* Once for each of them; a connection that is in order stays so. */
-enum ovnha_result ovnha_client_wake(const char *address,
-                                    const struct ovnha_client *client, size_t n,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_client_wake(const char *address,
+                                                  const struct ovnha_client *client,
+                                                  size_t n, struct ovnha_err *err);
 
 /* Wakes each client five times, in batches of `at_once`.  Call it every 100 ms with the
  * next `step`, from 1, until it returns false. */

@@ -15,9 +15,9 @@ struct ovnha_gate_remotes {
 };
 
 /* The caller releases `bypassing`, whatever the result. */
-enum ovnha_result ovnha_gate_remotes_read(const struct ovnha_context *context, size_t i,
-                                          struct ovnha_gate_remotes *remotes,
-                                          ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_remotes_read(const struct ovnha_context *context, size_t i,
+                        struct ovnha_gate_remotes *remotes, ovnha_msec deadline,
+                        struct ovnha_err *err);
 
 #endif

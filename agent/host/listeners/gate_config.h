@@ -28,12 +28,11 @@ struct ovnha_gate_config {
 /* Queries the server.  `first` is the replicas' listener on the first link, or "".  Sets
  * `ports` to those of the stored configuration if that has the same clients, otherwise to
  * NULL.  Call ovnha_gate_config_clear() whatever the result. */
-enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
-                                         const struct ovnha_facts *facts, size_t i,
-                                         const char *first,
-                                         struct ovnha_gate_config *config,
-                                         ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_config_read(const struct ovnha_context *context,
+                       const struct ovnha_facts *facts, size_t i, const char *first,
+                       struct ovnha_gate_config *config, ovnha_msec deadline,
+                       struct ovnha_err *err);
 void ovnha_gate_config_clear(struct ovnha_gate_config *config);
 
 /* These need `ports`.  The first returns a new reference for ovnha_gate_start(); the
@@ -49,17 +48,16 @@ bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config);
 
 /* Whether the gate and its backends are as they should be, with no remote beside them. */
-enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
-                                          const struct ovnha_facts *facts, size_t i,
-                                          bool *up_to_date, ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_config_check(const struct ovnha_context *context,
+                        const struct ovnha_facts *facts, size_t i, bool *up_to_date,
+                        ovnha_msec deadline, struct ovnha_err *err);
 
 /* The configuration for ovnha_replica_gate_start().  The caller releases *config whatever
  * the result. */
-enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
-                                            const struct ovnha_facts *facts, size_t i,
-                                            const char *first, json_t **config,
-                                            ovnha_msec deadline,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_replica_gate_config(const struct ovnha_context *context,
+                          const struct ovnha_facts *facts, size_t i, const char *first,
+                          json_t **config, ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

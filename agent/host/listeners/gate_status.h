@@ -3,7 +3,6 @@
 #define OVNHA_AGENT_HOST_GATE_STATUS_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Reads the status of a gate (gate/README.md).  A NULL status has no sessions. */
 

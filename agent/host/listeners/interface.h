@@ -3,7 +3,6 @@
 #define OVNHA_AGENT_HOST_INTERFACE_H
 
 #include <net/if.h>
-#include <stdbool.h>
 
 /* The network interface on which this node has, or would have, the virtual IP. */
 struct ovnha_interface {

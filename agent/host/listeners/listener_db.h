@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_LISTENER_DB_H
 #define OVNHA_AGENT_HOST_LISTENER_DB_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <jansson.h>
@@ -29,26 +28,25 @@ json_t *ovnha_listener_db_row(json_t *target, int probe_ms, const char *role,
                               bool read_only);
 
 /* The account of the running server of database `i`. */
-enum ovnha_result ovnha_listener_db_user(const struct ovnha_context *context, size_t i,
-                                         struct ovnha_server_user *user,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_listener_db_user(const struct ovnha_context *context, size_t i,
+                       struct ovnha_server_user *user, struct ovnha_err *err);
 
 /* Replaces the file at the absolute `path`, for a server that runs as `uid` and `gid`. */
-enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
-                                           const char *path, uid_t uid, gid_t gid,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_listener_db_create(const struct ovnha_listener_db *db, const char *path, uid_t uid,
+                         gid_t gid, struct ovnha_err *err);
 
 /* Whether the attached database has exactly these listeners.  `server` is a connection
  * method.  OVNHA_ERR_REFUSED if the database is not attached. */
-enum ovnha_result ovnha_listener_db_check(const struct ovnha_listener_db *db,
-                                          const char *server, bool *up_to_date,
-                                          ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_listener_db_check(const struct ovnha_listener_db *db, const char *server,
+                        bool *up_to_date, ovnha_msec deadline, struct ovnha_err *err);
 
 /* Replaces the listeners if they differ.  The server keeps the sessions of a target that
  * stays. */
-enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
-                                           const char *server, ovnha_msec deadline,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_listener_db_update(const struct ovnha_listener_db *db, const char *server,
+                         ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -13,9 +13,9 @@
 /* Opens the private socket if it is missing, and closes every remote that bypasses the
  * gate, including the default socket.  The sessions of those remotes have ended when this
  * function succeeds. */
-enum ovnha_result ovnha_local_sockets_make_private(const struct ovnha_context *context,
-                                                   size_t i, ovnha_msec deadline,
-                                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_local_sockets_make_private(const struct ovnha_context *context, size_t i,
+                                 ovnha_msec deadline, struct ovnha_err *err);
 
 /* Gives the default socket back to the server, if no gate needs it and the server is
  * read-only or the database is asynchronous.  A failure is logged. */

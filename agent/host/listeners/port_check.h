@@ -13,16 +13,15 @@ int ovnha_port_try(const char *address, uint16_t port, bool moving);
 
 /* Fails if the port of the parameter with this suffix is in use at `address`; with "", at
  * all addresses. */
-enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
-                                       const struct ovnha_db_settings *db,
-                                       const char *address, uint16_t port,
-                                       const char *suffix,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_port_check_one(const struct ovnha_settings *settings,
+                     const struct ovnha_db_settings *db, const char *address,
+                     uint16_t port, const char *suffix, struct ovnha_err *err);
 
 /* Whether somebody listens everywhere on a port of a database whose server is still to be
  * started; unless `all`, of interconnection and synchronous databases only. */
-enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
+                                                 bool all, struct ovnha_err *err);
 
 /* Whether database `i` listens on a port that the parameters give to another listener. */
 bool ovnha_port_is_reassigned(const struct ovnha_context *context,
@@ -33,14 +32,14 @@ bool ovnha_port_has_connection(uint16_t port);
 
 /* Fails if a port or a replication address that the parameters `last` did not have is not
  * available.  A running server would give up its former listener for it. */
-enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
-                                       const struct ovnha_params *last,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
+                                                     const struct ovnha_params *last,
+                                                     struct ovnha_err *err);
 
 /* Fails if another program has a port of a database that is closed to clients.  Gates
  * have their own check (gate_check.h). */
-enum ovnha_result ovnha_port_check_closed(const struct ovnha_context *context,
-                                          const struct ovnha_facts *facts,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_port_check_closed(const struct ovnha_context *context,
+                        const struct ovnha_facts *facts, struct ovnha_err *err);
 
 #endif

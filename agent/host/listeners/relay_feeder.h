@@ -9,21 +9,21 @@
  * relay and stops after it.  For any other relay, these functions succeed. */
 
 /* Replaces any running feeder, and returns once the new one listens. */
-enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
-                                           const struct ovnha_server_user *user,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_relay_feeder_start(const struct ovnha_relay *relay,
+                         const struct ovnha_server_user *user, struct ovnha_err *err);
 
 /* For the watcher: starts a feeder in place of one that has exited. */
-enum ovnha_result ovnha_relay_feeder_run(const struct ovnha_relay *relay,
-                                         const struct ovnha_server_user *user,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_relay_feeder_run(const struct ovnha_relay *relay,
+                       const struct ovnha_server_user *user, struct ovnha_err *err);
 
 /* Ends a hung feeder, which the watcher then replaces.  Fails if one that has exited is
  * not replaced in time. */
-enum ovnha_result ovnha_relay_feeder_check(const struct ovnha_relay *relay,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_relay_feeder_check(const struct ovnha_relay *relay,
+                                                         struct ovnha_err *err);
 
-enum ovnha_result ovnha_relay_feeder_stop(const struct ovnha_relay *relay,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_relay_feeder_stop(const struct ovnha_relay *relay,
+                                                        struct ovnha_err *err);
 
 #endif

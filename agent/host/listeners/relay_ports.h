@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_RELAY_PORTS_H
 #define OVNHA_AGENT_HOST_RELAY_PORTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <ovnha/endpoint.h>
@@ -30,9 +29,9 @@ struct ovnha_relay_ports {
 };
 
 /* `path` must not exist. */
-enum ovnha_result ovnha_relay_port_announce(const char *path,
-                                            struct ovnha_relay_port port,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_relay_port_announce(const char *path,
+                                                          struct ovnha_relay_port port,
+                                                          struct ovnha_err *err);
 
 /* The ports of the first kind, and those of both kinds. */
 struct ovnha_relay_ports ovnha_relay_ports_find(const char *ovn_rundir);

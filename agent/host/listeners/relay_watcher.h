@@ -13,10 +13,10 @@
  * - A feeder that has exited is started again. */
 
 /* Does nothing if it runs, and replaces one that is hung. */
-enum ovnha_result ovnha_relay_watcher_start(const struct ovnha_relay *relay,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_relay_watcher_start(const struct ovnha_relay *relay,
+                                                          struct ovnha_err *err);
 
-enum ovnha_result ovnha_relay_watcher_stop(const struct ovnha_relay *relay,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_relay_watcher_stop(const struct ovnha_relay *relay,
+                                                         struct ovnha_err *err);
 
 #endif

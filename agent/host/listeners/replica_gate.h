@@ -21,18 +21,15 @@ void ovnha_replica_gate_open(const struct ovnha_context *context,
 
 /* A port that is closed, or open on another address than `first`, needs no repair: the
  * plan opens it. */
-enum ovnha_result ovnha_replica_gate_check(const struct ovnha_context *context,
-                                           const struct ovnha_facts *facts, size_t i,
-                                           const char *first,
-                                           enum ovnha_replica_repair *repair,
-                                           ovnha_msec deadline,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_replica_gate_check(const struct ovnha_context *context,
+                         const struct ovnha_facts *facts, size_t i, const char *first,
+                         enum ovnha_replica_repair *repair, ovnha_msec deadline,
+                         struct ovnha_err *err);
 
 /* Fails if a gate could not start, because it is missing or rejects the TLS files. */
-enum ovnha_result ovnha_replica_gate_check_start(const struct ovnha_context *context,
-                                                 const struct ovnha_facts *facts,
-                                                 size_t i, const char *first,
-                                                 ovnha_msec deadline,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_replica_gate_check_start(
+    const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
+    const char *first, ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -29,9 +29,9 @@ json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
                                         const char *first);
 
 /* Creates the directory of the backend, and notes `first`. */
-enum ovnha_result ovnha_replica_listeners_prepare(const struct ovnha_context *context,
-                                                  size_t i, const char *first,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_replica_listeners_prepare(const struct ovnha_context *context, size_t i,
+                                const char *first, struct ovnha_err *err);
 
 /* The `first` that was noted last, or "" if unknown.  It does not query the server. */
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,

@@ -278,7 +278,7 @@ void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid)
     struct ovnha_err err;
 
     if (relay->params.client_resume && queue.inode && queue.length < BACKLOG) {
-        (void)!ovnha_client_queue_lengthen(&queue, pid, BACKLOG, &err);
+        (void)ovnha_client_queue_lengthen(&queue, pid, BACKLOG, &err);
     }
 }
 

@@ -68,8 +68,8 @@ long ovnha_run_relay_age(const struct ovnha_relay *relay);
 struct ovnha_client_queue ovnha_run_relay_queue(const struct ovnha_relay *relay);
 
 /* Tells the daemon the port of a running relay, unless that has been done. */
-enum ovnha_result ovnha_run_relay_announce(const struct ovnha_relay *relay,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_run_relay_announce(const struct ovnha_relay *relay,
+                                                         struct ovnha_err *err);
 
 /* Removes that announcement. */
 void ovnha_run_relay_withdraw(const struct ovnha_relay *relay);
@@ -78,8 +78,8 @@ void ovnha_run_relay_withdraw(const struct ovnha_relay *relay);
 void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid);
 
 /* Returns when it listens to clients, whether it has the database by then or not. */
-enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
+                                                      struct ovnha_err *err);
 
 /* For a relay without a database: whether it, or its feeder, is connected to the source,
  * or was so at a monitor in the last OVNHA_RELAY_NEW_S.  That lasts only while data

@@ -25,9 +25,9 @@ struct step_run {
 typedef enum ovnha_result substep_function(struct step_run *s, struct ovnha_err *err);
 
 /* Runs the substeps of the current step. */
-enum ovnha_result ovnha_execute_substeps(struct execution *x,
-                                         const struct ovnha_resync_facts *resync,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_execute_substeps(struct execution *x, const struct ovnha_resync_facts *resync,
+                       struct ovnha_err *err);
 
 /* execute_feeder.c */
 substep_function ovnha_substep_probe_server, ovnha_substep_start_feeder,

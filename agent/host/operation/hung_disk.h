@@ -27,17 +27,17 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
 void ovnha_hung_disk_stop_gates(const struct ovnha_context *context);
 
 /* Sends SIGKILL to all servers. */
-enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *context,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_hung_disk_kill_servers(const struct ovnha_context *context, struct ovnha_err *err);
 
 /* Fails unless the killed servers, and the daemon if it was killed, exit soon. */
-enum ovnha_result ovnha_hung_disk_await_exit(const struct ovnha_context *context,
-                                             const struct ovnha_disk_facts *disk,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_hung_disk_await_exit(const struct ovnha_context *context,
+                           const struct ovnha_disk_facts *disk, struct ovnha_err *err);
 
 /* Sends SIGKILL to the server of database `i`, which may exit only later. */
-enum ovnha_result ovnha_kill_server(const struct ovnha_context *context, size_t i,
-                                    const char *reason,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_kill_server(const struct ovnha_context *context,
+                                                  size_t i, const char *reason,
+                                                  struct ovnha_err *err);
 
 #endif

@@ -6,9 +6,9 @@
 #include "libovnha/rules/job_plan.h"
 
 /* Executes the preparations of `plan`.  After a failure, no step may be executed. */
-enum ovnha_result ovnha_prepare(const struct ovnha_context *context,
-                                const struct ovnha_facts *facts,
-                                const struct ovnha_plan *plan,
-                                struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_prepare(const struct ovnha_context *context,
+                                              const struct ovnha_facts *facts,
+                                              const struct ovnha_plan *plan,
+                                              struct ovnha_err *err);
 
 #endif

@@ -13,14 +13,15 @@ void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_facts
 #define OVNHA_REINIT_PATHS_SIZE (((size_t)OVNHA_DB_MAX + 2) * 2 * OVNHA_PATH_SIZE)
 
 /* Moves the files for the request, and appends a space and each new path to `paths`. */
-enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
-                                          const struct ovnha_reinit_facts *reinit,
-                                          char paths[OVNHA_REINIT_PATHS_SIZE],
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_reinit_move_files(const struct ovnha_context *context,
+                        const struct ovnha_reinit_facts *reinit,
+                        char paths[OVNHA_REINIT_PATHS_SIZE], struct ovnha_err *err);
 
 /* Publishes the result, and deletes the request.  After a failure the request remains. */
-enum ovnha_result ovnha_reinit_finish(const struct ovnha_context *context, const char *id,
-                                      const char *outcome, const char *details,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_reinit_finish(const struct ovnha_context *context,
+                                                    const char *id, const char *outcome,
+                                                    const char *details,
+                                                    struct ovnha_err *err);
 
 #endif

@@ -20,10 +20,11 @@ struct ovnha_worker {
 
 /* `work` runs in the child, which keeps none of our descriptors but `fd`, and has no log.
  */
-enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
-                                     const struct ovnha_context *context,
-                                     ovnha_msec deadline, void (*work)(int fd, void *aux),
-                                     void *aux, struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
+                                                   const struct ovnha_context *context,
+                                                   ovnha_msec deadline,
+                                                   void (*work)(int fd, void *aux),
+                                                   void *aux, struct ovnha_err *err);
 
 /* In the worker: the helper has its turn.  False: no more is to be done. */
 bool ovnha_worker_wait(int fd);
@@ -33,8 +34,8 @@ bool ovnha_worker_waits(const struct ovnha_worker *worker);
 void ovnha_worker_go_on(const struct ovnha_worker *worker, bool more);
 
 /* It was begun and finished, or why not.  It has ended: its pidfd can be read. */
-enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker,
+                                                  struct ovnha_err *err);
 
 /* Have it end, and all that it has begun.  False: not within `ms`. */
 bool ovnha_worker_end(const struct ovnha_worker *worker, int ms);

@@ -24,7 +24,7 @@ static void list_files(const struct ovnha_context *context, struct ovnha_kept_li
         ovnha_text_copy(place->db, sizeof place->db, settings->db[i].database->name);
         ovnha_text_copy(place->file, sizeof place->file, context->paths.file[i]);
     }
-    (void)!ovnha_kept_list_all(context->paths.durable_dir, &store, list, NULL);
+    (void)ovnha_kept_list_all(context->paths.durable_dir, &store, list, NULL);
 }
 
 static void summarize(const struct ovnha_kept_file *file,

@@ -38,8 +38,8 @@ void ovnha_held_file_destroy(struct ovnha_held_file *held);
 /* Ends the server of database `i` with `end`, and then puts its file back. */
 typedef enum ovnha_result ovnha_server_end(const struct ovnha_context *context, size_t i,
                                            struct ovnha_err *err);
-enum ovnha_result ovnha_held_file_outlive(const struct ovnha_context *context, size_t i,
-                                          ovnha_server_end *end,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_held_file_outlive(const struct ovnha_context *context, size_t i,
+                        ovnha_server_end *end, struct ovnha_err *err);
 
 #endif

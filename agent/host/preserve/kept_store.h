@@ -16,10 +16,10 @@ bool ovnha_kept_disk_is_low(const struct ovnha_context *context, const char *pat
 
 /* Stores 'source' as 'file', which has its store, database, time and size, and deletes
  * the files that it displaces.  Sets its path.  Blocks on the disk. */
-enum ovnha_result ovnha_kept_store_add(const struct ovnha_context *context,
-                                       const struct ovnha_kept_source *source,
-                                       struct ovnha_kept_file *file,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_kept_store_add(const struct ovnha_context *context,
+                     const struct ovnha_kept_source *source, struct ovnha_kept_file *file,
+                     struct ovnha_err *err);
 
 /* Deletes the files that exceed the limits.  'database' is NULL for all databases. */
 void ovnha_kept_store_trim(const struct ovnha_context *context, enum ovnha_kept_store id,

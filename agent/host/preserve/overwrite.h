@@ -26,17 +26,17 @@ struct ovnha_overwrite {
 /* Keeps the file of database 'i' as overwrite_rule.h requires.  Returns
  * OVNHA_ERR_CONFLICT if the file is not the server's, or the error of the copy.  Blocks
  * on the disk, except for RECONNECT. */
-enum ovnha_result ovnha_overwrite_prepare(const struct ovnha_context *context, size_t i,
-                                          struct ovnha_overwrite *overwrite,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_overwrite_prepare(const struct ovnha_context *context, size_t i,
+                        struct ovnha_overwrite *overwrite, struct ovnha_err *err);
 
 /* The reason for quarantining a bad file under a running server. */
 enum ovnha_quarantine_reason ovnha_overwrite_reason(enum ovnha_file_relation relation);
 
 /* Moves the file of database 'i' into the quarantine.  If the path is a symbolic link,
  * its target is moved.  Returns OVNHA_ERR_MISSING if there is no file. */
-enum ovnha_result ovnha_overwrite_remove(const struct ovnha_context *context, size_t i,
-                                         struct ovnha_overwrite *overwrite,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_overwrite_remove(const struct ovnha_context *context, size_t i,
+                       struct ovnha_overwrite *overwrite, struct ovnha_err *err);
 
 #endif

@@ -128,8 +128,8 @@ static bool is_stored(const struct ovnha_context *context, size_t i,
     bool found = false;
 
     ovnha_context_path(context, OVNHA_STATE_PREVIOUS, directory);
-    (void)!ovnha_kept_list_store(OVNHA_KEPT_PREVIOUS, directory, database_of(context, i),
-                                 &list, NULL);
+    (void)ovnha_kept_list_store(OVNHA_KEPT_PREVIOUS, directory, database_of(context, i),
+                                &list, NULL);
     for (size_t k = 0; k < list.n && !found; k++) {
         found = list.file[k].time == resync->time && list.file[k].rows == resync->rows &&
                 (size == 0 || list.file[k].size == size);

@@ -26,10 +26,9 @@ enum ovnha_quarantine_reason {
  * or "" after a failure.  Blocks that cannot be read become zeros.  With 'may_link', the
  * caller guarantees that the contents are not overwritten in place.  Blocks on the disk,
  * and does not log. */
-enum ovnha_result ovnha_quarantine_add(const struct ovnha_context *context, size_t i,
-                                       const char *source,
-                                       enum ovnha_quarantine_reason reason, bool may_link,
-                                       char kept[OVNHA_QUARANTINE_PATH_SIZE],
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_quarantine_add(const struct ovnha_context *context, size_t i, const char *source,
+                     enum ovnha_quarantine_reason reason, bool may_link,
+                     char kept[OVNHA_QUARANTINE_PATH_SIZE], struct ovnha_err *err);
 
 #endif

@@ -12,9 +12,9 @@
 /* For servers that have served all of the parent, and keep serving: writes the marker of
  * the generation, and marks the parent as complete.  Waits only briefly.  `parent` is ""
  * for the first generation. */
-enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
-                                         const char *parent, const char *generation,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_succession_renew(const struct ovnha_context *context, const char *parent,
+                       const char *generation, struct ovnha_err *err);
 
 /* Whether the former active node's file `entry` reached the handover of its generation:
  * the present `barrier` follows the generation's marker, or the node stored the handover

@@ -16,8 +16,8 @@ void ovnha_undo_store_add(const struct ovnha_context *context, const char *path)
 
 /* Appends the lines of some periods (libovnha/copies/undo_periods.h), and returns an
  * error instead of logging it.  Blocks on the disk. */
-enum ovnha_result ovnha_undo_store_add_periods(const struct ovnha_context *context,
-                                               const char *lines,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_undo_store_add_periods(const struct ovnha_context *context, const char *lines,
+                             struct ovnha_err *err);
 
 #endif

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_FATAL_RECORD_H
 #define OVNHA_AGENT_HOST_FATAL_RECORD_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <ovnha/deadline.h>

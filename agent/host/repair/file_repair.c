@@ -404,8 +404,8 @@ static enum ovnha_result rewrite_file(struct ovnha_file_repair *r, struct ovnha_
     enum ovnha_result result = ovnha_overwrite_prepare(r->context, r->db, &repair, err);
 
     if (result == OVNHA_OK && repair.quarantined[0]) {
-        (void)!ovnha_damage_report_write(r->context, r->db, &r->verdict,
-                                         repair.quarantined, true, NULL);
+        (void)ovnha_damage_report_write(r->context, r->db, &r->verdict,
+                                        repair.quarantined, true, NULL);
     }
     if (result == OVNHA_OK) {
         ovnha_log(LOG_WARNING, "repairing %s from the server's memory before it stops",

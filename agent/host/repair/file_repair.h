@@ -20,8 +20,8 @@ struct ovnha_file_repair {
 };
 
 /* Performs a repair substep.  Any other substep succeeds without an effect. */
-enum ovnha_result ovnha_file_repair_run(enum ovnha_substep substep,
-                                        struct ovnha_file_repair *repair,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_file_repair_run(enum ovnha_substep substep,
+                                                      struct ovnha_file_repair *repair,
+                                                      struct ovnha_err *err);
 
 #endif

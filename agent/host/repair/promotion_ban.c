@@ -41,7 +41,7 @@ void ovnha_promotion_ban_read(const struct ovnha_context *context, char *reason,
 
     reason[0] = '\0';
     if (access(ovnha_context_path(context, OVNHA_STATE_DAMAGED, path), F_OK) == 0) {
-        (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
+        (void)ovnha_text_file_read(path, text, sizeof text, NULL);
         text[strcspn(text, "\n")] = '\0';
         ovnha_text_copy(reason, size, text[0] ? text : "a database file was damaged");
     }

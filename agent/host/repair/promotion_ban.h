@@ -8,15 +8,15 @@
  * has resynchronized.  The ban survives a reboot. */
 
 /* The ban is on disk on return. */
-enum ovnha_result ovnha_promotion_ban_add(const struct ovnha_context *context,
-                                          const char *reason,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_promotion_ban_add(const struct ovnha_context *context, const char *reason,
+                        struct ovnha_err *err);
 
 /* Stores the first reason for the ban in `reason`, or "" if there is no ban. */
 void ovnha_promotion_ban_read(const struct ovnha_context *context, char *reason,
                               size_t size);
 
-enum ovnha_result ovnha_promotion_ban_lift(const struct ovnha_context *context,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_promotion_ban_lift(const struct ovnha_context *context, struct ovnha_err *err);
 
 #endif

@@ -87,11 +87,11 @@ static void report(const struct pass *pass, const struct ovnha_integrity_verdict
     ovnha_damage_describe(path, verdict, outcome->damage);
     if (!pass->reported) {
         (void)!send(pass->parent, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
-        (void)!ovnha_quarantine_add(pass->context, pass->db, path,
-                                    ovnha_overwrite_reason(file.relation), false,
-                                    preserved, &err);
-        (void)!ovnha_damage_report_write(pass->context, pass->db, verdict, preserved,
-                                         true, &err);
+        (void)ovnha_quarantine_add(pass->context, pass->db, path,
+                                   ovnha_overwrite_reason(file.relation), false,
+                                   preserved, &err);
+        (void)ovnha_damage_report_write(pass->context, pass->db, verdict, preserved, true,
+                                        &err);
         ovnha_text_copy(outcome->warning, sizeof outcome->warning, err.text);
     }
 }

@@ -19,10 +19,10 @@ struct ovnha_scrub_outcome {
 
 /* With 'reported', damage is known and is not preserved again.  The task's data is a
  * struct ovnha_scrub_outcome. */
-enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
-                                       const struct ovnha_context *context, size_t i,
-                                       bool reported,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
+                                                     const struct ovnha_context *context,
+                                                     size_t i, bool reported,
+                                                     struct ovnha_err *err);
 
 /* Lifts the rate limit for the rest of this pass. */
 void ovnha_scrubber_hurry(const struct ovnha_task *task);

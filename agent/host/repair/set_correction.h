@@ -13,20 +13,20 @@
 enum ovnha_misreading ovnha_set_correction_needed(const char *path, off_t size);
 
 /* For OVNHA_MISREADS_VALUES: appends a record. */
-enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *context,
-                                              size_t i,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_set_correction_append(const struct ovnha_context *context, size_t i,
+                            struct ovnha_err *err);
 
 /* For OVNHA_MISREADS_RECORD: quarantines the file, and replaces it by a compacted one
  * that belongs to root.  A file that 'is_replaced' remains recognizable as such. */
-enum ovnha_result ovnha_set_correction_compact(const struct ovnha_context *context,
-                                               size_t i, bool is_replaced,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_set_correction_compact(const struct ovnha_context *context, size_t i,
+                             bool is_replaced, struct ovnha_err *err);
 
 /* Compacts a file whose original is already preserved.  A server that loads the result
  * tracks every weak reference, also one whose target was deleted and inserted again. */
-enum ovnha_result
+[[nodiscard]] enum ovnha_result
 ovnha_reference_correction_compact(const struct ovnha_context *context, size_t i,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+                                   struct ovnha_err *err);
 
 #endif

@@ -20,7 +20,7 @@ enum ovnha_stall_verdict ovnha_disk_watch_run(struct ovnha_disk_watch *watch,
                                               ovnha_msec deadline);
 
 /* Returns the error for a killed process that is blocked on `path`. */
-enum ovnha_result ovnha_disk_watch_fail(pid_t pid, const char *path,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_disk_watch_fail(pid_t pid, const char *path,
+                                                      struct ovnha_err *err);
 
 #endif

@@ -37,38 +37,38 @@ bool ovnha_feeder_is_wanted(const struct ovnha_context *context, size_t i);
 bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i);
 
 /* Replaces any running feeder, and returns once the new one listens. */
-enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t i,
-                                     const char *source,
-                                     const struct ovnha_server_user *user,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context,
+                                                   size_t i, const char *source,
+                                                   const struct ovnha_server_user *user,
+                                                   ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 /* Succeeds if there is none. */
-enum ovnha_result ovnha_feeder_stop(const struct ovnha_context *context, size_t i,
-                                    ovnha_msec deadline,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_feeder_stop(const struct ovnha_context *context,
+                                                  size_t i, ovnha_msec deadline,
+                                                  struct ovnha_err *err);
 
 /* Checks the executable of process `server`.  Returns OVNHA_ERR_REFUSED if its replicas
  * cannot resume, and another error if that remains unknown. */
-enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t server,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context,
+                                                   pid_t server, ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 #define OVNHA_FEEDER_QUESTION_SIZE 8192
 #define OVNHA_FEEDER_ANSWER_MAX    ((size_t)320 * 1024)
 
 /* On the active node: answers a question of a replica's feeder.  The caller frees
  * *answer.  Reads the whole database file. */
-enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_t i,
-                                      const char *question, char **answer,
-                                      ovnha_msec deadline,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context,
+                                                    size_t i, const char *question,
+                                                    char **answer, ovnha_msec deadline,
+                                                    struct ovnha_err *err);
 
 /* Renews the kept hashes in `slot`, which is below 10, if necessary.  `stop_fd` is as in
  * <ovnha/spawn.h>. */
-enum ovnha_result ovnha_feeder_keep_hashes(const struct ovnha_context *context, size_t i,
-                                           size_t slot, const char *key, int stop_fd,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_feeder_keep_hashes(const struct ovnha_context *context, size_t i, size_t slot,
+                         const char *key, int stop_fd, struct ovnha_err *err);
 void ovnha_feeder_remove_hashes(const struct ovnha_context *context, size_t i,
                                 size_t slot);
 

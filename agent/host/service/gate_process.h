@@ -29,28 +29,30 @@ void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *
                      char path[OVNHA_PATH_SIZE]);
 
 /* Creates that directory, which only the server's user can enter. */
-enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
-                                            const struct ovnha_server_user *user,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
+                          const struct ovnha_server_user *user, struct ovnha_err *err);
 
 /* OVNHA_ERR_MISSING if the program is not installed. */
-enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_check_installed(const struct ovnha_context *context, struct ovnha_err *err);
 
 /* Whether the gate accepts the TLS files and settings among its `arguments`. */
-enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
-                                       json_t *arguments, ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
+                                                     json_t *arguments,
+                                                     ovnha_msec deadline,
+                                                     struct ovnha_err *err);
 
 /* In each of these pairs, the first function is for a gate that serves clients. */
 
 /* Stores `config` (gate_config.h), and replaces a running gate. */
-enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i,
-                                   json_t *config, ovnha_msec deadline,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_replica_gate_start(const struct ovnha_context *context, size_t i,
-                                           json_t *config, ovnha_msec deadline,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_start(const struct ovnha_context *context,
+                                                 size_t i, json_t *config,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err);
+[[nodiscard]] enum ovnha_result
+ovnha_replica_gate_start(const struct ovnha_context *context, size_t i, json_t *config,
+                         ovnha_msec deadline, struct ovnha_err *err);
 
 /* The stored configuration as a new reference, or NULL. */
 json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i);
@@ -69,30 +71,31 @@ static inline bool ovnha_any_gate_is_wanted(const struct ovnha_context *context,
 }
 
 /* Finds the process, without blocking.  See ovnha_daemon_look(). */
-enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
-                                  struct ovnha_daemon *gate,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_look(const struct ovnha_context *context,
+                                                size_t i, struct ovnha_daemon *gate,
+                                                struct ovnha_err *err);
 
 /* Ends the gate if it is running, and starts it with the stored arguments.  Returns once
  * it listens, or OVNHA_ERR_MISSING if it is not wanted.  The daemon must not call this
  * while a plan may change the listeners. */
-enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context,
+                                                   size_t i, ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 /* Ends the gate, whose held output is lost, and marks it as not wanted.  Succeeds if
  * there is none, whatever the parameters say. */
-enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
-                                  ovnha_msec deadline,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context,
+                                                size_t i, ovnha_msec deadline,
+                                                struct ovnha_err *err);
 
 /* Queries the active server for listeners that the gate does not cover.  On success,
  * *report is a new reference to an object with two arrays of strings:
  *
  *   "bypassing"  Remotes through which a client reaches the server directly.
  *   "unserved"   Targets of the user's Connection rows that are not being served. */
-enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i,
-                                   json_t **report, ovnha_msec deadline,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context,
+                                                 size_t i, json_t **report,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err);
 
 #endif

@@ -16,23 +16,23 @@
 #define OVNHA_GATE_HUNG_MS   3000
 
 /* *status is a new reference, or NULL after a failure, which is logged once. */
-enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context, size_t i,
-                                        json_t **status,
-                                        ovnha_msec deadline) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_ask_status(const struct ovnha_context *context,
+                                                      size_t i, json_t **status,
+                                                      ovnha_msec deadline);
 
 /* Sets the inactivity probe for replicas to that of the parameters. */
-enum ovnha_result ovnha_gate_set_probe(const struct ovnha_context *context, size_t i,
-                                       ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_gate_set_probe(const struct ovnha_context *context,
+                                                     size_t i, ovnha_msec deadline,
+                                                     struct ovnha_err *err);
 
 /* Gives clients a moment to receive the replies that the server has already sent. */
 void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline);
 
 /* Passes the TLS files to the gate, which may lack the permission to read them.  It
  * ignores a set that it has already, or that is worse than that one. */
-enum ovnha_result ovnha_gate_offer_credentials(const struct ovnha_context *context,
-                                               size_t i,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i,
+                             struct ovnha_err *err);
 
 #define OVNHA_GATE_PEM_FILES 3
 
@@ -43,9 +43,9 @@ struct ovnha_gate_credentials {
 };
 
 /* After a failure, there is nothing to free. */
-enum ovnha_result ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
-                                              struct ovnha_gate_credentials *pem,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
+                            struct ovnha_gate_credentials *pem, struct ovnha_err *err);
 void ovnha_gate_credentials_free(struct ovnha_gate_credentials *pem);
 
 #endif

@@ -41,13 +41,13 @@ void ovnha_northd_lock_read(struct ovnha_northd_lock *lock);
 /* Releases the lock. */
 void ovnha_northd_lock_close(struct ovnha_northd_lock *lock);
 
-enum ovnha_result ovnha_northd_lock_is_free(const struct ovnha_context *context,
-                                            bool *is_free, ovnha_msec deadline,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_northd_lock_is_free(const struct ovnha_context *context, bool *is_free,
+                          ovnha_msec deadline, struct ovnha_err *err);
 
 /* Takes the lock from a session that has stolen it, so that ovn-northd gets it. */
-enum ovnha_result ovnha_northd_lock_evict(const struct ovnha_context *context,
-                                          ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_northd_lock_evict(const struct ovnha_context *context, ovnha_msec deadline,
+                        struct ovnha_err *err);
 
 #endif

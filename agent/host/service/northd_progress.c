@@ -82,7 +82,7 @@ static pid_t read_pid(const char *pidfile)
 {
     char text[32];
 
-    (void)!ovnha_text_file_read(pidfile, text, sizeof text, NULL);
+    (void)ovnha_text_file_read(pidfile, text, sizeof text, NULL);
     return (pid_t)strtol(text, NULL, 10);
 }
 

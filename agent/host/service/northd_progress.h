@@ -14,10 +14,9 @@
 
 /* Blocks until then, and stores the time in *at.  Fails at the deadline, if the process
  * exits, or if it stays on standby because another ovn-northd has the lock. */
-enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *context,
-                                              pid_t pid, ovnha_msec deadline,
-                                              ovnha_msec *at,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_northd_await_progress(const struct ovnha_context *context, pid_t pid,
+                            ovnha_msec deadline, ovnha_msec *at, struct ovnha_err *err);
 
 /* Reads nb_cfg and sb_cfg, and the commit counters of the ovn-northd whose pidfile is in
  * ovn_rundir.  Blocks while that process computes, for at most `ms`. */

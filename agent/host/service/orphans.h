@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_ORPHANS_H
 #define OVNHA_AGENT_HOST_ORPHANS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <ovnha/deadline.h>
@@ -22,8 +21,8 @@ bool ovnha_orphan_matches(pid_t pid, const struct ovnha_orphan_signature *signat
 
 /* Terminates every matching process.  The caller has checked that no process holds the
  * pidfile. */
-enum ovnha_result ovnha_orphans_end(const struct ovnha_orphan_signature *signature,
-                                    ovnha_msec deadline,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_orphans_end(const struct ovnha_orphan_signature *signature, ovnha_msec deadline,
+                  struct ovnha_err *err);
 
 #endif

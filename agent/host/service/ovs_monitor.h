@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_OVS_MONITOR_H
 #define OVNHA_AGENT_HOST_OVS_MONITOR_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* ovn-ctl always starts ovsdb-server with --monitor.  After a crash, the monitor process

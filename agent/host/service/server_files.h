@@ -11,20 +11,20 @@
  * therefore accepted only if it leads to something that the user already owns. */
 
 /* Creates a directory that the administrator has named, and gives it to the user. */
-enum ovnha_result ovnha_server_files_give_directory(const struct ovnha_server_user *user,
-                                                    const char *directory,
-                                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_files_give_directory(const struct ovnha_server_user *user,
+                                  const char *directory, struct ovnha_err *err);
 
 /* Gives a database to the user, with its directory and its lock files, and checks that
  * the user can replace it. */
-enum ovnha_result ovnha_server_files_give_database(const struct ovnha_server_user *user,
-                                                   const char *directory,
-                                                   const char *file,
-                                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_files_give_database(const struct ovnha_server_user *user,
+                                 const char *directory, const char *file,
+                                 struct ovnha_err *err);
 
 /* A daemon opens its log file as root, and then makes the user its owner. */
-enum ovnha_result ovnha_server_files_check_log(const struct ovnha_server_user *user,
-                                               const char *log,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_server_files_check_log(const struct ovnha_server_user *user, const char *log,
+                             struct ovnha_err *err);
 
 #endif

@@ -190,7 +190,7 @@ bool ovnha_server_log_read(const struct ovnha_context *context, size_t i, pid_t 
         (fd >= 0 || log->offset != before.offset || server != before.server)) {
         snprintf(text, sizeof text, "%d %llu %lld", (int)server,
                  (unsigned long long)log->inode, (long long)log->offset);
-        (void)!ovnha_state_write(OVNHA_STATE_LOG_POSITION, note, text, NULL);
+        (void)ovnha_state_write(OVNHA_STATE_LOG_POSITION, note, text, NULL);
     }
     return table[0] != '\0';
 }

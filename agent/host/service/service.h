@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_SERVICE_H
 #define OVNHA_AGENT_HOST_SERVICE_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 #include <ovnha/daemon.h>
 #include <ovnha/spawn.h>
@@ -40,32 +38,32 @@ struct ovnha_service {
 /* Finds the process before a start or a stop.  Unlike ovnha_daemon_look(), it first
  * removes what would mislead them: orphans and, for ovn-ctl, a stale pidfile or a monitor
  * that is about to restart a crashed process. */
-enum ovnha_result ovnha_service_find(const struct ovnha_service *service,
-                                     struct ovnha_daemon *process, ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_service_find(const struct ovnha_service *service,
+                                                   struct ovnha_daemon *process,
+                                                   ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 /* Sends SIGTERM to the owner of the control socket, and waits for up to a second.  A
  * failure is only logged, because a stop continues with stronger means. */
 void ovnha_service_ask_to_exit(const struct ovnha_service *service, ovnha_msec deadline);
 
 /* Ends process `pid` of the service with SIGTERM and, after `term_ms`, SIGKILL. */
-enum ovnha_result ovnha_service_terminate(const struct ovnha_service *service, pid_t pid,
-                                          ovnha_msec deadline,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_service_terminate(const struct ovnha_service *service, pid_t pid,
+                        ovnha_msec deadline, struct ovnha_err *err);
 
 /* The three steps above.  Succeeds if no process runs.  A service of ovn-ctl is stopped
  * through ovn_ctl.h, which runs the script before the last step. */
-enum ovnha_result ovnha_service_stop(const struct ovnha_service *service,
-                                     ovnha_msec deadline,
-                                     struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_service_stop(const struct ovnha_service *service,
+                                                   ovnha_msec deadline,
+                                                   struct ovnha_err *err);
 
 /* Runs a command without Pacemaker's variables, and with those in `env` unless that is
  * NULL.  Fails as ovnha_spawn_run() does. */
-enum ovnha_result ovnha_service_run_command(const char *const *argv,
-                                            const char *const *env,
-                                            struct ovnha_spawn_result *output,
-                                            ovnha_msec deadline,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_service_run_command(const char *const *argv, const char *const *env,
+                          struct ovnha_spawn_result *output, ovnha_msec deadline,
+                          struct ovnha_err *err);
 
 /* Takes `value`.  The file is replaced, because the service's user owns the directory. */
 void ovnha_service_store(const char *path, json_t *value);

@@ -33,7 +33,8 @@ void ovnha_start_settings_keep_directories(const struct ovnha_invocation *invoca
 
 /* OVNHA_ERR_CONFLICT names a parameter that has changed since a running server started.
  * A server without a record passes.  Includes the function above. */
-enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invocation,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_start_settings_check(const struct ovnha_invocation *invocation,
+                           struct ovnha_err *err);
 
 #endif

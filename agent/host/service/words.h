@@ -21,15 +21,16 @@ void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
     OVNHA_PRINTF(2, 3);
 
 /* Fails if a word did not fit.  Call this before the words are used. */
-enum ovnha_result ovnha_words_check(const struct ovnha_words *words,
-                                    struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_words_check(const struct ovnha_words *words,
+                                                  struct ovnha_err *err);
 
 /* Checks the words, and runs them with ovnha_service_run_command().  `env` may be NULL.
  */
-enum ovnha_result ovnha_words_run(const struct ovnha_words *args,
-                                  const struct ovnha_words *env,
-                                  struct ovnha_spawn_result *output, ovnha_msec deadline,
-                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_words_run(const struct ovnha_words *args,
+                                                const struct ovnha_words *env,
+                                                struct ovnha_spawn_result *output,
+                                                ovnha_msec deadline,
+                                                struct ovnha_err *err);
 
 /* Adds each word of `list`, in which single spaces separate them. */
 void ovnha_words_add_list(struct ovnha_words *words, const char *list);

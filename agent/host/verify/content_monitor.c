@@ -178,8 +178,8 @@ static void note_references(struct ovnha_content_monitor *monitor, const char *t
                               json_object_get(row, name)); /* ignores NULL */
     }
     if (columns) {
-        (void)!ovnha_row_store_apply(monitor->references, table, uuid, values, false,
-                                     NULL);
+        (void)ovnha_row_store_apply(monitor->references, table, uuid, values, false,
+                                    NULL);
     }
     json_decref(values);
 }
@@ -569,7 +569,7 @@ json_t *ovnha_content_monitor_report(struct ovnha_content_monitor *monitor,
     json_int_t n_rows = 0;
 
     if (monitor->references) {
-        (void)!ovnha_weak_refs_find(monitor->references, &dangling, NULL);
+        (void)ovnha_weak_refs_find(monitor->references, &dangling, NULL);
     }
     for (size_t i = 0; i < monitor->n_tables; i++) {
         struct table *table = &monitor->table[i];

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_CONTENT_MONITOR_H
 #define OVNHA_AGENT_HOST_CONTENT_MONITOR_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include <ovnha/database.h>
@@ -26,27 +24,26 @@ struct ovnha_content_source {
 
 /* {"version": VERSION, "columns": {TABLE: [COLUMN...]}} of the schema that the server
  * uses, without ephemeral columns: each server writes those for itself. */
-enum ovnha_result ovnha_content_schema(const char *method, const char *database,
-                                       json_t **summary, ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_content_schema(const char *method, const char *database, json_t **summary,
+                     ovnha_msec deadline, struct ovnha_err *err);
 
 /* Reads all rows, in batches between which the server serves other clients. */
-enum ovnha_result ovnha_content_monitor_open(const struct ovnha_content_source *source,
-                                             struct ovnha_content_monitor **monitor,
-                                             ovnha_msec deadline,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_content_monitor_open(const struct ovnha_content_source *source,
+                           struct ovnha_content_monitor **monitor, ovnha_msec deadline,
+                           struct ovnha_err *err);
 void ovnha_content_monitor_close(struct ovnha_content_monitor *monitor);
 
 /* Applies updates until `fd` is readable or the next barrier has arrived. */
-enum ovnha_result ovnha_content_monitor_idle(struct ovnha_content_monitor *monitor,
-                                             int fd, ovnha_msec deadline,
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_content_monitor_idle(struct ovnha_content_monitor *monitor, int fd,
+                           ovnha_msec deadline, struct ovnha_err *err);
 
 /* Writes barrier `number` if `writes`, and applies updates up to the one that has it. */
-enum ovnha_result ovnha_content_monitor_reach(struct ovnha_content_monitor *monitor,
-                                              long long number, bool writes,
-                                              ovnha_msec deadline,
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_content_monitor_reach(struct ovnha_content_monitor *monitor, long long number,
+                            bool writes, ovnha_msec deadline, struct ovnha_err *err);
 
 /* Returns {"rows": N, "tables": {TABLE: DIGEST}} and begins a new window.  Digests are
  * detailed for the tables that are keys of `detailed`. */

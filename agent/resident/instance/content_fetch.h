@@ -7,10 +7,9 @@
 
 /* Like ovnha_content_read() for any number of rows, from the server at `method`.  Never
  * clears *populated, and leaves `content` alone if all of the database is derived. */
-enum ovnha_result ovnha_content_fetch(const char *method,
-                                      const struct ovnha_database *database,
-                                      const char *path, char content[OVNHA_CONTENT_SIZE],
-                                      bool *populated, ovnha_msec deadline,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_content_fetch(const char *method, const struct ovnha_database *database,
+                    const char *path, char content[OVNHA_CONTENT_SIZE], bool *populated,
+                    ovnha_msec deadline, struct ovnha_err *err);
 
 #endif

@@ -143,8 +143,8 @@ static void reopen_log(struct resident *r, size_t i)
 {
     static const struct ovnha_unixctl_command reopen = {.method = "vlog/reopen"};
 
-    (void)!ovnha_ask_daemon(r->context->paths.control[i], &reopen, 1, NULL,
-                            r->context->deadline, NULL);
+    (void)ovnha_ask_daemon(r->context->paths.control[i], &reopen, 1, NULL,
+                           r->context->deadline, NULL);
     r->instance->log_check[i].has_failed = true;
 }
 

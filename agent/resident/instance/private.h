@@ -244,9 +244,10 @@ bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *so
 void ovnha_instance_attachment_confirmed(struct resident *r);
 
 /* Takes `operations`.  The caller owns *results, which is NULL after a failure. */
-enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
-                                          json_t *operations, json_t **results,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
+                                                        json_t *operations,
+                                                        json_t **results,
+                                                        struct ovnha_err *err);
 void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
 
 /* divergence.c.  Part of each check, before the attachment is judged. */

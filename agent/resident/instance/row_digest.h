@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_INSTANCE_ROW_DIGEST_H
 #define OVNHA_AGENT_RESIDENT_INSTANCE_ROW_DIGEST_H
 
-#include <stdbool.h>
-
 #include <ovnha/deadline.h>
 #include <ovnha/tail.h>
 
@@ -26,10 +24,9 @@ bool ovnha_row_digest_equal(const struct ovnha_row_digest *a,
 /* Reads `rows`, which is {TABLE: [UUID, ...]} or OVNHA_ROWS_ALL, from the server at
  * `method`, whose database file is `path`.  `columns` is {TABLE: [COLUMN, ...]}, or NULL
  * for all columns.  The database must not change meanwhile. */
-enum ovnha_result ovnha_row_digest_read(const char *method, const char *path,
-                                        json_t *rows, json_t *columns,
-                                        struct ovnha_row_digest *digest,
-                                        ovnha_msec deadline,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_row_digest_read(const char *method, const char *path, json_t *rows, json_t *columns,
+                      struct ovnha_row_digest *digest, ovnha_msec deadline,
+                      struct ovnha_err *err);
 
 #endif

@@ -51,7 +51,7 @@ static int save_if_changed(const struct resident *r, enum ovnha_state_file file,
     char path[OVNHA_PATH_SIZE], saved[PLACE_SIZE] = "";
 
     ovnha_context_path(r->context, file, path);
-    (void)!ovnha_text_file_read(path, saved, sizeof saved, NULL);
+    (void)ovnha_text_file_read(path, saved, sizeof saved, NULL);
     return strcmp(saved, text) == 0
                ? 0
                : ovnha_state_replace(file, path, text, OVNHA_SYNC_ALL);
@@ -95,7 +95,7 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
                 r->membership->id[0];
 
     ovnha_context_path(r->context, OVNHA_STATE_MACHINE, path);
-    (void)!ovnha_text_file_read(path, known, sizeof known, NULL);
+    (void)ovnha_text_file_read(path, known, sizeof known, NULL);
     const bool is_clone = kept && machine[0] && is_copy(r, known, machine);
 
     if (!kept) {

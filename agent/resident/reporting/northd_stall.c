@@ -56,7 +56,7 @@ void ovnha_reporting_watch_northd(struct resident *r)
     } else if (!ovnha_task_is_pending(&changes->task) &&
                ovnha_deadline_passed(changes->due_at, ovnha_now())) {
         changes->due_at = ovnha_deadline_after(ovnha_now(), EVERY_MS);
-        (void)!ovnha_task_start(&changes->task, &sample_task, r, NULL);
+        (void)ovnha_task_start(&changes->task, &sample_task, r, NULL);
     }
 }
 

@@ -426,7 +426,7 @@ static void time_northd(struct resident *r, struct ovnha_role_history *h)
         if (access(control, F_OK) == 0) {
             ovnha_task_kill(&h->northd_task);
             h->northd_pid = pid;
-            (void)!ovnha_task_start(&h->northd_task, &class, r, NULL);
+            (void)ovnha_task_start(&h->northd_task, &class, r, NULL);
         }
     }
 }

@@ -87,8 +87,8 @@ struct resident_storage {
 };
 
 /* Maps the flush state of each durable database, unless that is done. */
-enum ovnha_result ovnha_storage_open_flush_states(struct resident *r,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_storage_open_flush_states(struct resident *r,
+                                                                struct ovnha_err *err);
 
 /* Adds the flusher's figures to the report on the file of database `i`. */
 void ovnha_storage_report_flusher(const struct resident *r, size_t i, json_t *file);

@@ -87,9 +87,9 @@ struct resident_sync {
 };
 
 /* Makes `record` this node's state, and waits for the disk while that makes progress. */
-enum ovnha_result ovnha_sync_store(struct resident *r,
-                                   const struct ovnha_repl_state *record,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_sync_store(struct resident *r,
+                                                 const struct ovnha_repl_state *record,
+                                                 struct ovnha_err *err);
 /* Accepts another node's record if it supersedes ours.  `served`: it comes from its
  * own active node.  On a slow disk, it is saved and takes effect after the return. */
 void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
@@ -118,8 +118,8 @@ void ovnha_sync_watch_promotion(struct resident *r);
 /* Whether the next update of the CIB is not due yet. */
 bool ovnha_sync_postpones_sharing(const struct resident *r);
 /* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
-enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
-                                               const struct ovnha_repl_state *fresh,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result
+ovnha_resident_add_to_record(struct resident *r, const struct ovnha_repl_state *fresh,
+                             struct ovnha_err *err);
 
 #endif

@@ -102,7 +102,7 @@ void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file 
     char path[OVNHA_PATH_SIZE];
 
     ovnha_context_path(r->context, flag, path);
-    (void)!ovnha_state_set_flag(flag, path, value, NULL);
+    (void)ovnha_state_set_flag(flag, path, value, NULL);
 }
 
 const char *ovnha_gate_name(const struct resident_gate *gate)

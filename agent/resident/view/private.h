@@ -33,9 +33,9 @@ void ovnha_view_consult_file(const struct ovnha_provider *cluster,
                              struct resident_view *view);
 
 /* reader.c: the child.  The loop calls `readable` when the result is there. */
-enum ovnha_result ovnha_view_reader_send(struct resident *r,
-                                         qb_loop_poll_dispatch_fn readable,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+[[nodiscard]] enum ovnha_result ovnha_view_reader_send(struct resident *r,
+                                                       qb_loop_poll_dispatch_fn readable,
+                                                       struct ovnha_err *err);
 /* Whether a signal or a debugger has stopped it. */
 bool ovnha_view_reader_is_stopped(const struct resident *r);
 /* Waits up to `ms` for the result.  OVNHA_NO if the child has died. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "question.h"
 
@@ -105,20 +106,20 @@ static json_t *server_schema(void)
 
 static json_t *server_rows(const struct feeder_adapter *adapter)
 {
-    char *schema = feeder_json_to_line(json_incref(adapter->ledger.schema.json));
+    OVNHA_AUTO_FREE char *schema =
+        feeder_json_to_line(json_incref(adapter->ledger.schema.json));
     json_t *rows = json_pack("{s:{s:{s:{s:s, s:s, s:b, s:s}}}}", "Database",
                              "00000000-0000-4000-8000-000000000000", "initial", "name",
                              adapter->database, "model", "standalone", "connected", true,
                              "schema", schema);
 
-    free(schema);
     return rows;
 }
 
 /* A relay asks for transaction IDs only if its source has the database _Server. */
 static void answer_request(struct feeder_adapter *adapter, const char *id)
 {
-    json_t *request = feeder_input_parse(&adapter->relay);
+    json_auto_t *request = feeder_input_parse(&adapter->relay);
     json_t *params = json_object_get(request, "params");
     const char *method = ovnha_json_string_or_empty(request, "method");
     const char *name = json_string_value(json_array_get(params, 0));
@@ -140,7 +141,6 @@ static void answer_request(struct feeder_adapter *adapter, const char *id)
     } else {
         reply(&adapter->replies, id, NULL, "not supported");
     }
-    json_decref(request);
 }
 
 /* The IDL begins the comment of each transaction with a line that names its program. */

@@ -10,6 +10,7 @@
 
 #include "answer.h"
 #include "gate/log.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/proc.h"
 #include "libovnha/ovsdb/jsonrpc_reply.h"
@@ -66,12 +67,11 @@ static enum ovnha_result check_server(const char *path, const char *id,
 
 static void print_answer(json_t *answer)
 {
-    char *line = feeder_json_to_line(answer);
+    OVNHA_AUTO_FREE char *line = feeder_json_to_line(answer);
 
     if (puts(line) < 0 || fflush(stdout) != 0) {
         gate_fatal("cannot write the answer: %s", strerror(errno));
     }
-    free(line);
 }
 
 int feeder_answer_command(const struct feeder_options *options)

@@ -9,6 +9,7 @@
 #include "gate/loop.h"
 #include "session_link.h"
 #include "status.h"
+#include "libovnha/base/cleanup.h"
 
 #define DEFAULT_WAIT_MS 1000
 #define MAX_WAIT_MS     3600000
@@ -20,11 +21,10 @@ static struct ovnha_loop_timer *wait_timer;
 
 static void run_status(struct ovnha_request *request, const json_t *args)
 {
-    char *text = feeder_status_text(database_name, active_name);
+    OVNHA_AUTO_FREE char *text = feeder_status_text(database_name, active_name);
 
     (void)args;
     ovnha_request_reply(request, text);
-    free(text);
 }
 
 static void end_wait(void *aux)

@@ -51,9 +51,9 @@ void feeder_compare_list(struct feeder_compare *compare)
 
 void feeder_compare_receive(struct feeder_compare *compare, const char *text)
 {
-    json_t *answer = text ? json_loads(text, 0, NULL)
-                          : json_pack("{s:I, s:s}", "id", compare->question.id, "refused",
-                                      "the active node did not answer");
+    json_auto_t *answer = text ? json_loads(text, 0, NULL)
+                               : json_pack("{s:I, s:s}", "id", compare->question.id,
+                                           "refused", "the active node did not answer");
 
     if (compare->open &&
         json_integer_value(json_object_get(answer, "id")) == compare->question.id) {
@@ -61,7 +61,6 @@ void feeder_compare_receive(struct feeder_compare *compare, const char *text)
         compare->open = NULL;
         compare->answer = json_incref(answer);
     }
-    json_decref(answer);
 }
 
 static enum feeder_verdict fetch_all(struct ovnha_err *why, const char *reason)

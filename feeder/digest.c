@@ -7,6 +7,7 @@
 
 #include "gate/log.h"
 #include "store.h"
+#include "libovnha/base/cleanup.h"
 
 /* A version that hashes differently needs another key. */
 static const uint8_t format[FEEDER_KEY_SIZE] = "ovnha digest 2";
@@ -26,12 +27,12 @@ static void toggle_term(struct feeder_digest *digest, struct feeder_mac term)
 
 void feeder_digest_init(struct feeder_digest *digest, const json_t *schema)
 {
-    char *text = gate_check_memory(json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS));
+    OVNHA_AUTO_FREE char *text =
+        gate_check_memory(json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS));
 
     cmac_aes128_set_key(&digest->cmac, format);
     digest->sum =
         add(digest, (struct feeder_mac){0}, (struct json_text){text, strlen(text)});
-    free(text);
 }
 
 static struct feeder_mac term_of_row(struct feeder_digest *digest,

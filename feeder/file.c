@@ -84,7 +84,8 @@ static void read_schema(struct feeder_file *file, json_t *active,
                         const uint8_t key[FEEDER_KEY_SIZE])
 {
     const struct json_text text = json_pull_text(&file->reader);
-    json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_RECORD, NULL);
+    json_auto_t *json =
+        ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_RECORD, NULL);
 
     if (feeder_schema_init(&file->schema, json, active ? active : json, key)) {
         end_record(file);
@@ -92,7 +93,6 @@ static void read_schema(struct feeder_file *file, json_t *active,
     } else {
         feeder_file_reject(file, &file->reader, 0);
     }
-    json_decref(json);
 }
 
 bool feeder_file_open(struct feeder_file *file, const char *path, json_t *active,

@@ -8,6 +8,7 @@
 #include <ovnha/unixctl.h>
 
 #include "answer.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/wait.h"
 #include "libovnha/ovsdb/jsonrpc_reply.h"
 #include "libovnha/ovsdb/scratch_server.h"
@@ -88,7 +89,7 @@ static json_t *call(struct probe *probe, struct jsonrpc_socket *socket,
                     const char *method, const char *params)
 {
     const struct jsonrpc_handler handler = {keep_update, probe};
-    json_t *reply = NULL;
+    json_auto_t *reply = NULL;
 
     if (!probe->result) {
         probe->result = jsonrpc_call(socket, 1, method,
@@ -97,7 +98,6 @@ static json_t *call(struct probe *probe, struct jsonrpc_socket *socket,
     }
     json_t *result = json_incref(json_object_get(reply, "result"));
 
-    json_decref(reply);
     return result;
 }
 
@@ -136,7 +136,7 @@ static void control_replica(struct probe *probe, const char *method, const char 
 {
     const struct ovnha_unixctl_command command = {method, {argument}};
     struct ovnha_unixctl *control = NULL;
-    char *reply = NULL;
+    OVNHA_AUTO_FREE char *reply = NULL;
 
     if (!probe->result) {
         probe->result = ovnha_unixctl_open(probe->replica.server.control, probe->deadline,
@@ -147,7 +147,6 @@ static void control_replica(struct probe *probe, const char *method, const char 
             ovnha_unixctl_run(control, &command, 1, &reply, probe->deadline, &probe->err);
         ovnha_unixctl_close(control);
     }
-    free(reply);
 }
 
 static void accept_replica(struct probe *probe)
@@ -309,9 +308,10 @@ static void relay_update(struct probe *probe)
 /* Returns the rows by UUID, since their order is arbitrary. */
 static json_t *dump(struct probe *probe, const struct side *side)
 {
-    json_t *results = transact(probe, side,
-                               TRANSACTION("{'op':'select','table':'Item','where':[],"
-                                           "'columns':['_uuid','name','set','map']}"));
+    json_auto_t *results =
+        transact(probe, side,
+                 TRANSACTION("{'op':'select','table':'Item','where':[],"
+                             "'columns':['_uuid','name','set','map']}"));
     json_t *rows = json_object_get(json_array_get(results, 0), "rows");
     json_t *by_uuid = json_object();
 
@@ -322,7 +322,6 @@ static json_t *dump(struct probe *probe, const struct side *side)
             by_uuid, json_string_value(json_array_get(json_object_get(row, "_uuid"), 1)),
             row);
     }
-    json_decref(results);
     return by_uuid;
 }
 

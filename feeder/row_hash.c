@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "gate/log.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/ovsdb/db_json.h"
 
 enum column_state {
@@ -81,10 +82,9 @@ static bool has_optional_escape(struct json_text text)
 /* The caller frees the result, which is NULL for invalid JSON. */
 static char *respell(struct json_text text)
 {
-    json_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_ROW, NULL);
+    json_auto_t *json = ovnha_db_json_parse(text.bytes, text.length, OVNHA_DB_ROW, NULL);
     char *normal = json_dumps(json, JSON_ENCODE_ANY | JSON_COMPACT);
 
-    json_decref(json);
     return normal;
 }
 
@@ -97,11 +97,10 @@ static struct feeder_mac add_integer(struct cmac_aes128_ctx *cmac, struct feeder
            text.bytes[digits] <= '9') {
         digits++;
     }
-    char *normal = digits < text.length ? respell(text) : NULL;
+    OVNHA_AUTO_FREE char *normal = digits < text.length ? respell(text) : NULL;
 
     mac = normal ? feeder_mac_add(cmac, mac, normal, strlen(normal))
                  : feeder_mac_add(cmac, mac, text.bytes, text.length);
-    free(normal);
     return mac;
 }
 
@@ -290,7 +289,7 @@ void feeder_row_hash_begin(struct feeder_row_hash *hash, const struct feeder_tab
 
 bool feeder_row_hash_add(struct feeder_row_hash *hash, struct json_text row, bool is_diff)
 {
-    char *normal = has_optional_escape(row) ? respell(row) : NULL;
+    OVNHA_AUTO_FREE char *normal = has_optional_escape(row) ? respell(row) : NULL;
     struct json_pull reader =
         json_pull_of_text(normal ? (struct json_text){normal, strlen(normal)} : row);
     struct json_text name;
@@ -309,7 +308,6 @@ bool feeder_row_hash_add(struct feeder_row_hash *hash, struct json_text row, boo
             json_pull_text(&reader);
         }
     }
-    free(normal);
     return !reader.result;
 }
 

@@ -92,7 +92,7 @@ static void handle_monitor_request(struct feeder_session *session, json_t *reque
 
 static void handle_early_request(struct feeder_session *session)
 {
-    json_t *request = feeder_input_parse(&session->replica);
+    json_auto_t *request = feeder_input_parse(&session->replica);
     const char *method = ovnha_json_string_or_empty(request, "method");
     const char *name =
         json_string_value(json_array_get(json_object_get(request, "params"), 0));
@@ -106,7 +106,6 @@ static void handle_early_request(struct feeder_session *session)
         handle_monitor_request(session, request);
     }
     gate_buffer_move(session->config.to_active, &session->replica.message);
-    json_decref(request);
 }
 
 /* If the schemas cannot be bridged, the replica decides as it would without a feeder. */
@@ -130,7 +129,7 @@ static void present_schema(struct feeder_session *session, json_t *reply)
 
 static void handle_early_reply(struct feeder_session *session)
 {
-    json_t *reply = feeder_input_parse(&session->active);
+    json_auto_t *reply = feeder_input_parse(&session->active);
     const json_t *id = gate_is_success(session->active.framer.members)
                            ? json_object_get(reply, "id")
                            : NULL;
@@ -143,7 +142,6 @@ static void handle_early_reply(struct feeder_session *session)
         replace(&session->schema_request, NULL);
     }
     gate_buffer_move(session->config.to_replica, &session->active.message);
-    json_decref(reply);
 }
 
 /*

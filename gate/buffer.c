@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "log.h"
+#include "libovnha/base/cleanup.h"
 
 static size_t total;
 
@@ -47,11 +48,10 @@ void gate_buffer_append_text(struct gate_buffer *buffer, const char *text)
 
 void gate_buffer_append_json(struct gate_buffer *buffer, json_t *json)
 {
-    char *text = gate_check_memory(
+    OVNHA_AUTO_FREE char *text = gate_check_memory(
         json_dumps(json, JSON_COMPACT | JSON_ENSURE_ASCII | JSON_ENCODE_ANY));
 
     gate_buffer_append_text(buffer, text);
-    free(text);
     json_decref(json);
 }
 

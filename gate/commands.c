@@ -12,6 +12,7 @@
 #include "replica.h"
 #include "status.h"
 #include "tls.h"
+#include "libovnha/base/cleanup.h"
 
 #define DEFAULT_DRAIN_MS 5000
 #define MAX_DRAIN_MS     3600000
@@ -26,10 +27,9 @@ static void run_status(struct ovnha_request *request, const json_t *args)
     }
     gate_replicas_forward();
     gate_barrier_run();
-    char *text = gate_status_text(database_name);
+    OVNHA_AUTO_FREE char *text = gate_status_text(database_name);
 
     ovnha_request_reply(request, text);
-    free(text);
 }
 
 /* Refuses the request if it returns false.  With a NULL `hold`, --hold is invalid. */

@@ -27,7 +27,7 @@ char *gate_status_text(const char *database)
     const uint64_t exempt = gate_barrier_exempt();
     const uint64_t released = exempt > clients.released ? exempt : clients.released;
     /* clang-format off */
-    json_t *status = json_pack(
+    json_auto_t *status = json_pack(
         "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:b, s:o, s:s, s:s,"
         " s:o, s:b, s:i, s:o}",
         "pid", (int)getpid(),
@@ -53,6 +53,5 @@ char *gate_status_text(const char *database)
     /* clang-format on */
     char *text = gate_check_memory(json_dumps(status, JSON_COMPACT));
 
-    json_decref(status);
     return text;
 }

@@ -44,7 +44,7 @@ bool ovnha_bundle_host_read(const char *state_dir, const char *resource,
     int format;
 
     ovnha_state_locate(state_dir, resource, OVNHA_STATE_BUNDLE_HOST, path);
-    json_t *json = json_load_file(path, 0, NULL);
+    json_auto_t *json = json_load_file(path, 0, NULL);
     const bool valid =
         json_unpack(json, "{s:i,s:s,s:s,s:I}", "format", &format, "node", &node,
                     "machine", &machine, "pid-namespace", &namespace) == 0 &&
@@ -53,6 +53,5 @@ bool ovnha_bundle_host_read(const char *state_dir, const char *resource,
         ovnha_text_copy(host->machine, sizeof host->machine, machine);
 
     host->is_here = valid && namespace == pid_namespace();
-    json_decref(json);
     return valid;
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "agent/cib/xml.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/protocol/history_text.h"
 
 #define ID_SIZE (OVNHA_NODE_SIZE + 32)
@@ -26,8 +27,8 @@ xmlNode *ovnha_state_property_make(const char *resource,
                                    const struct ovnha_repl_state *state)
 {
     xmlNode *set = xmlNewNode(NULL, BAD_CAST "cluster_property_set");
-    char *record = ovnha_repl_format_shared(state);
-    char *history = ovnha_history_format_property(state);
+    OVNHA_AUTO_FREE char *record = ovnha_repl_format_shared(state);
+    OVNHA_AUTO_FREE char *history = ovnha_history_format_property(state);
     char id[ID_SIZE];
 
     snprintf(id, sizeof id, "ovnha-%s", resource);
@@ -36,8 +37,6 @@ xmlNode *ovnha_state_property_make(const char *resource,
     if (history) {
         add_property(set, resource, "history", history);
     }
-    free(record);
-    free(history);
     return set;
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/ovsdb/unixctl_reply.h"
 
 /* The callback may free the link. */
@@ -13,7 +14,7 @@ static int32_t readable(int32_t fd, int32_t events, void *aux)
 {
     struct ovnha_control_link *link = aux;
     struct ovnha_err err = {""};
-    char *reply = NULL;
+    OVNHA_AUTO_FREE char *reply = NULL;
     const enum ovnha_result result = unixctl_receive(
         link->ctl, &link->sent, &reply, ovnha_deadline_after(ovnha_now(), 1), &err);
 
@@ -22,7 +23,6 @@ static int32_t readable(int32_t fd, int32_t events, void *aux)
     if (result != OVNHA_ERR_TIMEOUT) {
         link->callback(result, result == OVNHA_OK ? reply : err.text, link->aux);
     }
-    free(reply);
     return 0;
 }
 

@@ -156,14 +156,13 @@ static const char *locate_stop(const struct ovnha_invocation *invocation,
 static bool was_away(const struct ovnha_invocation *invocation, const json_t *configured,
                      const json_t *stored)
 {
-    json_t *known = json_deep_copy(configured);
+    json_auto_t *known = json_deep_copy(configured);
     char path[OVNHA_PATH_SIZE];
     struct stat file;
 
     keep_rejected(known, stored);
     const bool is_unchanged = json_equal(known, json_object_get(stored, "values"));
 
-    json_decref(known);
     return is_action(invocation, "start") && !is_unchanged &&
            (stat(locate_stop(invocation, path), &file) != 0 ||
             llabs(time(NULL) - file.st_mtime) > RESTART_S);
@@ -315,7 +314,7 @@ static void store(const struct ovnha_fallback *fallback,
     const json_t *started = is_action(invocation, "start") || !last_script(fallback)
                                 ? fallback->values
                                 : fallback->stored;
-    json_t *contents =
+    json_auto_t *contents =
         json_pack("{s:i,s:O,s:O,s:s}", "format", FORMAT, "values", fallback->values,
                   "rejected", rejected, SCRIPT, ovnha_values_get(started, SCRIPT));
     char path[OVNHA_PATH_SIZE];
@@ -330,7 +329,6 @@ static void store(const struct ovnha_fallback *fallback,
             ovnha_log(LOG_WARNING, "cannot store the valid parameters: %s", err.text);
         }
     }
-    json_decref(contents);
 }
 
 static bool shows_running(const struct ovnha_invocation *invocation, enum ovnha_ocf code)

@@ -19,7 +19,7 @@
 
 ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
 {
-    json_t *noted = ovnha_context_load(context, OVNHA_STATE_PROXY_OUTAGE);
+    json_auto_t *noted = ovnha_context_load(context, OVNHA_STATE_PROXY_OUTAGE);
     json_int_t since = ovnha_now();
     struct ovnha_err err;
 
@@ -30,7 +30,6 @@ ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
         ovnha_log(LOG_WARNING, "%s", err.text);
         since = 0; /* a grace that cannot be noted would never end */
     }
-    json_decref(noted);
     return ovnha_deadline_after(since, OVNHA_OUTAGE_GRACE_MS);
 }
 

@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "writer.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/close.h"
 
 /* The file has one JSON object per line, so that damage costs only the lines that it
@@ -266,7 +267,7 @@ enum ovnha_result ovnha_role_changes_read(const char *path,
 static enum ovnha_result
 write_all(const char *path, const struct ovnha_role_changes *list, struct ovnha_err *err)
 {
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
     size_t size;
     FILE *out = open_memstream(&text, &size);
     bool ok = out && fprintf(out, "{\"format\":%d}\n", FORMAT) > 0;
@@ -278,12 +279,8 @@ write_all(const char *path, const struct ovnha_role_changes *list, struct ovnha_
         json_decref(json);
     }
     ok = out && fclose(out) == 0 && ok;
-    const enum ovnha_result result =
-        ok ? ovnha_state_write(OVNHA_STATE_HISTORY, path, text, err)
-           : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-
-    free(text);
-    return result;
+    return ok ? ovnha_state_write(OVNHA_STATE_HISTORY, path, text, err)
+              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 }
 
 static enum ovnha_result merge(const char *path, const struct ovnha_role_changes *fresh,

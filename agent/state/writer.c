@@ -13,6 +13,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/file_access.h"
 
 static pid_t bounded_process;
@@ -164,10 +165,9 @@ enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char 
                                          const json_t *json, size_t flags,
                                          struct ovnha_err *err)
 {
-    char *text = json_dumps(json, flags);
+    OVNHA_AUTO_FREE char *text = json_dumps(json, flags);
     const int errnum = text ? replace_in_time(file, path, text) : ENOMEM;
 
-    free(text);
     return ovnha_state_result(errnum, path, err);
 }
 

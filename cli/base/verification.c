@@ -182,8 +182,8 @@ static json_t *tables_with(const struct comparison *c, const struct replica *rep
 static void conclude(const struct comparison *c, struct replica *replica, const char *why)
 {
     const bool same_schema = json_equal(replica->schema, c->active_schema);
-    json_t *different = tables_with(c, replica, OVNHA_DIGEST_DIFFERENT);
-    json_t *undecided = tables_with(c, replica, OVNHA_DIGEST_UNDECIDED);
+    json_auto_t *different = tables_with(c, replica, OVNHA_DIGEST_DIFFERENT);
+    json_auto_t *undecided = tables_with(c, replica, OVNHA_DIGEST_UNDECIDED);
 
     if (json_array_size(different) > 0) {
         set_content(
@@ -208,8 +208,6 @@ static void conclude(const struct comparison *c, struct replica *replica, const 
                 : "the schemas or the versions of ovnha differ: only common columns were compared");
     }
     replica->is_open = false;
-    json_decref(different);
-    json_decref(undecided);
 }
 
 static void conclude_all(struct comparison *c, const char *why)

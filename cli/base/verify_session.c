@@ -76,12 +76,10 @@ enum ovnha_result ovnha_verify_session_step(struct ovnha_verify_session *session
 /* If this fails, the session expires by itself. */
 void ovnha_verify_session_end(struct ovnha_verify_session *session)
 {
-    json_t *step = json_pack("{s:s,s:s}", "session", session->id, "op", "end");
-    json_t *answers = NULL;
+    json_auto_t *step = json_pack("{s:s,s:s}", "session", session->id, "op", "end");
+    json_auto_t *answers = NULL;
     struct ovnha_err err;
 
     (void)session->deliver(session->resource, step, &answers,
                            ovnha_deadline_after(ovnha_now(), REPLY_MS), &err);
-    json_decref(answers);
-    json_decref(step);
 }

@@ -64,11 +64,9 @@ static bool is_for_restore(const struct ovnha_kept_file *file)
  */
 static bool is_replica(const char *resource)
 {
-    json_t *reply = resource[0] ? ovnha_cli_try_judge(resource) : NULL;
-    const bool replica = json_is_false(json_object_get(reply, "serving"));
+    json_auto_t *reply = resource[0] ? ovnha_cli_try_judge(resource) : NULL;
 
-    json_decref(reply);
-    return replica;
+    return json_is_false(json_object_get(reply, "serving"));
 }
 
 /* Whether `file` has another schema than the live file, as after an OVN upgrade. */

@@ -63,21 +63,18 @@ static enum ovnha_result read_server(const struct ovnha_cli_server *server,
 {
     const struct ovnha_row_visitor visitor = {.row = collect, .aux = tables};
     const char *root = server->database->root_table;
-    json_t *schema = NULL;
+    json_auto_t *schema = NULL;
     enum ovnha_result result = ovnha_cli_read_schema(server, &schema, err);
     json_t *all = json_object_get(schema, "tables");
-    json_t *few = json_pack(
+    json_auto_t *few = json_pack(
         "{s:{s:O*,s:O*,s:O*}}", "tables", root, json_object_get(all, root), CONNECTION,
         json_object_get(all, CONNECTION), SSL, json_object_get(all, SSL));
-    json_t *query = ovnha_replace_query(few);
+    json_auto_t *query = ovnha_replace_query(few);
 
     if (result == OVNHA_OK) {
         result = ovnha_row_stream_transact(server->local_socket, server->database->schema,
                                            query, &visitor, OVNHA_NO_DEADLINE, err);
     }
-    json_decref(query);
-    json_decref(few);
-    json_decref(schema);
     return result;
 }
 

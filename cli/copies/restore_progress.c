@@ -8,6 +8,7 @@
 
 #include "cli/base/progress.h"
 #include "cli/view/restore_mark.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/base/shell_word.h"
@@ -45,7 +46,7 @@ static enum ovnha_result inherit_rollback(struct ovnha_restore_progress *progres
     const enum ovnha_result result =
         transact(server->local_socket, server->database,
                  ovnha_marks_query(server->database), &results, err);
-    json_t *earlier = ovnha_restore_mark_read(
+    json_auto_t *earlier = ovnha_restore_mark_read(
         server->database, progress->site->view.resource,
         json_array_get(json_object_get(json_array_get(results, 0), "rows"), 0));
 
@@ -55,7 +56,6 @@ static enum ovnha_result inherit_rollback(struct ovnha_restore_progress *progres
                ovnha_cli_word_or(ovnha_json_string(earlier, "node"), "another node"),
                OVNHA_SHELL(ovnha_json_string(earlier, "rollback")));
     }
-    json_decref(earlier);
     json_decref(results);
     return result;
 }
@@ -91,14 +91,13 @@ static json_t *set_key(const struct ovnha_restore_progress *progress,
                        const struct ovnha_database *database, const char *value)
 {
     const char *column = database->marker_column;
-    json_t *key = json_sprintf(OVNHA_RESTORE_KEY, progress->site->view.resource);
+    json_auto_t *key = json_sprintf(OVNHA_RESTORE_KEY, progress->site->view.resource);
     json_t *mutations = json_pack("[[s,s,O]]", column, "delete", key);
 
     if (value) {
         json_array_append_new(mutations, json_pack("[s,s,[s,[[O,s]]]]", column, "insert",
                                                    "map", key, value));
     }
-    json_decref(key);
     return json_pack("{s:s,s:s,s:[],s:o}", "op", "mutate", "table", database->root_table,
                      "where", "mutations", mutations);
 }
@@ -106,10 +105,9 @@ static json_t *set_key(const struct ovnha_restore_progress *progress,
 json_t *ovnha_restore_progress_operation(const struct ovnha_restore_progress *progress,
                                          const struct ovnha_database *database)
 {
-    char *value = json_dumps(progress->mark, JSON_COMPACT);
+    OVNHA_AUTO_FREE char *value = json_dumps(progress->mark, JSON_COMPACT);
     json_t *operation = set_key(progress, database, value);
 
-    free(value);
     return operation;
 }
 

@@ -30,7 +30,7 @@ static enum ovnha_result find_place(const struct ovnha_cli_site *site, const cha
                                     struct ovnha_aside_place *place,
                                     struct ovnha_err *err)
 {
-    json_t *schema = NULL;
+    json_auto_t *schema = NULL;
     enum ovnha_result result = ovnha_saved_copy_schema(file, &schema, err);
     const char *name = ovnha_json_string_or_empty(schema, "name");
     const struct ovnha_cli_server *server = ovnha_cli_site_server(site, name);
@@ -43,7 +43,6 @@ static enum ovnha_result find_place(const struct ovnha_cli_site *site, const cha
                        "%s contains the database %s, which resource %s does not manage",
                        file, name, site->view.resource);
     }
-    json_decref(schema);
     return result;
 }
 

@@ -128,7 +128,7 @@ static enum ovnha_result apply(struct job *job, struct ovnha_err *err)
 /* Steals the reference to `more`, which may be NULL. */
 static void print_json(const struct job *job, json_t *more)
 {
-    json_t *head = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE);
+    json_auto_t *head = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE);
 
     json_object_set_new(head, "resource", json_string(job->resource));
     json_object_set_new(head, "name", json_string(job->request.entry->name));
@@ -139,7 +139,6 @@ static void print_json(const struct job *job, json_t *more)
         json_boolean(ovnha_salvage_summary(job->plan)->is_unacknowledged));
     json_object_update(head, more);
     ovnha_salvage_print_json(job->plan, head, stdout);
-    json_decref(head);
     json_decref(more);
 }
 
@@ -223,10 +222,9 @@ static void print_script(const struct job *job)
         printf("# They need the programs and sockets of the active node's container:\n"
                "#     podman exec -i CONTAINER sh -e <FILE\n");
     }
-    json_t *dangling = find_dangling(job);
+    json_auto_t *dangling = find_dangling(job);
 
     ovnha_salvage_print_script(job->plan, dangling, stdout);
-    json_decref(dangling);
 }
 
 static void print_preview(const struct job *job)

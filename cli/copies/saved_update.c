@@ -51,7 +51,7 @@ enum ovnha_result ovnha_cli_saved_update(const char *directory,
 {
     const char *basename = server->database->basename;
     char usual[FILE_PATH_SIZE], temporary[FILE_PATH_SIZE];
-    json_t *entries = json_array();
+    json_auto_t *entries = json_array();
 
     snprintf(usual, sizeof usual, "%s/%s.db", directory, basename);
     snprintf(temporary, sizeof temporary, "%s/%s.%ld.db", directory, basename,
@@ -73,6 +73,5 @@ enum ovnha_result ovnha_cli_saved_update(const char *directory,
     if (!result) {
         (void)unlink(temporary);
     }
-    json_decref(entries);
     return result;
 }

@@ -82,7 +82,7 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
         return false;
     }
     site->container = ovnha_cli_container_of(site->view.resource);
-    json_t *status = json_loads(reply, 0, NULL);
+    json_auto_t *status = json_loads(reply, 0, NULL);
     const bool ok = ovnha_overview_take_report(&site->view, reply, &err) == OVNHA_OK &&
                     read_site(status, site);
 
@@ -90,7 +90,6 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
         fprintf(stderr, "ovnha: cannot parse the ovnha daemon's reply: check that the "
                         "daemon and this command have the same version\n");
     }
-    json_decref(status);
     free(reply);
     return ok;
 }

@@ -41,7 +41,7 @@ static void announce(const json_t *judgement, const char *db, bool is_first)
 static enum ovnha_result examine(const char *reply, bool is_first, bool *is_busy,
                                  struct ovnha_err *err)
 {
-    json_t *judgement = json_loads(reply, 0, NULL);
+    json_auto_t *judgement = json_loads(reply, 0, NULL);
     const char *hung = find_stalled(judgement, "hung");
     const char *busy = find_stalled(judgement, "busy");
     enum ovnha_result result = OVNHA_OK;
@@ -55,7 +55,6 @@ static enum ovnha_result examine(const char *reply, bool is_first, bool *is_busy
     } else if (busy) {
         announce(judgement, busy, is_first);
     }
-    json_decref(judgement);
     return result;
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/base/stamp.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/printable.h"
 #include "libovnha/base/shell_word.h"
@@ -38,13 +39,12 @@ size_t ovnha_undo_count_unplaced(const struct ovnha_undo_report *report)
 /* Clients choose comments and names, so both are quoted. */
 static void print_quoted(json_t *text)
 {
-    char *quoted = json_dumps(text, JSON_ENCODE_ANY);
+    OVNHA_AUTO_FREE char *quoted = json_dumps(text, JSON_ENCODE_ANY);
 
     if (quoted) {
         putchar(' ');
         ovnha_write_json_excerpt(quoted, COMMENT_SHOWN, stdout);
     }
-    free(quoted);
 }
 
 static void print_rows(json_t *rows)
@@ -69,7 +69,7 @@ static void print_rows(json_t *rows)
 static void print_transaction(const struct ovnha_undo_transaction *t)
 {
     char when[OVNHA_STAMP_ZONED_SIZE];
-    json_t *comment = t->comment ? json_string(t->comment) : NULL;
+    json_auto_t *comment = t->comment ? json_string(t->comment) : NULL;
 
     printf("%s  %s  %s", t->id, t->is_selected ? "revert" : "keep  ",
            ovnha_stamp_zoned(t->time, when));
@@ -82,7 +82,6 @@ static void print_transaction(const struct ovnha_undo_transaction *t)
     }
     putchar('\n');
     print_rows(t->rows);
-    json_decref(comment);
 }
 
 static size_t print_transactions(const struct ovnha_undo *undo)

@@ -85,7 +85,7 @@ int ovnha_cli_verify(const struct ovnha_cli *cli)
     struct ovnha_verify_session session;
     char resource[OVNHA_NODE_SIZE] = "";
     struct ovnha_err err = {"no resource could be selected on this node"};
-    json_t *results = NULL;
+    json_auto_t *results = NULL;
 
     if (ovnha_cli_choose_resource(cli, resource)) {
         ovnha_verify_session_init(&session, resource);
@@ -116,6 +116,5 @@ int ovnha_cli_verify(const struct ovnha_cli *cli)
             print_details(json_array_get(results, i));
         }
     }
-    json_decref(results);
     return code;
 }

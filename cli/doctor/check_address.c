@@ -13,6 +13,7 @@
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/cleanup.h"
 
 /* A master_ip that is not an address is rejected by the agent, and no resource can
  * provide it. */
@@ -250,7 +251,7 @@ void ovnha_doctor_look_at_address_agent(struct ovnha_doctor_host *host)
 {
     static const char *const argv[] = {"crm_resource", "--show-metadata",
                                        "ocf:heartbeat:IPaddr2", NULL};
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
 
     if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text,
                             (size_t)256 * 1024, ovnha_deadline_after(ovnha_now(), 5000),
@@ -258,7 +259,6 @@ void ovnha_doctor_look_at_address_agent(struct ovnha_doctor_host *host)
         host->address_needs_carrier = is_true_by_default(text, "\"check_link_status\"");
         host->address_is_no_source = is_true_by_default(text, "\"lvs_ipv6_addrlabel\"");
     }
-    free(text);
 }
 
 static bool is_in_force(const struct ovnha_cli_resource *address, const char *name,

@@ -9,6 +9,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/scalar.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/rules/fencing_turn.h"
 
 #define MIN_STEP_MS 1000
@@ -136,7 +137,7 @@ static enum ovnha_result read_input(struct ovnha_fence_request *request,
                                     struct ovnha_err *err)
 {
     enum ovnha_result result = OVNHA_OK;
-    char *line = NULL;
+    OVNHA_AUTO_FREE char *line = NULL;
     size_t size = 0;
 
     while (getline(&line, &size, stdin) > 0) {
@@ -145,7 +146,6 @@ static enum ovnha_result read_input(struct ovnha_fence_request *request,
             result = OVNHA_ERR_INVALID;
         }
     }
-    free(line);
     return result;
 }
 

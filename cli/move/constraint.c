@@ -28,7 +28,8 @@ static void read_clock(struct ovnha_cli_work *work,
 {
     struct ovnha_cli_dc_clock *clock = &work->dc_clock;
     const ovnha_msec asked_at = ovnha_now();
-    json_t *reply = ovnha_cli_try_ask(cluster->db->id, "ovnha/status", NULL, NOTABLE_MS);
+    json_auto_t *reply =
+        ovnha_cli_try_ask(cluster->db->id, "ovnha/status", NULL, NOTABLE_MS);
     const int64_t there = json_integer_value(json_object_get(
         json_object_get(json_object_get(reply, "nodes"), cluster->dc), "time"));
     const int64_t ahead = there - ovnha_wall_clock_ms();
@@ -42,7 +43,6 @@ static void read_clock(struct ovnha_cli_work *work,
                        "constraints allow for that, but synchronize the clocks",
                        cluster->dc, (long long)(ahead + 500) / 1000);
     }
-    json_decref(reply);
 }
 
 void ovnha_cli_expiry(struct ovnha_cli_work *work,

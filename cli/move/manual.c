@@ -13,6 +13,7 @@
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "cli/view/cluster.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/text_match.h"
 
 #define DEFAULT_WAIT_MS 180000
@@ -93,25 +94,23 @@ static enum ovnha_result operate(const char *resource, const char *action, long 
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
     json_t *environment = json_object();
-    json_t *json = json_pack("{s:s,s:I,s:o}", "action", action, "deadline",
-                             (json_int_t)deadline, "environment", environment);
+    json_auto_t *json = json_pack("{s:s,s:I,s:o}", "action", action, "deadline",
+                                  (json_int_t)deadline, "environment", environment);
     enum ovnha_result result = read_environment(resource, environment, err);
 
     json_object_set_new(environment, META "timeout", json_sprintf("%ld", wait_ms));
-    char *request = json_dumps(json, JSON_COMPACT);
+    OVNHA_AUTO_FREE char *request = json_dumps(json, JSON_COMPACT);
 
     if (result == OVNHA_OK) {
         result = ovnha_cli_ask_with(resource, "ovnha/operate", request, reply,
                                     ovnha_deadline_after(deadline, ANSWER_MS), err);
     }
-    free(request);
-    json_decref(json);
     return result;
 }
 
 static int report(const char *resource, const char *action, const char *reply)
 {
-    json_t *json = json_loads(reply, 0, NULL);
+    json_auto_t *json = json_loads(reply, 0, NULL);
     const char *reason = "the ovnha daemon sent an invalid reply";
     int code = OVNHA_OCF_ERR_GENERIC;
 
@@ -123,7 +122,6 @@ static int report(const char *resource, const char *action, const char *reply)
     } else {
         fprintf(stderr, "ovnha: cannot %s %s: %s\n", action, resource, reason);
     }
-    json_decref(json);
     return code == OVNHA_OCF_SUCCESS ? EXIT_OK : EXIT_CRITICAL;
 }
 

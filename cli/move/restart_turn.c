@@ -17,6 +17,7 @@
 #include "cli/view/own_constraint.h"
 #include "cli/view/relay.h"
 #include "cli/view/takeover.h"
+#include "libovnha/base/cleanup.h"
 #include "cleanup.h"
 #include "constraint.h"
 #include "mover.h"
@@ -53,10 +54,9 @@ int ovnha_restart_give_up(struct ovnha_cli_work *work, const char *why)
 int ovnha_restart_check_sets(const struct ovnha_restart *restart,
                              const struct ovnha_cli_cluster *cluster)
 {
-    char *sets = ovnha_cli_rollout_sets(cluster);
+    OVNHA_AUTO_FREE char *sets = ovnha_cli_rollout_sets(cluster);
     const bool is_same = restart->rollout.n == 0 || strcmp(sets, restart->sets) == 0;
 
-    free(sets);
     return is_same ? EXIT_OK
                    : ovnha_restart_give_up(restart->work,
                                            "another command has changed the parameters");

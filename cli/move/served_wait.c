@@ -30,11 +30,8 @@ bool ovnha_cli_expects_service(const struct ovnha_cli_cluster *before, const cha
     if (find_path(before, to) != OVNHA_PATH_PRESUMED) {
         return true;
     }
-    json_t *status = ask_status(before->db->id);
-    const bool is_expected = ovnha_served_is_expected(status, to);
-
-    json_decref(status);
-    return is_expected;
+    json_auto_t *status = ask_status(before->db->id);
+    return ovnha_served_is_expected(status, to);
 }
 
 static void describe_role(const struct ovnha_served_watch *watch,

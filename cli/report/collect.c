@@ -83,20 +83,19 @@ static void finish(struct report *r, FILE *file, const char *name, const char *r
 
 static void copy_lines(struct report *r, FILE *from, FILE *to)
 {
-    char *line = NULL;
+    OVNHA_AUTO_FREE char *line = NULL;
     size_t size = 0;
 
     while (ftello(to) < OUTPUT_LIMIT && getline(&line, &size, from) > 0) {
         line[strcspn(line, "\n")] = '\0';
         ovnha_redact_line(to, r->secrets, line, SIZE_MAX);
     }
-    free(line);
 }
 
 /* JSON remains valid. */
 static void copy(struct report *r, FILE *from, const char *name, const char *remark)
 {
-    json_t *json = strstr(name, ".json") ? json_loadf(from, 0, NULL) : NULL;
+    json_auto_t *json = strstr(name, ".json") ? json_loadf(from, 0, NULL) : NULL;
     FILE *to = create(r, name);
 
     if (to && json) {
@@ -110,7 +109,6 @@ static void copy(struct report *r, FILE *from, const char *name, const char *rem
     if (to) {
         finish(r, to, name, remark);
     }
-    json_decref(json);
 }
 
 static void add_file(struct report *r, const char *name, const char *path)

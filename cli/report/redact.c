@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/printable.h"
 
 #define LENGTH(rows) (sizeof(rows) / sizeof(rows)[0])
@@ -199,11 +200,10 @@ char *ovnha_redact_string(const json_t *secrets, const char *line, size_t length
 
 void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line, size_t length)
 {
-    char *text = ovnha_redact_string(secrets, line, length);
+    OVNHA_AUTO_FREE char *text = ovnha_redact_string(secrets, line, length);
 
     ovnha_make_printable(text);
     fprintf(out, "%s\n", text);
-    free(text);
 }
 
 void ovnha_redact_json(const json_t *secrets, json_t *json)

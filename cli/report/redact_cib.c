@@ -126,7 +126,7 @@ static const char *find_environment(const char *options)
 
 static void add_secret(json_t *secrets, const char *text, size_t length)
 {
-    json_t *secret = json_stringn(text, length);
+    json_auto_t *secret = json_stringn(text, length);
     bool is_new = secret && !is_switch(json_string_value(secret));
 
     for (size_t i = 0; is_new && i < json_array_size(secrets); i++) {
@@ -135,7 +135,6 @@ static void add_secret(json_t *secrets, const char *text, size_t length)
     if (is_new) {
         json_array_append(secrets, secret);
     }
-    json_decref(secret);
 }
 
 /* Files are searched line by line. */

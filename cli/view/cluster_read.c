@@ -17,6 +17,7 @@
 #include "fencing.h"
 #include "quorum_promotion.h"
 #include "relay.h"
+#include "libovnha/base/cleanup.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
 
@@ -204,13 +205,12 @@ static enum ovnha_result read_with_status(const char *mon, const char *resource,
                                           struct ovnha_err *err)
 {
     static const char *const argv[] = {"cibadmin", "--query", NULL};
-    char *cib = NULL;
+    OVNHA_AUTO_FREE char *cib = NULL;
     enum ovnha_result result = ask(argv, limit, &cib, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_cli_cluster_parse(mon, cib, resource, cluster, err);
     }
-    free(cib);
     return result;
 }
 
@@ -221,7 +221,7 @@ enum ovnha_result ovnha_cli_cluster_read(const char *resource,
 {
     static const char *const argv[] = {"crm_mon", "--one-shot", "--inactive",
                                        "--output-as=xml", NULL};
-    char *mon = NULL;
+    OVNHA_AUTO_FREE char *mon = NULL;
 
     *cluster = (struct ovnha_cli_cluster){0};
     enum ovnha_result result = ask(argv, limit, &mon, err);
@@ -229,7 +229,6 @@ enum ovnha_result ovnha_cli_cluster_read(const char *resource,
     if (result == OVNHA_OK) {
         result = read_with_status(mon, resource, limit, cluster, err);
     }
-    free(mon);
     return result;
 }
 
@@ -246,7 +245,7 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
                                     char state[OVNHA_CLI_STATE_SIZE])
 {
     const char *const argv[] = {"crmadmin", "--output-as=xml", "-S", dc, NULL};
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
 
     state[0] = '\0';
     if (dc[0] && ask(argv, limit, &text, NULL) == OVNHA_OK) {
@@ -257,7 +256,6 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
             ovnha_xml_get(ovnha_xml_find(xmlDocGetRootElement(doc), "crmd"), "state"));
         xmlFreeDoc(doc);
     }
-    free(text);
     return state;
 }
 

@@ -64,7 +64,7 @@ static void read_note(const char *directory, struct ovnha_aside_entry *entry)
     int salvaged;
 
     snprintf(path, sizeof path, "%s/%s.json", directory, entry->name);
-    json_t *note = json_load_file(path, 0, NULL);
+    json_auto_t *note = json_load_file(path, 0, NULL);
 
     if (json_unpack(note, "{s:s,s:I,s:b}", "mark", &mark, "rows", &rows, "salvaged",
                     &salvaged) == 0) {
@@ -72,7 +72,6 @@ static void read_note(const char *directory, struct ovnha_aside_entry *entry)
         entry->rows = (long)rows;
         entry->salvaged = salvaged;
     }
-    json_decref(note);
 }
 
 /* DB-GENERATION-TIME.db, where DB may have a dash of its own. */

@@ -14,6 +14,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "libovnha/base/cleanup.h"
+
 #define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
 #define HEADER    "format 1"
 
@@ -62,14 +64,13 @@ static char *format_change(struct salvage *s, const struct salvage_change *c)
 static json_t *read_lines(struct salvage *s, FILE *file)
 {
     json_t *lines = json_object();
-    char *line = NULL;
+    OVNHA_AUTO_FREE char *line = NULL;
     size_t size = 0;
 
     while (getline(&line, &size, file) > 0) {
         line[strcspn(line, "\n")] = '\0';
         s->out_of_memory |= json_object_set_new_nocheck(lines, line, json_true()) != 0;
     }
-    free(line);
     return lines;
 }
 

@@ -118,19 +118,18 @@ static void guard_weak_references(struct transaction *t,
 
 static void add_insert(struct transaction *t, const struct salvage_row *row)
 {
-    json_t *cells = salvage_saved_cells(t->s, row);
+    json_auto_t *cells = salvage_saved_cells(t->s, row);
     json_t *values = salvage_row_value(row->table, cells, true);
 
     json_object_update(values, row->allocated); /* ignores NULL */
     add(t, json_pack("{s:s,s:s,s:s,s:o}", "op", "insert", "table", row->table->name,
                      "uuid", row->uuid, "row", values));
-    json_decref(cells);
 }
 
 static json_t *replacement(struct salvage *s, const struct salvage_change *first,
                            json_t *removed, json_t *added)
 {
-    json_t *cells = salvage_server_cells(s, salvage_present(first->row));
+    json_auto_t *cells = salvage_server_cells(s, salvage_present(first->row));
     json_t *elements = json_copy(added), *element;
     const char *key;
 
@@ -140,7 +139,6 @@ static json_t *replacement(struct salvage *s, const struct salvage_change *first
             json_array_append(elements, element);
         }
     }
-    json_decref(cells);
     return json_pack("{s:o}", first->column->name,
                      salvage_collection(first->column, elements));
 }

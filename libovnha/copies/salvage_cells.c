@@ -245,7 +245,7 @@ static json_t *split_server_value(struct salvage *s, const struct salvage_column
 json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
 {
     json_t *cells = json_object();
-    json_t *values =
+    json_auto_t *values =
         row->on_server && has_time(s) ? salvage_stored_values(s, s->server, row) : NULL;
 
     SALVAGE_FOREACH_COLUMN(column, row->table)
@@ -256,7 +256,6 @@ json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
                 split_server_value(s, column, json_object_get(values, column->name)));
         }
     }
-    json_decref(values);
     return cells;
 }
 
@@ -292,7 +291,7 @@ static void apply_value(struct replay *r, const struct salvage_column *column,
                         json_t *value, bool is_diff)
 {
     json_t *cells = salvage_member(r->s, r->cells, column->name), *element;
-    json_t *given = split(r->s, column, value);
+    json_auto_t *given = split(r->s, column, value);
     const char *key;
     void *next;
 
@@ -309,7 +308,6 @@ static void apply_value(struct replay *r, const struct salvage_column *column,
 
         set_cell(r, column, cells, key, removes ? NULL : element);
     }
-    json_decref(given);
 }
 
 /* A deletion leaves the cells as they are.  An insertion after it, as in a resync, then

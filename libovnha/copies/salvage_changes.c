@@ -76,7 +76,7 @@ static void free_sides(struct sides *sides)
 
 static bool loses_columns(struct salvage *s, const struct salvage_row *row)
 {
-    json_t *cells = NULL;
+    json_auto_t *cells = NULL;
     bool loses = false;
 
     SALVAGE_FOREACH_COLUMN(column, row->table)
@@ -86,7 +86,6 @@ static bool loses_columns(struct salvage *s, const struct salvage_row *row)
             loses = loses || !salvage_is_default(column, cells);
         }
     }
-    json_decref(cells);
     return loses;
 }
 

@@ -211,11 +211,10 @@ static json_t *find_server_keys(const struct scope *scope, const struct salvage_
                                 json_t *cells)
 {
     const char *column = scope->rule->allocated;
-    json_t *values =
+    json_auto_t *values =
         column ? salvage_stored_values(scope->s, scope->s->server, row) : NULL;
     json_t *keys = find_keys(scope->rule, cells, ovnha_json_string(values, column));
 
-    json_decref(values);
     return keys;
 }
 
@@ -319,9 +318,10 @@ static void add_member(struct scope *scope, struct salvage_row *row,
                        struct salvage_change *link, struct salvage_change *unlink)
 {
     struct salvage_change *own = find_key_change(scope, row);
-    json_t *now = row->on_server && !link ? salvage_server_cells(scope->s, row) : NULL;
-    json_t *planned = !unlink && (own || link) ? planned_cells(scope->s, row) : NULL;
-    json_t *held = now ? find_server_keys(scope, row, now) : NULL;
+    json_auto_t *now =
+        row->on_server && !link ? salvage_server_cells(scope->s, row) : NULL;
+    json_auto_t *planned = !unlink && (own || link) ? planned_cells(scope->s, row) : NULL;
+    json_auto_t *held = now ? find_server_keys(scope, row, now) : NULL;
     json_t *wanted = find_keys(scope->rule, planned, NULL), *value;
     const char *key;
 
@@ -343,9 +343,6 @@ static void add_member(struct scope *scope, struct salvage_row *row,
                                      .change = link && row->on_server ? link : own});
         }
     }
-    json_decref(now);
-    json_decref(planned);
-    json_decref(held);
     json_decref(wanted);
 }
 
@@ -367,8 +364,8 @@ static void add_children(struct scope *scope)
 {
     struct salvage *s = scope->s;
     struct salvage_change *insert = salvage_row_change(scope->parent, SALVAGE_INSERT);
-    json_t *cells = insert ? salvage_saved_cells(s, scope->parent)
-                           : salvage_server_cells(s, scope->parent);
+    json_auto_t *cells = insert ? salvage_saved_cells(s, scope->parent)
+                                : salvage_server_cells(s, scope->parent);
     json_t *children = json_object_get(cells, scope->column->name), *element;
     bool is_changed = logged(scope->parent)->change != NULL;
     const char *key;
@@ -393,7 +390,6 @@ static void add_children(struct scope *scope)
             add_member(scope, c->to, c, NULL);
         }
     }
-    json_decref(cells);
 }
 
 /*
@@ -426,7 +422,7 @@ static json_t *cells_at(struct salvage *s, struct salvage_row *row, uint32_t tim
 
 static bool had_key(struct scope *scope, const struct entry *entry, uint32_t time)
 {
-    json_t *cells = cells_at(scope->s, logged(entry->row), time);
+    json_auto_t *cells = cells_at(scope->s, logged(entry->row), time);
     json_t *keys = find_keys(scope->rule, cells, NULL), *value;
     const char *key;
     bool found = false;
@@ -436,7 +432,6 @@ static bool had_key(struct scope *scope, const struct entry *entry, uint32_t tim
         found = found || hash_text(HASH_EMPTY, key) == entry->key;
     }
     json_decref(keys);
-    json_decref(cells);
     return found;
 }
 

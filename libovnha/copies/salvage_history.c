@@ -102,7 +102,7 @@ static void note_visible(struct salvage *s, json_int_t time)
 static void note_visible_cells(struct salvage *s, const struct salvage_row *row)
 {
     json_t *now = salvage_server_cells(s, row), *saved, *entry;
-    json_t *history = salvage_history(s, row, now, &saved);
+    json_auto_t *history = salvage_history(s, row, now, &saved);
     const char *key;
 
     SALVAGE_FOREACH_COLUMN(column, row->table)
@@ -119,7 +119,6 @@ static void note_visible_cells(struct salvage *s, const struct salvage_row *row)
             }
         }
     }
-    json_decref(history);
     json_decref(saved);
     json_decref(now);
 }

@@ -73,7 +73,7 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
     if (result != OVNHA_OK) {
         return result;
     }
-    json_t *operations = json_array();
+    json_auto_t *operations = json_array();
 
     if (!s->file_schema) {
         s->file_schema = json_incref(s->server_schema);
@@ -86,7 +86,6 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
     }
     result = ovnha_row_stream_transact(socket, name, operations, &visitor,
                                        s->request->deadline, err);
-    json_decref(operations);
     return result;
 }
 
@@ -118,7 +117,7 @@ static json_t *server_markers(struct salvage *s)
     while (row && !row->table->is_global) {
         row = row->next;
     }
-    json_t *values = row ? salvage_stored_values(s, s->server, row) : NULL;
+    json_auto_t *values = row ? salvage_stored_values(s, s->server, row) : NULL;
     json_array_foreach(marker_pairs(s, values), i, pair)
     {
         const char *key = json_string_value(json_array_get(pair, 0));
@@ -129,7 +128,6 @@ static json_t *server_markers(struct salvage *s)
             json_object_set(markers, key, json_array_get(pair, 1));
         }
     }
-    json_decref(values);
     return markers;
 }
 

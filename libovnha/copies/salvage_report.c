@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/printable.h"
 
 /* The limit for a value in a line of text.  The JSON output has the whole value. */
@@ -59,11 +60,11 @@ bool salvage_is_unlink(const struct salvage_change *change)
 
 static json_t *whole_row(struct salvage *s, const struct salvage_change *change)
 {
-    json_t *cells = change->kind == SALVAGE_DELETE ? salvage_server_cells(s, change->row)
-                                                   : salvage_saved_cells(s, change->row);
+    json_auto_t *cells = change->kind == SALVAGE_DELETE
+                             ? salvage_server_cells(s, change->row)
+                             : salvage_saved_cells(s, change->row);
     json_t *row = salvage_row_value(change->row->table, cells, false);
 
-    json_decref(cells);
     return row;
 }
 
@@ -92,8 +93,8 @@ static void end_list(const struct list *list)
 static void print_entry(struct list *list, const struct salvage_change *change,
                         json_t *details)
 {
-    json_t *entry = json_pack("{s:s,s:s}", "table", change->row->table->name, "uuid",
-                              salvage_present(change->row)->uuid);
+    json_auto_t *entry = json_pack("{s:s,s:s}", "table", change->row->table->name, "uuid",
+                                   salvage_present(change->row)->uuid);
 
     if (change->column) {
         json_object_set_new(entry, "column", json_string(change->column->name));
@@ -104,7 +105,6 @@ static void print_entry(struct list *list, const struct salvage_change *change,
     json_object_set_new(entry, "skipped", json_boolean(change->skipped));
     fputs(list->n++ ? ",\n    " : "\n    ", list->out);
     json_dump_callback(entry, ovnha_write_printable_json, list->out, 0);
-    json_decref(entry);
     json_decref(details);
 }
 
@@ -203,12 +203,11 @@ void ovnha_salvage_print_json(struct salvage *s, json_t *head, FILE *out)
 
 static void print_value(json_t *value, FILE *out)
 {
-    char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+    OVNHA_AUTO_FREE char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
 
     if (text) {
         ovnha_write_json_excerpt(text, SHOWN_MAX, out);
     }
-    free(text);
 }
 
 static void print_element(const struct salvage_column *column, json_t *element, FILE *out)
@@ -251,10 +250,9 @@ json_t *salvage_name(const struct salvage_table *table, json_t *cells)
 /* The name of the row of `change`, or NULL; a new reference. */
 static json_t *row_name(struct salvage *s, const struct salvage_change *change)
 {
-    json_t *cells = salvage_saved_cells(s, change->row);
+    json_auto_t *cells = salvage_saved_cells(s, change->row);
     json_t *name = salvage_name(change->row->table, cells);
 
-    json_decref(cells);
     return name;
 }
 

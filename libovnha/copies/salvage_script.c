@@ -302,7 +302,7 @@ static struct salvage_row *needed_row(const struct salvage *s, json_t *pair)
 
 static void create(struct writer *w, struct salvage_row *first)
 {
-    json_t *needed = json_pack("[[s,s]]", first->table->name, first->uuid);
+    json_auto_t *needed = json_pack("[[s,s]]", first->table->name, first->uuid);
 
     for (size_t i = 0; i < json_array_size(needed); i++) {
         struct salvage_row *row = needed_row(w->s, json_array_get(needed, i));
@@ -328,7 +328,6 @@ static void create(struct writer *w, struct salvage_row *first)
         }
         json_decref(cells);
     }
-    json_decref(needed);
 }
 
 /* A child row is created in the transaction that first refers to it. */
@@ -387,7 +386,7 @@ static void guard_column(struct writer *w, struct salvage_row *row,
 
 static void guard_deletion(struct writer *w, struct salvage_row *row)
 {
-    json_t *cells = salvage_server_cells(w->s, row);
+    json_auto_t *cells = salvage_server_cells(w->s, row);
 
     SALVAGE_FOREACH_COLUMN(column, row->table)
     {
@@ -399,7 +398,6 @@ static void guard_deletion(struct writer *w, struct salvage_row *row)
         }
         json_decref(elements);
     }
-    json_decref(cells);
 }
 
 /* A value that is too long for one argument is removed element by element, and the guard

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/hash.h"
 
 /* A node that is further behind has normally fallen out of sync, and lacks a position. */
@@ -38,12 +39,11 @@ static uint64_t cell_term(const struct row_hash *h, const struct salvage_column 
         salvage_is_daemons_cell(h->s, h->row, column, key, element)) {
         return 0;
     }
-    char *text = json_dumps(element, JSON_COMPACT | JSON_ENCODE_ANY);
+    OVNHA_AUTO_FREE char *text = json_dumps(element, JSON_COMPACT | JSON_ENCODE_ANY);
     const uint64_t hash = hash_text(identity(h->row), column->name);
     const uint64_t term = text ? hash_mix(hash_text(hash_mix(hash), text)) : 0;
 
     h->s->out_of_memory |= !text;
-    free(text);
     return term;
 }
 

@@ -129,7 +129,7 @@ static uint64_t identity(struct salvage *s, struct salvage_row *row)
 {
     const struct salvage_table *table = row->table;
     const struct salvage_column *name = salvage_column(table, "name");
-    json_t *cells =
+    json_auto_t *cells =
         row->on_server ? salvage_server_cells(s, row) : salvage_saved_cells(s, row);
     json_t *index = json_array_get(table->indexes, 0);
     uint64_t key;
@@ -149,7 +149,6 @@ static uint64_t identity(struct salvage *s, struct salvage_row *row)
             key = hash_text(hash_text(key, parent->table->name), parent->uuid);
         }
     }
-    json_decref(cells);
     return key;
 }
 

@@ -38,9 +38,9 @@ static void add_removal(const struct walk *w, const char *uuid, uint32_t time)
     const struct salvage_fragment kind = {.time = time, .is_diff = true};
     struct salvage_row removal = {.first = NULL}, *row = w->row;
     struct salvage_fragment **link = &row->first;
-    json_t *values = w->column->diff_is_value
-                         ? json_pack("{s:[s,[]]}", w->column->name, "set")
-                         : json_pack("{s:[s,s]}", w->column->name, "uuid", uuid);
+    json_auto_t *values = w->column->diff_is_value
+                              ? json_pack("{s:[s,[]]}", w->column->name, "set")
+                              : json_pack("{s:[s,s]}", w->column->name, "uuid", uuid);
 
     while (*link && (*link)->time <= time) {
         link = &(*link)->next;
@@ -52,7 +52,6 @@ static void add_removal(const struct walk *w, const char *uuid, uint32_t time)
         *link = removal.first;
         row->is_equal = false;
     }
-    json_decref(values);
 }
 
 /* Forgets all references, and removes those whose target is deleted before `time`. */
@@ -107,8 +106,8 @@ static void replace_value(const struct walk *w, struct salvage_fragment *f,
 static void repair_value(const struct walk *w, struct salvage_fragment *f, json_t *values)
 {
     json_t *value = json_object_get(values, w->column->name), *kept = json_array();
-    json_t *given = is_tagged(value, "set") ? json_incref(json_array_get(value, 1))
-                                            : json_pack("[O*]", value);
+    json_auto_t *given = is_tagged(value, "set") ? json_incref(json_array_get(value, 1))
+                                                 : json_pack("[O*]", value);
 
     if (f->is_insert || (value && (!f->is_diff || w->column->diff_is_value))) {
         end_all(w, f->time);
@@ -123,7 +122,6 @@ static void repair_value(const struct walk *w, struct salvage_fragment *f, json_
     if (json_array_size(kept) < json_array_size(given)) {
         replace_value(w, f, values, kept);
     }
-    json_decref(given);
     json_decref(kept);
 }
 
@@ -146,7 +144,7 @@ static void repair_column(const struct walk *w)
 
 void salvage_repair_weak_refs(struct salvage *s)
 {
-    json_t *ends = json_object();
+    json_auto_t *ends = json_object();
 
     for (struct salvage_row *row = s->rows; row; row = row->next) {
         SALVAGE_FOREACH_COLUMN(column, row->table)
@@ -156,5 +154,4 @@ void salvage_repair_weak_refs(struct salvage *s)
             }
         }
     }
-    json_decref(ends);
 }

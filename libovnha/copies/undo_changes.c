@@ -226,7 +226,7 @@ static void revert_cells(struct walk *w, bool is_restored)
 static void store_target(struct walk *w)
 {
     const struct salvage_fragment kind = {.time = SALVAGE_NEVER, .is_insert = true};
-    json_t *values = json_object();
+    json_auto_t *values = json_object();
 
     SALVAGE_FOREACH_COLUMN(column, w->row->table)
     {
@@ -238,7 +238,6 @@ static void store_target(struct walk *w)
         }
     }
     (void)salvage_add_fragment(w->s, w->row, values, &kind);
-    json_decref(values);
 }
 
 static void revert_row(struct walk *w)

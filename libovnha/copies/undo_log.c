@@ -79,12 +79,11 @@ static json_t *old_values(struct reader *r, const struct salvage_row *row)
 static void add_origin(struct reader *r, struct salvage_row *row)
 {
     const struct salvage_fragment kind = {.is_insert = true};
-    json_t *values = old_values(r, row);
+    json_auto_t *values = old_values(r, row);
 
     row->in_file = values && salvage_add_fragment(r->s, row, values, &kind);
     row->born = row->in_file ? 0 : (uint32_t)r->undo->n_transactions;
     row->is_daemons = row->is_daemons || ovnha_row_is_daemons(values);
-    json_decref(values);
 }
 
 /* `values` is a whole row if the database was loaded again. */
@@ -151,12 +150,11 @@ static enum ovnha_result note_if_changed(void *aux, const char *table, const cha
                                          json_t *values, struct ovnha_err *err)
 {
     struct reader *r = aux;
-    json_t *columns = NULL;
+    json_auto_t *columns = NULL;
     const enum ovnha_result result =
         ovnha_row_store_differences(r->before, table, uuid, values, &columns, err);
     const bool is_same = columns && json_object_size(columns) == 0;
 
-    json_decref(columns);
     return result || is_same ? result : note_row(r, table, uuid, values, err);
 }
 

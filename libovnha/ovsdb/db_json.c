@@ -34,7 +34,8 @@ static void replace_invalid(char *text)
 
 static void put_number(struct datum_buffer *out, const char *text, size_t n)
 {
-    json_t *valid = json_loadb(text, n, JSON_DECODE_ANY | JSON_DECODE_INT_AS_REAL, NULL);
+    json_auto_t *valid =
+        json_loadb(text, n, JSON_DECODE_ANY | JSON_DECODE_INT_AS_REAL, NULL);
     const long double value = strtold(text, NULL);
     char number[32];
 
@@ -45,7 +46,6 @@ static void put_number(struct datum_buffer *out, const char *text, size_t n)
                                    json_real_value(valid));
     }
     datum_buffer_put(out, valid ? number : text, n);
-    json_decref(valid);
 }
 
 /* Returns false if `text` is nested too deeply. */

@@ -22,12 +22,9 @@ struct check {
 static enum ovnha_result get_value(const struct check *c, const char *uuid,
                                    json_t **columns, struct ovnha_err *err)
 {
-    json_t *empty = json_object();
-    const enum ovnha_result result =
-        ovnha_row_store_differences(c->rows, c->table, uuid, empty, columns, err);
+    json_auto_t *empty = json_object();
 
-    json_decref(empty);
-    return result;
+    return ovnha_row_store_differences(c->rows, c->table, uuid, empty, columns, err);
 }
 
 static bool is_default(const json_t *columns)
@@ -45,7 +42,7 @@ static enum ovnha_result take_row(void *aux, const char *table, const char *uuid
     if (row && !value && ovnha_row_store_has(c->rows, table, uuid)) {
         return OVNHA_OK;
     }
-    json_t *change = row ? json_pack("{s:O*}", c->column, value) : NULL;
+    json_auto_t *change = row ? json_pack("{s:O*}", c->column, value) : NULL;
     enum ovnha_result result =
         row && !change ? ovnha_fail_memory(err) : get_value(c, uuid, &before, err);
 
@@ -61,7 +58,6 @@ static enum ovnha_result take_row(void *aux, const char *table, const char *uuid
         result =
             json_object_set(c->misread, uuid, after) ? ovnha_fail_memory(err) : result;
     }
-    json_decref(change);
     json_decref(before);
     json_decref(after);
     return result;
@@ -118,9 +114,9 @@ static enum ovnha_result check_column(struct ovnha_db_log *log, struct check *c,
                                       json_t *definition, struct findings *findings,
                                       struct ovnha_err *err)
 {
-    json_t *schema = json_pack("{s:{s:{s:{s:O}}}}", "tables", c->table, "columns",
-                               c->column, definition);
-    json_t *tables = json_pack("{s:{}}", c->table);
+    json_auto_t *schema = json_pack("{s:{s:{s:{s:O}}}}", "tables", c->table, "columns",
+                                    c->column, definition);
+    json_auto_t *tables = json_pack("{s:{}}", c->table);
     enum ovnha_result result = schema && tables
                                    ? ovnha_row_store_new(schema, &c->rows, err)
                                    : ovnha_fail_memory(err);
@@ -133,8 +129,6 @@ static enum ovnha_result check_column(struct ovnha_db_log *log, struct check *c,
     }
     findings->is_fatal |= c->is_fatal;
     ovnha_row_store_free(c->rows);
-    json_decref(tables);
-    json_decref(schema);
     return result;
 }
 

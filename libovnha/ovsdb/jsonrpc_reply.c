@@ -51,7 +51,7 @@ static enum ovnha_result receive(struct jsonrpc_socket *sock,
                                  const struct jsonrpc_handler *handler, json_t **reply,
                                  ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *message = NULL;
+    json_auto_t *message = NULL;
     enum ovnha_result result = jsonrpc_receive(sock, &message, deadline, err);
 
     *reply = NULL;
@@ -60,7 +60,6 @@ static enum ovnha_result receive(struct jsonrpc_socket *sock,
     } else if (result == OVNHA_OK) {
         result = jsonrpc_dispatch(sock, message, handler, deadline, err);
     }
-    json_decref(message);
     return result;
 }
 

@@ -59,8 +59,8 @@ static enum ovnha_result drop_entry(struct ovnha_row_replay *replay,
                                     struct ovnha_row_store *rows, json_t *entry,
                                     struct ovnha_err *err)
 {
-    json_t *change = json_pack("{s:O}", ovnha_json_string(entry, "column"),
-                               json_object_get(entry, "rest"));
+    json_auto_t *change = json_pack("{s:O}", ovnha_json_string(entry, "column"),
+                                    json_object_get(entry, "rest"));
     json_t *targets = json_object_get(entry, "targets");
     enum ovnha_result result =
         change
@@ -75,7 +75,6 @@ static enum ovnha_result drop_entry(struct ovnha_row_replay *replay,
         result =
             note_uuid(replay->dropped, json_string_value(json_array_get(target, 1)), err);
     }
-    json_decref(change);
     return result;
 }
 
@@ -182,7 +181,7 @@ static enum ovnha_result load_schema(struct load *load,
                                      const struct ovnha_record_body *body,
                                      struct ovnha_err *err)
 {
-    json_t *own = NULL;
+    json_auto_t *own = NULL;
     enum ovnha_result result =
         ovnha_row_stream_record_json(body, &own, load->deadline, err);
 
@@ -190,7 +189,6 @@ static enum ovnha_result load_schema(struct load *load,
         result =
             ovnha_row_store_new(load->schema ? load->schema : own, &load->store, err);
     }
-    json_decref(own);
     return result;
 }
 

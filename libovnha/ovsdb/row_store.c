@@ -453,13 +453,13 @@ static void visit_node(const void *node, VISIT which, void *aux)
     if (walk->result || (which != postorder && which != leaf)) {
         return;
     }
-    json_t *json = visitor->skip_columns ? json_object() : unpack_row(walk->table, row);
+    json_auto_t *json =
+        visitor->skip_columns ? json_object() : unpack_row(walk->table, row);
 
     datum_uuid_format(row->uuid, uuid);
     walk->result =
         json ? visitor->row(visitor->aux, walk->table->name, uuid, json, walk->err)
              : ovnha_fail_memory(walk->err);
-    json_decref(json);
 }
 
 enum ovnha_result ovnha_row_store_visit(const struct ovnha_row_store *store,

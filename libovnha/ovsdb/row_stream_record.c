@@ -190,7 +190,7 @@ static int compare_names(const void *a, const void *b, void *are_repeated)
 static enum ovnha_result survey(struct source source, struct ovnha_record_info *info,
                                 bool *repeats_names, struct ovnha_err *err)
 {
-    json_t *annotations = json_object();
+    json_auto_t *annotations = json_object();
     struct datum_buffer names = {0};
     char key[JSON_PULL_KEY_SIZE];
     JSON_PULL_AUTO_FREE struct json_pull pull =
@@ -217,7 +217,6 @@ static enum ovnha_result survey(struct source source, struct ovnha_record_info *
                 compare_names, repeats_names);
     }
     free(names.bytes);
-    json_decref(annotations);
     return finish(&pull);
 }
 

@@ -10,6 +10,7 @@
 #include "json_pull.h"
 #include "jsonrpc_reply.h"
 #include "../base/json_member.h"
+#include "libovnha/base/cleanup.h"
 
 struct exchange {
     struct jsonrpc_socket sock; /* for ovsdb-tool, only `peer` is set */
@@ -78,7 +79,7 @@ static void read_result(struct exchange *x, size_t index)
 {
     struct json_pull *pull = &x->pull;
     const char *table = selected_table(x, index);
-    json_t *result = json_object();
+    json_auto_t *result = json_object();
     char key[JSON_PULL_KEY_SIZE];
     bool has_rows = false;
 
@@ -99,7 +100,6 @@ static void read_result(struct exchange *x, size_t index)
     if (!pull->result && x->visitor->result && index < x->n_operations) {
         pull->result = x->visitor->result(x->visitor->aux, index, result, pull->err);
     }
-    json_decref(result);
 }
 
 /* A failed commit is one more result, after those of the operations (RFC 7047, 4.1.3). */
@@ -121,7 +121,7 @@ static void read_results(struct exchange *x)
 static bool read_message(struct exchange *x)
 {
     struct json_pull *pull = &x->pull;
-    json_t *message = json_object();
+    json_auto_t *message = json_object();
     char key[JSON_PULL_KEY_SIZE];
     bool has_results = false;
 
@@ -144,7 +144,6 @@ static bool read_message(struct exchange *x)
     if (is_reply && !has_results) {
         json_pull_invalid(pull, "a reply without results");
     }
-    json_decref(message);
     return has_results;
 }
 
@@ -266,7 +265,7 @@ enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *pa
                          .n_operations = json_array_size(operations),
                          .visitor = visitor,
                          .deadline = deadline};
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
     enum ovnha_result result =
         jsonrpc_append(&text, make_params(database, operations), err);
     const char *argv[QUERY_WORDS_MAX];
@@ -284,6 +283,5 @@ enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *pa
     if (x.output) {
         fclose(x.output);
     }
-    free(text);
     return result;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/hash.h"
 
 /* The finalizer of MurmurHash3.  Without it, two rows that swap their last values could
@@ -20,10 +21,10 @@ static uint64_t mix(uint64_t hash)
 
 static uint64_t hash_json(uint64_t seed, const json_t *json)
 {
-    char *text = json_dumps(json, JSON_COMPACT | JSON_SORT_KEYS | JSON_ENCODE_ANY);
+    OVNHA_AUTO_FREE char *text =
+        json_dumps(json, JSON_COMPACT | JSON_SORT_KEYS | JSON_ENCODE_ANY);
     const uint64_t hash = hash_text(seed, text ? text : "");
 
-    free(text);
     return hash;
 }
 

@@ -175,13 +175,12 @@ static enum ovnha_result widen(json_t *schema, json_t *replica, struct ovnha_err
 enum ovnha_result ovnha_schema_bridge(json_t *replica, json_t *active, json_t **presented,
                                       struct ovnha_err *err)
 {
-    json_t *copy = json_deep_copy(active);
+    json_auto_t *copy = json_deep_copy(active);
     const enum ovnha_result result = widen(copy, replica, err);
 
     if (presented) {
         *presented =
             result == OVNHA_OK && !json_equal(copy, active) ? json_incref(copy) : NULL;
     }
-    json_decref(copy);
     return result;
 }

@@ -105,9 +105,9 @@ static json_t *split_value(struct search *search, const struct datum_type *type,
                            json_t *value)
 {
     const char *tag = type->value == DATUM_NONE ? "set" : "map";
-    json_t *elements = json_is_array(json_array_get(value, 1))
-                           ? json_incref(json_array_get(value, 1))
-                           : json_pack("[O]", value);
+    json_auto_t *elements = json_is_array(json_array_get(value, 1))
+                                ? json_incref(json_array_get(value, 1))
+                                : json_pack("[O]", value);
     json_t *gone = json_array(), *rest = json_array(), *targets = json_array();
     json_t *entry = NULL, *element;
     size_t i;
@@ -124,7 +124,6 @@ static json_t *split_value(struct search *search, const struct datum_type *type,
         search->out_of_memory |= !entry;
     }
     search->out_of_memory |= !elements;
-    json_decref(elements);
     json_decref(gone);
     json_decref(rest);
     json_decref(targets);
@@ -221,21 +220,19 @@ static enum ovnha_result read_server(const char *method, struct ovnha_row_store 
 {
     const struct ovnha_row_visitor visitor = ovnha_row_store_visitor(rows);
     json_t *schema = ovnha_row_store_schema(rows);
-    json_t *operations = select_all(json_object_get(schema, "tables"));
-    const enum ovnha_result result =
-        operations ? ovnha_row_stream_transact(method, ovnha_json_string(schema, "name"),
-                                               operations, &visitor, deadline, err)
-                   : ovnha_fail_memory(err);
+    json_auto_t *operations = select_all(json_object_get(schema, "tables"));
 
-    json_decref(operations);
-    return result;
+    return operations
+               ? ovnha_row_stream_transact(method, ovnha_json_string(schema, "name"),
+                                           operations, &visitor, deadline, err)
+               : ovnha_fail_memory(err);
 }
 
 enum ovnha_result ovnha_weak_refs_query(const char *method, json_t *schema,
                                         json_t **dangling, ovnha_msec deadline,
                                         struct ovnha_err *err)
 {
-    json_t *reduced = ovnha_weak_refs_schema(schema);
+    json_auto_t *reduced = ovnha_weak_refs_schema(schema);
     struct ovnha_row_store *rows = NULL;
     enum ovnha_result result = reduced ? OVNHA_OK : ovnha_fail_memory(err);
 
@@ -246,7 +243,6 @@ enum ovnha_result ovnha_weak_refs_query(const char *method, json_t *schema,
         result = result ? result : ovnha_weak_refs_find(rows, dangling, err);
     }
     ovnha_row_store_free(rows);
-    json_decref(reduced);
     return result;
 }
 
@@ -281,8 +277,8 @@ static enum ovnha_result send_removals(const char *method, const char *database,
                                        struct ovnha_err *err)
 {
     const struct ovnha_row_visitor visitor = {.row = NULL};
-    json_t *operations = json_pack("[{s:s,s:s}]", "op", "comment", "comment",
-                                   "ovnha: remove dangling weak references");
+    json_auto_t *operations = json_pack("[{s:s,s:s}]", "op", "comment", "comment",
+                                        "ovnha: remove dangling weak references");
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < json_array_size(dangling) && result == OVNHA_OK; i++) {
@@ -294,7 +290,6 @@ static enum ovnha_result send_removals(const char *method, const char *database,
         result = ovnha_row_stream_transact(method, database, operations, &visitor,
                                            deadline, err);
     }
-    json_decref(operations);
     return result;
 }
 

@@ -134,7 +134,7 @@ char *ovnha_history_format_property(const struct ovnha_repl_state *state)
 
 void ovnha_history_parse_property(const char *text, struct ovnha_repl_state *state)
 {
-    json_t *json = text ? json_loads(text, JSON_REJECT_DUPLICATES, NULL) : NULL;
+    json_auto_t *json = text ? json_loads(text, JSON_REJECT_DUPLICATES, NULL) : NULL;
     const char *generation = json_string_value(json_object_get(json, "generation"));
     const bool is_current =
         generation && generation[0] && strcmp(generation, state->generation.uuid) == 0;
@@ -143,5 +143,4 @@ void ovnha_history_parse_property(const char *text, struct ovnha_repl_state *sta
     if (is_current && ovnha_history_from_json(json, &history)) {
         state->history = history;
     }
-    json_decref(json);
 }

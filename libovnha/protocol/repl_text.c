@@ -41,7 +41,7 @@ static json_t *voters_to_json(const struct ovnha_voters *voters)
 static char *format_record(const struct ovnha_repl_state *record, int format,
                            json_t *history)
 {
-    json_t *json = json_pack(
+    json_auto_t *json = json_pack(
         "{s:i,s:s,s:I,s:I,s:s,s:o,s:o,s:s,s:I,s:s}", "format", format, "generation",
         record->generation.uuid, "counter", (json_int_t)record->generation.counter,
         "revision", (json_int_t)record->revision, "active", record->active, "in-sync",
@@ -58,7 +58,6 @@ static char *format_record(const struct ovnha_repl_state *record, int format,
     }
     char *text = json_dumps(json, JSON_COMPACT | JSON_SORT_KEYS);
 
-    json_decref(json);
     return text;
 }
 
@@ -159,7 +158,7 @@ static enum ovnha_result parse_record(const char *text, bool is_whole,
                                       struct ovnha_repl_state *record,
                                       struct ovnha_err *err)
 {
-    json_t *json = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
+    json_auto_t *json = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
     enum ovnha_result result = OVNHA_OK;
     int format;
 
@@ -181,7 +180,6 @@ static enum ovnha_result parse_record(const char *text, bool is_whole,
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                             "the replication state has no valid history: %.200s", text);
     }
-    json_decref(json);
     return result;
 }
 

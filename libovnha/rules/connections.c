@@ -309,7 +309,7 @@ static void plan_listener(struct plan *plan, const struct ovnha_listener_spec *s
  * that served this database under another name.  OVSDB deletes an unreferenced row. */
 static void remove_obsolete_rows(struct plan *plan)
 {
-    json_t *uuids = json_array();
+    json_auto_t *uuids = json_array();
 
     for (size_t i = 0; i < json_array_size(plan->rows); i++) {
         json_t *row = json_array_get(plan->rows, i);
@@ -322,7 +322,6 @@ static void remove_obsolete_rows(struct plan *plan)
     if (json_array_size(uuids) > 0) {
         mutate_root(plan, "delete", uuids);
     }
-    json_decref(uuids);
 }
 
 static void link_new_rows(struct plan *plan, bool has_root)

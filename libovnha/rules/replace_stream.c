@@ -10,6 +10,7 @@
 #include "../base/spool.h"
 #include "../ovsdb/datum.h"
 #include "../ovsdb/weak_refs.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/no_memory.h"
 
 /* The root table and Connection mix our data with the user's.  They are small, so they
@@ -33,7 +34,7 @@ struct comparison {
 static enum ovnha_result emit(struct comparison *c, json_t *operation,
                               struct ovnha_err *err)
 {
-    char *text = operation ? json_dumps(operation, JSON_COMPACT) : NULL;
+    OVNHA_AUTO_FREE char *text = operation ? json_dumps(operation, JSON_COMPACT) : NULL;
 
     if (text) {
         const char *op = json_string_value(json_object_get(operation, "op"));
@@ -44,7 +45,6 @@ static enum ovnha_result emit(struct comparison *c, json_t *operation,
     }
     const bool emitted = text && !c->is_update.out_of_memory;
 
-    free(text);
     json_decref(operation);
     return emitted ? OVNHA_OK : ovnha_fail_memory(err);
 }
@@ -123,9 +123,9 @@ static enum ovnha_result insert_missing(void *aux, const char *table, const char
 static enum ovnha_result compare_mixed(struct comparison *c, struct ovnha_err *err)
 {
     const struct ovnha_replacement *r = c->replacement;
-    json_t *schema =
+    json_auto_t *schema =
         json_pack("{s:{s:{},s:{}}}", "tables", c->mixed[ROOT], c->mixed[CONNECTION]);
-    json_t *operations = NULL;
+    json_auto_t *operations = NULL;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < N_MIXED && !result; i++) {
@@ -142,8 +142,6 @@ static enum ovnha_result compare_mixed(struct comparison *c, struct ovnha_err *e
     for (size_t i = 0; i < json_array_size(operations) && !result; i++) {
         result = emit(c, json_incref(json_array_get(operations, i)), err);
     }
-    json_decref(operations);
-    json_decref(schema);
     return result;
 }
 
@@ -202,7 +200,7 @@ static enum ovnha_result commit(struct comparison *c, ovnha_msec deadline,
     const struct ovnha_replacement *r = c->replacement;
     const struct ovnha_row_visitor visitor = {
         .row = pass_replaced, .result = check_result, .aux = c};
-    json_t *selects =
+    json_auto_t *selects =
         r->replaced.row ? ovnha_replace_query(ovnha_row_store_schema(r->saved)) : NULL;
     enum ovnha_result result =
         r->replaced.row && !selects ? ovnha_fail_memory(err) : OVNHA_OK;
@@ -219,7 +217,6 @@ static enum ovnha_result commit(struct comparison *c, ovnha_msec deadline,
                                                  c->operations, c->is_update.size,
                                                  &visitor, deadline, err);
     }
-    json_decref(selects);
     return result;
 }
 
@@ -263,8 +260,8 @@ enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replaceme
 {
     struct comparison c = {
         .replacement = replacement,
-        .mixed =
-            {[ROOT] = replacement->database->root_table, [CONNECTION] = "Connection"},
+        .mixed = {[ROOT] = replacement->database->root_table,
+                  [CONNECTION] = "Connection"},
         .mixed_saved = json_pack("[{s:[]},{s:[]}]", "rows", "rows"),
         .mixed_present = json_pack("[{s:[]},{s:[]}]", "rows", "rows"),
         .complete = true,

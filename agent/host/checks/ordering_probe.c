@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/scratch_server.h"
 
@@ -72,11 +73,9 @@ static json_t *receive(struct probe *p, struct jsonrpc_socket *session)
 
 static bool mentions(const json_t *message, const char *word)
 {
-    char *text = json_dumps(message, JSON_COMPACT);
-    const bool found = text && strstr(text, word);
+    OVNHA_AUTO_FREE char *text = json_dumps(message, JSON_COMPACT);
 
-    free(text);
-    return found;
+    return text && strstr(text, word);
 }
 
 /* Reads up to the reply with the ID "probe".  Returns whether a message had `word`. */

@@ -123,11 +123,9 @@ static json_t *load(const char *directory, enum ovnha_state_file file)
 /* Only such a node can be promoted without hearing from the others. */
 static bool is_current(const char *directory)
 {
-    json_t *standing = load(directory, OVNHA_STATE_STANDING);
-    const bool result = standing && !json_object_get(standing, "behind");
+    json_auto_t *standing = load(directory, OVNHA_STATE_STANDING);
 
-    json_decref(standing);
-    return result;
+    return standing && !json_object_get(standing, "behind");
 }
 
 static enum ovnha_tie_rank rank(const char *directory, json_t *memory)
@@ -152,7 +150,7 @@ static void add_resource(const char *root, const char *resource, const char *pee
                          struct ovnha_tie_state *state)
 {
     char directory[OVNHA_PATH_SIZE];
-    json_t *memory =
+    json_auto_t *memory =
         load(ovnha_state_directory(root, resource, directory), OVNHA_STATE_MEMORY);
     const enum ovnha_tie_rank result = rank(directory, memory);
 
@@ -162,7 +160,6 @@ static void add_resource(const char *root, const char *resource, const char *pee
         state->follows_peer |=
             strcasecmp(ovnha_json_string_or_empty(memory, "promoted"), peer) == 0;
     }
-    json_decref(memory);
 }
 
 struct ovnha_tie_state ovnha_tie_state(const char *root, const char *resource,

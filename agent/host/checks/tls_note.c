@@ -55,7 +55,7 @@ bool ovnha_tls_note_read(const char *pidfile, struct ovnha_tls_note *note)
     int format;
 
     ovnha_tls_note_locate(pidfile, path);
-    json_t *json = json_load_file(path, JSON_DISABLE_EOF_CHECK, NULL);
+    json_auto_t *json = json_load_file(path, JSON_DISABLE_EOF_CHECK, NULL);
     const bool is_current =
         json_unpack(json, LAYOUT, &format, &note->started, &note->key_seen,
                     &note->cert_seen, &note->ca_hash, &note->doubt, &note->stamp,
@@ -72,23 +72,20 @@ bool ovnha_tls_note_read(const char *pidfile, struct ovnha_tls_note *note)
     } else {
         *note = (struct ovnha_tls_note){.started = started};
     }
-    json_decref(json);
     return is_current;
 }
 
 static bool write_note(int fd, const void *aux)
 {
     const struct ovnha_tls_note *note = aux;
-    json_t *json =
+    json_auto_t *json =
         json_pack(LAYOUT, FORMAT, note->started, note->key_seen, note->cert_seen,
                   note->ca_hash, note->doubt, note->stamp, note->checked_at,
                   note->report.defects, note->report.due, note->concerns,
                   note->report.trouble.text, note->privkey, note->cert, note->cacert);
-    const bool is_written =
-        json_dumpfd(json, fd, JSON_COMPACT) == 0 && dprintf(fd, "\n%s", note->held) > 0;
 
-    json_decref(json);
-    return is_written;
+    return json_dumpfd(json, fd, JSON_COMPACT) == 0 &&
+           dprintf(fd, "\n%s", note->held) > 0;
 }
 
 bool ovnha_tls_note_write(const char *pidfile, const struct ovnha_tls_note *note)

@@ -6,6 +6,7 @@
 
 #include <ovnha/daemon.h>
 
+#include "libovnha/base/cleanup.h"
 #include "libovnha/ovsdb/patient_client.h"
 
 /* A share of the remaining time, because the operation must be able to continue without
@@ -87,7 +88,7 @@ enum ovnha_result ovnha_ask_server_to_compact(const struct ovnha_context *contex
         .pid = ovnha_pidfile_look(context->paths.pidfile[i]).pid,
         .works_in_thread = true};
     struct ovnha_unixctl *ctl = NULL;
-    char *reply = NULL;
+    OVNHA_AUTO_FREE char *reply = NULL;
     enum ovnha_result result = ovnha_unixctl_open_patiently(
         context->paths.control[i], &patience, deadline, &ctl, err);
 
@@ -95,6 +96,5 @@ enum ovnha_result ovnha_ask_server_to_compact(const struct ovnha_context *contex
         result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
     }
     ovnha_unixctl_close(ctl);
-    free(reply);
     return result;
 }

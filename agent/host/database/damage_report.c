@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "agent/state/writer.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/json_member.h"
 
@@ -65,13 +66,13 @@ static enum ovnha_result write_report(const struct ovnha_context *context, size_
                                       struct ovnha_err *err)
 {
     char path[REPORT_PATH_SIZE];
-    json_t *report = json_pack(
+    json_auto_t *report = json_pack(
         "{s:i,s:s,s:s,s:I,s:s,s:I,s:s,s:b,s:b}", "format", FORMAT, "database",
         context->params.settings.db[i].database->name, "file", context->paths.file[i],
         "offset", (json_int_t)verdict->offset, "problem", verdict->problem, "time",
         (json_int_t)time(NULL), "preserved", preserved, "running",
         circumstance != BEFORE_START, "replaced", circumstance == REPLACED);
-    char *text = json_dumps(report, JSON_INDENT(1));
+    OVNHA_AUTO_FREE char *text = json_dumps(report, JSON_INDENT(1));
 
     if (preserved[0]) {
         snprintf(path, sizeof path, "%s.json", preserved);
@@ -86,8 +87,6 @@ static enum ovnha_result write_report(const struct ovnha_context *context, size_
     if (result == OVNHA_OK && preserved[0]) {
         prune(context, i);
     }
-    free(text);
-    json_decref(report);
     return result;
 }
 

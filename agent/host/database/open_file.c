@@ -26,16 +26,13 @@
 
 static bool has_schema(const char *path, const struct stat *found, const void *name)
 {
-    json_t *schema = NULL;
+    json_auto_t *schema = NULL;
 
     if (S_ISREG(found->st_mode)) {
         (void)!ovnha_saved_copy_schema(path, &schema, NULL);
     }
     const char *own = json_string_value(json_object_get(schema, "name"));
-    const bool matches = own && strcmp(own, name) == 0;
-
-    json_decref(schema);
-    return matches;
+    return own && strcmp(own, name) == 0;
 }
 
 enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat *file)

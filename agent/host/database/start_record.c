@@ -28,15 +28,11 @@ bool ovnha_start_record_state_has_moved(const struct ovnha_context *context, siz
     char path[OVNHA_PATH_SIZE];
 
     ovnha_start_record_path(context, context->params.settings.db[i].database, path);
-    json_t *record = json_load_file(path, 0, NULL);
+    json_auto_t *record = json_load_file(path, 0, NULL);
     const json_t *started = json_object_get(record, "state-directory");
-    json_t *current = ovnha_start_record_state_directory(context);
+    json_auto_t *current = ovnha_start_record_state_directory(context);
     const bool has_failed = !current && ovnha_disk_has_failed(errno);
-    const bool has_moved =
-        started && !has_failed && !json_equal(started, current) &&
-        (pid == 0 || json_integer_value(json_object_get(record, "pid")) == pid);
 
-    json_decref(current);
-    json_decref(record);
-    return has_moved;
+    return started && !has_failed && !json_equal(started, current) &&
+           (pid == 0 || json_integer_value(json_object_get(record, "pid")) == pid);
 }

@@ -13,6 +13,7 @@
 #include "agent/host/checks/tls_verify.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/service/words.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/text_match.h"
 #include "libovnha/rules/connections.h"
@@ -108,9 +109,9 @@ static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
                                       json_t *operations, json_t **results,
                                       ovnha_msec deadline, struct ovnha_probe_result *out)
 {
-    json_t *request =
+    json_auto_t *request =
         json_pack("[s,O]", database_of(probe)->schema, json_array_get(operations, 0));
-    char *text = json_dumps(request, JSON_COMPACT);
+    OVNHA_AUTO_FREE char *text = json_dumps(request, JSON_COMPACT);
     struct ovnha_spawn_result ran;
     const enum ovnha_result result =
         text ? run_client(probe, tls, text, &ran, deadline, &out->err) : OVNHA_ERR_SYSTEM;
@@ -122,8 +123,6 @@ static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
     } else if (result == OVNHA_ERR_REFUSED) {
         judge_tls_error(ran.output, tls, out);
     }
-    free(text);
-    json_decref(request);
     return result;
 }
 
@@ -292,7 +291,7 @@ static void judge_rows(const struct ovnha_client_probe *probe, json_t *tables,
 void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
                         struct ovnha_probe_result *out)
 {
-    json_t *tables = probe->is_relay ? NULL : read_tables(probe, probe->db);
+    json_auto_t *tables = probe->is_relay ? NULL : read_tables(probe, probe->db);
     struct ovnha_tls_files tls = probe->params->tls[probe->db];
 
     *out = (struct ovnha_probe_result){
@@ -309,5 +308,4 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
         is_claimed_by_another_database(probe)) {
         out->rows.is_faulty = true;
     }
-    json_decref(tables);
 }

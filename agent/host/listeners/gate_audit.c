@@ -86,7 +86,7 @@ enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i
                                    json_t **report, ovnha_msec deadline,
                                    struct ovnha_err *err)
 {
-    json_t *unserved = json_array();
+    json_auto_t *unserved = json_array();
     struct ovnha_gate_remotes remotes;
     enum ovnha_result result =
         ovnha_gate_remotes_read(context, i, &remotes, deadline, err);
@@ -98,6 +98,5 @@ enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i
                                              "unserved", unserved)
                                  : NULL;
     json_decref(remotes.bypassing);
-    json_decref(unserved);
     return result;
 }

@@ -53,7 +53,7 @@ static enum ovnha_result check_replication_port(const struct ovnha_context *cont
                                                 const struct ovnha_facts *facts, size_t i,
                                                 const char *first, struct ovnha_err *err)
 {
-    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    json_auto_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t k = 0; k < json_array_size(methods) && result == OVNHA_OK; k++) {
@@ -64,7 +64,6 @@ static enum ovnha_result check_replication_port(const struct ovnha_context *cont
         result = ovnha_port_check_one(&facts->settings, &facts->settings.db[i], row.addr,
                                       row.port, "_replication_port", err);
     }
-    json_decref(methods);
     return result;
 }
 

@@ -126,7 +126,7 @@ static void add_replica(json_t *arguments, const char *method)
 static void add_replicas(json_t *arguments, const struct ovnha_context *context,
                          const struct ovnha_facts *facts, size_t i, const char *first)
 {
-    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    json_auto_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
     char socket[OVNHA_PATH_SIZE];
 
     for (size_t k = 0; k < json_array_size(methods); k++) {
@@ -134,7 +134,6 @@ static void add_replicas(json_t *arguments, const struct ovnha_context *context,
     }
     ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
     json_array_append_new(arguments, json_sprintf("--replica-backend=unix:%s", socket));
-    json_decref(methods);
 }
 
 enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
@@ -169,12 +168,11 @@ enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
 static json_t *stored_ports(const struct ovnha_context *context, size_t i,
                             const json_t *clients)
 {
-    json_t *stored = ovnha_gate_load(context, i);
+    json_auto_t *stored = ovnha_gate_load(context, i);
     json_t *ports = json_equal(json_object_get(stored, "clients"), clients)
                         ? json_incref(json_object_get(stored, "ports"))
                         : NULL;
 
-    json_decref(stored);
     return ports;
 }
 
@@ -270,17 +268,14 @@ ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
 bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config)
 {
-    json_t *stored = ovnha_gate_load(context, i);
-    json_t *wanted = ovnha_gate_config_to_json(context, i, config);
+    json_auto_t *stored = ovnha_gate_load(context, i);
+    json_auto_t *wanted = ovnha_gate_config_to_json(context, i, config);
     struct ovnha_daemon gate;
-    const bool is_running = json_equal(stored, wanted) &&
-                            ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
-                            gate.presence == OVNHA_PRESENCE_RUNNING &&
-                            ovnha_socket_is_bound(context->paths.socket[i]);
 
-    json_decref(stored);
-    json_decref(wanted);
-    return is_running;
+    return json_equal(stored, wanted) &&
+           ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
+           gate.presence == OVNHA_PRESENCE_RUNNING &&
+           ovnha_socket_is_bound(context->paths.socket[i]);
 }
 
 enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,

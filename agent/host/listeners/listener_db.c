@@ -180,7 +180,7 @@ enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
                                            struct ovnha_err *err)
 {
     bool up_to_date;
-    json_t *results = NULL;
+    json_auto_t *results = NULL;
     enum ovnha_result result =
         ovnha_listener_db_check(db, server, &up_to_date, deadline, err);
 
@@ -188,7 +188,6 @@ enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
         result = ovnha_ask_database(server, db->name, replace_listeners(db), &results,
                                     deadline, err);
     }
-    json_decref(results);
     return result;
 }
 

@@ -79,14 +79,12 @@ static enum ovnha_result load_tls_files(const struct ovnha_context *context,
                                         const struct ovnha_tls_files *tls,
                                         ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *arguments = json_pack("[s+,s+,s+]", "--private-key=", tls->privkey,
-                                  "--certificate=", tls->cert, "--ca-cert=", tls->cacert);
-    const enum ovnha_result result =
-        arguments ? ovnha_gate_check_tls(context, arguments, deadline, err)
-                  : OVNHA_ERR_SYSTEM;
+    json_auto_t *arguments =
+        json_pack("[s+,s+,s+]", "--private-key=", tls->privkey,
+                  "--certificate=", tls->cert, "--ca-cert=", tls->cacert);
 
-    json_decref(arguments);
-    return result;
+    return arguments ? ovnha_gate_check_tls(context, arguments, deadline, err)
+                     : OVNHA_ERR_SYSTEM;
 }
 
 /* OVNHA_ERR_REFUSED if the files are unusable. */

@@ -158,22 +158,19 @@ static bool has_result(const json_t *reply)
 static bool succeeds(struct watcher *watcher, struct jsonrpc_socket *sock,
                      const char *method, json_t *params)
 {
-    json_t *reply = call(watcher, sock, method, params);
-    const bool ok = has_result(reply);
+    json_auto_t *reply = call(watcher, sock, method, params);
 
-    json_decref(reply);
-    return ok;
+    return has_result(reply);
 }
 
 /* Returns the output of a control command as JSON, or NULL. */
 static json_t *ask(struct watcher *watcher, struct jsonrpc_socket *control,
                    const char *command, const char *argument)
 {
-    json_t *reply = call(watcher, control, command, json_pack("[s*]", argument));
+    json_auto_t *reply = call(watcher, control, command, json_pack("[s*]", argument));
     json_t *output =
         json_loads(ovnha_json_string_or_empty(reply, "result"), JSON_DECODE_ANY, NULL);
 
-    json_decref(reply);
     return output;
 }
 

@@ -28,7 +28,7 @@ static enum ovnha_ocf check_directory(const struct ovnha_context *context,
 static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      struct ovnha_err *err)
 {
-    json_t *stored = ovnha_context_load(context, OVNHA_STATE_PARAMETERS);
+    json_auto_t *stored = ovnha_context_load(context, OVNHA_STATE_PARAMETERS);
     enum ovnha_result result = ovnha_port_check(context, true, err);
     struct ovnha_params last;
 
@@ -37,7 +37,6 @@ static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      &last);
         result = ovnha_port_check_new(context, &last, err);
     }
-    json_decref(stored);
     return result;
 }
 

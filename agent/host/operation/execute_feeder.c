@@ -11,6 +11,7 @@
 #include "agent/host/listeners/listener_db.h"
 #include "agent/host/service/feeder_notes.h"
 #include "agent/host/service/feeder_process.h"
+#include "libovnha/base/cleanup.h"
 
 /* Shares of the remaining time.  The rest is for connecting directly after a failure. */
 #define PROBE_PERCENT 50
@@ -109,13 +110,12 @@ enum ovnha_result ovnha_substep_connect_feeder(struct step_run *s, struct ovnha_
     if (result != OVNHA_OK) {
         return result;
     }
-    char *tables = list_tables(ovnha_execute_database(s->x)->schema,
-                               json_object_get(schema, "tables"));
+    OVNHA_AUTO_FREE char *tables = list_tables(ovnha_execute_database(s->x)->schema,
+                                               json_object_get(schema, "tables"));
 
     ovnha_feeder_method(s->context, s->db, source, via);
     result = tables ? ovnha_execute_connect(s->x, source, via, tables, err)
                     : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    free(tables);
     json_decref(schema);
     return result;
 }

@@ -177,12 +177,9 @@ enum ovnha_result ovnha_substep_close_backends(struct step_run *s, struct ovnha_
 
 enum ovnha_result ovnha_substep_restart_gate(struct step_run *s, struct ovnha_err *err)
 {
-    json_t *json = ovnha_gate_config_to_json(s->context, s->db, &s->gate);
-    const enum ovnha_result result =
-        ovnha_gate_start(s->context, s->db, json, s->x->deadline, err);
+    json_auto_t *json = ovnha_gate_config_to_json(s->context, s->db, &s->gate);
 
-    json_decref(json);
-    return result;
+    return ovnha_gate_start(s->context, s->db, json, s->x->deadline, err);
 }
 
 enum ovnha_result ovnha_substep_start_gate(struct step_run *s, struct ovnha_err *err)

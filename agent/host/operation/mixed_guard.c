@@ -25,7 +25,7 @@
 
 static void load(const struct ovnha_context *context, struct ovnha_guard_facts *guard)
 {
-    json_t *json = ovnha_context_load(context, OVNHA_STATE_GUARDED_PEER);
+    json_auto_t *json = ovnha_context_load(context, OVNHA_STATE_GUARDED_PEER);
     const char *guarded, *promoted;
     json_int_t expires;
 
@@ -35,7 +35,6 @@ static void load(const struct ovnha_context *context, struct ovnha_guard_facts *
         ovnha_text_copy(guard->promoted, sizeof guard->promoted, promoted);
         guard->expires = expires;
     }
-    json_decref(json);
 }
 
 void ovnha_mixed_guard_save(const struct ovnha_context *context,
@@ -72,7 +71,7 @@ static enum ovnha_result ask_cluster(const struct ovnha_context *context,
     snprintf(ms, sizeof ms, "%d", ovnha_deadline_left(child_deadline, now));
     enum ovnha_result result = ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv},
                                                    &output, 4096, deadline, err);
-    json_t *json = result == OVNHA_OK ? json_loads(output, 0, NULL) : NULL;
+    json_auto_t *json = result == OVNHA_OK ? json_loads(output, 0, NULL) : NULL;
 
     if (json_unpack(json, "{s:s}", "guarded", &name) == 0) {
         ovnha_text_copy(guarded, OVNHA_NODE_SIZE, name);
@@ -81,7 +80,6 @@ static enum ovnha_result ask_cluster(const struct ovnha_context *context,
     } else if (ovnha_deadline_passed(child_deadline, ovnha_now())) {
         result = OVNHA_ERR_TIMEOUT;
     }
-    json_decref(json);
     free(output);
     return result;
 }

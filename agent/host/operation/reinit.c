@@ -17,6 +17,7 @@
 #include "agent/state/record_file.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/protocol/history_text.h"
 #include "libovnha/rules/reinit_rule.h"
 
@@ -60,22 +61,21 @@ static char *crm_attribute(const struct ovnha_context *context, const char *acti
 
 static bool read_request(const struct ovnha_context *context, char id[OVNHA_UUID_SIZE])
 {
-    char *value = crm_attribute(context, "--query", OVNHA_REINIT_REQUEST, true, NULL);
-    const bool is_request = value && sscanf(value, "%36[0-9a-f-]", id) == 1 &&
-                            strlen(id) == OVNHA_UUID_SIZE - 1;
+    OVNHA_AUTO_FREE char *value =
+        crm_attribute(context, "--query", OVNHA_REINIT_REQUEST, true, NULL);
 
-    free(value);
-    return is_request;
+    return value && sscanf(value, "%36[0-9a-f-]", id) == 1 &&
+           strlen(id) == OVNHA_UUID_SIZE - 1;
 }
 
 static bool has_other_history(const struct ovnha_context *context,
                               struct ovnha_repl_state *shared)
 {
-    char *identity = crm_attribute(context, "--query", "history", false, NULL);
+    OVNHA_AUTO_FREE char *identity =
+        crm_attribute(context, "--query", "history", false, NULL);
     struct ovnha_repl_state own;
 
     ovnha_history_parse_property(identity, shared);
-    free(identity);
     return ovnha_record_file_read(context->paths.record, &own, NULL) == OVNHA_OK &&
            ovnha_reinit_discards_state(&own, shared);
 }

@@ -73,7 +73,7 @@ enum ovnha_result ovnha_succession_renew(const struct ovnha_context *context,
 bool ovnha_has_handed_over(const struct ovnha_context *context,
                            const struct ovnha_aside_entry *entry, const char *barrier)
 {
-    json_t *final = ovnha_context_load(context, OVNHA_STATE_FINAL_STATE);
+    json_auto_t *final = ovnha_context_load(context, OVNHA_STATE_FINAL_STATE);
     struct ovnha_db_log log = {.fd = open(entry->path, O_RDONLY | O_CLOEXEC),
                                .size = (off_t)entry->mark.size};
     const char *generation = entry->mark.generation;
@@ -85,6 +85,5 @@ bool ovnha_has_handed_over(const struct ovnha_context *context,
          ovnha_db_log_find(&log, 0, log.size, barrier, strlen(barrier)) > marker);
 
     ovnha_close(log.fd);
-    json_decref(final);
     return has;
 }

@@ -86,7 +86,7 @@ enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *contex
     struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_TRIM};
     const char *path = context->paths.file[i];
     enum ovnha_misreading misreading;
-    json_t *record = NULL;
+    json_auto_t *record = NULL;
     enum ovnha_result result = ovnha_overwrite_prepare(context, i, &overwrite, err);
 
     if (result == OVNHA_OK) {
@@ -100,7 +100,6 @@ enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *contex
         result = errnum ? ovnha_fail_errno(err, errnum, "cannot append to %s", path)
                         : OVNHA_OK;
     }
-    json_decref(record);
     return result;
 }
 

@@ -68,17 +68,14 @@ static json_t *program_path(const struct ovnha_context *context)
 enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
                                              struct ovnha_err *err)
 {
-    json_t *program = program_path(context);
+    json_auto_t *program = program_path(context);
     const char *path = program ? json_string_value(program) : "";
-    const enum ovnha_result result =
-        access(path, X_OK) == 0
-            ? OVNHA_OK
-            : ovnha_fail(err, OVNHA_ERR_MISSING,
-                         "the gate '%s' cannot be executed (%s): reinstall ovnha", path,
-                         strerror(errno));
 
-    json_decref(program);
-    return result;
+    return access(path, X_OK) == 0
+               ? OVNHA_OK
+               : ovnha_fail(err, OVNHA_ERR_MISSING,
+                            "the gate '%s' cannot be executed (%s): reinstall ovnha",
+                            path, strerror(errno));
 }
 
 /*
@@ -97,14 +94,13 @@ static json_t *load(const struct ovnha_context *context, enum ovnha_state_file f
                     size_t i)
 {
     char path[OVNHA_PATH_SIZE];
-    json_t *stored =
+    json_auto_t *stored =
         json_load_file(ovnha_context_db_path(context, file, i, path), 0, NULL);
     json_t *config =
         json_integer_value(json_object_get(stored, "format")) == OVNHA_STATE_FORMAT(file)
             ? json_incref(json_object_get(stored, "gate"))
             : NULL;
 
-    json_decref(stored);
     return config;
 }
 
@@ -113,15 +109,11 @@ static enum ovnha_result store(const struct ovnha_context *context,
                                struct ovnha_err *err)
 {
     char path[OVNHA_PATH_SIZE];
-    json_t *stored =
+    json_auto_t *stored =
         json_pack("{s:i,s:O}", "format", OVNHA_STATE_FORMAT(file), "gate", config);
 
     ovnha_context_db_path(context, file, i, path);
-    const enum ovnha_result result =
-        ovnha_state_write_json(file, path, stored, JSON_COMPACT, err);
-
-    json_decref(stored);
-    return result;
+    return ovnha_state_write_json(file, path, stored, JSON_COMPACT, err);
 }
 
 /* Returns whether the file existed. */
@@ -322,17 +314,14 @@ enum ovnha_result ovnha_replica_gate_start(const struct ovnha_context *context, 
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *config = ovnha_client_gate_is_wanted(context, i)
-                         ? ovnha_gate_load(context, i)
-                         : ovnha_replica_gate_load(context, i);
-    const enum ovnha_result result =
-        config ? replace_process(context, i, config, deadline, err)
-               : ovnha_fail(err, OVNHA_ERR_MISSING,
-                            "%s: not starting the gate: the listeners are closed",
-                            context->params.settings.db[i].database->name);
+    json_auto_t *config = ovnha_client_gate_is_wanted(context, i)
+                              ? ovnha_gate_load(context, i)
+                              : ovnha_replica_gate_load(context, i);
 
-    json_decref(config);
-    return result;
+    return config ? replace_process(context, i, config, deadline, err)
+                  : ovnha_fail(err, OVNHA_ERR_MISSING,
+                               "%s: not starting the gate: the listeners are closed",
+                               context->params.settings.db[i].database->name);
 }
 
 enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,

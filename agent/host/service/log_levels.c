@@ -114,7 +114,7 @@ static void apply(const struct ovnha_context *context, size_t i, const char *wan
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
     const pid_t pid = ovnha_start_settings_pid(context, i);
-    json_t *record = ovnha_start_settings_load(context, database);
+    json_auto_t *record = ovnha_start_settings_load(context, database);
     struct ovnha_words words = {0};
     struct ovnha_err err;
 
@@ -136,7 +136,6 @@ static void apply(const struct ovnha_context *context, size_t i, const char *wan
                       database->name, wanted, err.text);
         }
     }
-    json_decref(record);
 }
 
 /* Keeps a monitor cheap while the parameter has not changed since the start. */

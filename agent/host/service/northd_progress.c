@@ -64,7 +64,7 @@ static void read_cfg(const struct ovnha_context *context, size_t i,
 {
     json_t *query = json_pack("[{s:s,s:s,s:[],s:[s,s]}]", "op", "select", "table",
                               "NB_Global", "where", "columns", "nb_cfg", "sb_cfg");
-    json_t *results = NULL;
+    json_auto_t *results = NULL;
     json_int_t nb_cfg = 0, sb_cfg = 0;
 
     sample->has_cfg =
@@ -75,7 +75,6 @@ static void read_cfg(const struct ovnha_context *context, size_t i,
                     &sb_cfg) == 0;
     sample->nb_cfg = nb_cfg;
     sample->sb_cfg = sb_cfg;
-    json_decref(results);
 }
 
 static pid_t read_pid(const char *pidfile)

@@ -116,14 +116,13 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
             json_object_set_new(values, param->name, current_value(param));
         }
     }
-    json_t *record =
+    json_auto_t *record =
         json_pack("{s:i,s:i,s:o,s:o,s:o*}", "format", FORMAT, "pid",
                   (int)ovnha_start_settings_pid(context, i), "parameters", values,
                   "directories", given_directories(), "state-directory",
                   ovnha_start_record_state_directory(context));
 
     ovnha_start_settings_store(context, database, record);
-    json_decref(record);
 }
 
 static const char *find_change(const json_t *record,
@@ -193,16 +192,14 @@ static bool keep_directories_of(const struct ovnha_context *context,
                                 const struct ovnha_database *database)
 {
     const struct ovnha_invocation *invocation = context->invocation;
-    json_t *record = ovnha_start_settings_load(context, database);
-    json_t *configured = given_directories();
+    json_auto_t *record = ovnha_start_settings_load(context, database);
+    json_auto_t *configured = given_directories();
     bool is_kept = export_directories(json_object_get(record, "directories"));
 
     if (is_kept && strcmp(invocation->action, "start") == 0 &&
         !still_runs(invocation, database, recorded_pid(record))) {
         is_kept = !export_directories(configured);
     }
-    json_decref(configured);
-    json_decref(record);
     return is_kept;
 }
 

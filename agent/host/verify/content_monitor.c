@@ -17,6 +17,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/ask.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/copies/content_digest.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/wait.h"
@@ -238,11 +239,10 @@ static enum ovnha_result check_reply(const struct ovnha_content_monitor *monitor
     if (!error || json_is_null(error)) {
         return OVNHA_OK;
     }
-    char *text = json_dumps(error, JSON_ENCODE_ANY | JSON_COMPACT);
+    OVNHA_AUTO_FREE char *text = json_dumps(error, JSON_ENCODE_ANY | JSON_COMPACT);
 
     ovnha_fail(err, OVNHA_ERR_REFUSED, "%s refused the request: %s", monitor->sock.peer,
                text ? text : "");
-    free(text);
     return OVNHA_ERR_REFUSED;
 }
 
@@ -399,12 +399,11 @@ static enum ovnha_result prepare_references(struct ovnha_content_monitor *monito
     enum ovnha_result result =
         call(monitor, "get_schema", json_pack("[s]", monitor->database->schema), &reply,
              deadline, err);
-    json_t *schema = ovnha_weak_refs_schema(json_object_get(reply, "result"));
+    json_auto_t *schema = ovnha_weak_refs_schema(json_object_get(reply, "result"));
 
     if (result == OVNHA_OK && json_object_size(json_object_get(schema, "tables")) > 0) {
         result = ovnha_row_store_new(schema, &monitor->references, err);
     }
-    json_decref(schema);
     json_decref(reply);
     return result;
 }

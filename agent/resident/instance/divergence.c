@@ -61,7 +61,7 @@ void ovnha_divergence_load(struct resident *r)
     if (access(path, F_OK) != 0) {
         return;
     }
-    json_t *json = json_load_file(path, 0, NULL);
+    json_auto_t *json = json_load_file(path, 0, NULL);
     json_t *databases = json_object_get(json, "databases");
 
     if (json_is_object(databases)) {
@@ -74,7 +74,6 @@ void ovnha_divergence_load(struct resident *r)
         r->instance->divergence.databases = unknown_findings(r);
         save(r);
     }
-    json_decref(json);
 }
 
 void ovnha_divergence_free(struct resident *r)

@@ -13,6 +13,7 @@
 #include "agent/host/preserve/overwrite.h"
 #include "agent/host/service/feeder_process.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/patience.h"
 
 /* An answer is kept for a replica that repeats its question.  The question may also have
@@ -41,7 +42,7 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
 {
     const struct resident_answer *answer = call->aux;
     struct ovnha_overwrite own_file = {.action = OVNHA_OVERWRITE_RECONNECT};
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
     enum ovnha_result result =
         ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
 
@@ -57,7 +58,6 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
         text[strcspn(text, "\n")] = '\0';
         ovnha_text_copy(call->data, OVNHA_FEEDER_ANSWER_MAX, text);
     }
-    free(text);
     return result;
 }
 

@@ -81,10 +81,9 @@ void ovnha_resident_tell_beat(struct resident *r)
 
 void ovnha_messages_tell_changes(struct resident *r)
 {
-    json_t *urgent = make_urgent(r);
+    json_auto_t *urgent = make_urgent(r);
 
     if (!ovnha_peers_has_told(r, urgent)) {
         ovnha_resident_tell_beat(r);
     }
-    json_decref(urgent);
 }

@@ -18,6 +18,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "libovnha/base/cleanup.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
  * wait longer, because its own check is quick. */
@@ -46,12 +47,10 @@
 
 static void reply(struct ovnha_request *request, enum ovnha_ocf code, const char *reason)
 {
-    json_t *json = json_pack("{s:i,s:s}", "code", (int)code, "reason", reason);
-    char *text = json_dumps(json, JSON_COMPACT);
+    json_auto_t *json = json_pack("{s:i,s:s}", "code", (int)code, "reason", reason);
+    OVNHA_AUTO_FREE char *text = json_dumps(json, JSON_COMPACT);
 
     ovnha_request_reply(request, text);
-    free(text);
-    json_decref(json);
 }
 
 static struct ovnha_request *take_request(struct resident *r, size_t i)

@@ -49,7 +49,7 @@ static void load_node(json_t *json, struct ovnha_node_knowledge *node)
 
 void ovnha_peers_load_knowledge(struct resident *r)
 {
-    json_t *file = ovnha_context_load(r->context, OVNHA_STATE_LIVENESS);
+    json_auto_t *file = ovnha_context_load(r->context, OVNHA_STATE_LIVENESS);
 
     if (json_integer_value(json_object_get(file, "format")) == FORMAT) {
         const json_t *nodes = json_object_get(file, "nodes");
@@ -60,7 +60,6 @@ void ovnha_peers_load_knowledge(struct resident *r)
             load_node(json_object_get(nodes, peer->state.node), &peer->knowledge);
         }
     }
-    json_decref(file);
 }
 
 static json_t *nodes_to_json(const struct resident *r)

@@ -41,7 +41,7 @@ static json_t *replica_to_json(const struct resident *r, const struct resident_l
 /* An outdated file only overestimates the lag, so a failure is ignored. */
 void ovnha_peers_save_lags(const struct resident *r)
 {
-    json_t *replicas = json_object();
+    json_auto_t *replicas = json_object();
 
     for (size_t p = 0; p < r->peers->n_peers; p++) {
         const struct resident_peer *peer = &r->peers->peer[p];
@@ -59,7 +59,6 @@ void ovnha_peers_save_lags(const struct resident *r)
                       (json_int_t)ovnha_now(), "replicas", replicas),
             JSON_COMPACT, NULL);
     }
-    json_decref(replicas);
 }
 
 void ovnha_peers_load_lags(struct resident *r)

@@ -225,16 +225,13 @@ static bool has_committed_now(const struct resident *r, size_t i)
 {
     const struct resident_stream own = ovnha_peers_find_own_stream(r, i);
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    json_t *results = NULL;
-    const bool has_committed =
-        has_read(&own, &r->peers->periods.awaited) &&
-        ovnha_instance_facts(r)->server[i].answered &&
-        ovnha_ask_database(ovnha_context_socket(r->context, i),
-                           ovnha_instance_settings(r)->db[i].database->schema,
-                           json_array(), &results, deadline, NULL) == OVNHA_OK;
+    json_auto_t *results = NULL;
 
-    json_decref(results);
-    return has_committed;
+    return has_read(&own, &r->peers->periods.awaited) &&
+           ovnha_instance_facts(r)->server[i].answered &&
+           ovnha_ask_database(ovnha_context_socket(r->context, i),
+                              ovnha_instance_settings(r)->db[i].database->schema,
+                              json_array(), &results, deadline, NULL) == OVNHA_OK;
 }
 
 static void check_awaited(struct resident *r, size_t i, bool asks_server)

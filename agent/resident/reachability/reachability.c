@@ -61,7 +61,7 @@ static void load_path(struct resident *r)
 void ovnha_ports_load(struct resident *r)
 {
     const struct ovnha_params *params = &r->context->params;
-    json_t *file = ovnha_context_load(r->context, KIND);
+    json_auto_t *file = ovnha_context_load(r->context, KIND);
     const json_int_t format = json_integer_value(json_object_get(file, "format"));
 
     if (format >= 1 && format <= OVNHA_STATE_FORMAT(KIND)) {
@@ -75,7 +75,6 @@ void ovnha_ports_load(struct resident *r)
                         ovnha_params_of_db(params, i)->privileged_port, false);
     }
     load_path(r);
-    json_decref(file);
 }
 
 static enum ovnha_result save(const struct ovnha_task_call *call)

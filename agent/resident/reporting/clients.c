@@ -15,6 +15,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 
 #define WOKEN_AT_ONCE 1000
@@ -67,11 +68,10 @@ static json_t *list_clients(const struct resident *r)
 
 static bool has_key(json_t *set, const json_t *client)
 {
-    char *key = json_dumps(client, JSON_COMPACT);
+    OVNHA_AUTO_FREE char *key = json_dumps(client, JSON_COMPACT);
     const bool is_known = !key || json_object_get(set, key);
 
     json_object_set_new(set, key, json_true());
-    free(key);
     return is_known;
 }
 
@@ -85,7 +85,7 @@ static void add_dropped(struct resident *r, json_t *list)
         &clients->worked_since, !ovnha_reachability_is_in_doubt(r), DROPPED_MS);
     const size_t n_expired =
         has_worked && clients->n_dropped <= n_told ? clients->n_dropped : 0;
-    json_t *set = json_object();
+    json_auto_t *set = json_object();
 
     for (size_t i = 0; i < n; i++) {
         (void)has_key(set, json_array_get(list, i));
@@ -104,7 +104,6 @@ static void add_dropped(struct resident *r, json_t *list)
         clients->n_dropped = json_array_size(list) - n;
         clients->worked_since = 0;
     }
-    json_decref(set);
 }
 
 static void tell_clients(struct resident *r)
@@ -282,7 +281,7 @@ static void pass_on_relay_clients(struct resident *r)
     struct resident_clients *clients = &r->reporting->clients;
     const struct ovnha_relay_ports relays =
         ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
-    json_t *list = json_array();
+    json_auto_t *list = json_array();
 
     for (size_t k = clients->n_heard; k-- > 0;) {
         if (ovnha_relay_ports_have(&relays, clients->heard[k].server_port)) {
@@ -291,7 +290,6 @@ static void pass_on_relay_clients(struct resident *r)
         }
     }
     ovnha_relay_clients_hear(r, FORMER_ACTIVE, address_of(r), list);
-    json_decref(list);
 }
 
 static void begin_waking(struct resident *r)
@@ -345,7 +343,7 @@ static uint16_t port_of_gate(const json_t *gate, size_t k)
 static void see_to_backends(struct resident *r, size_t i,
                             struct ovnha_client_queue *queue)
 {
-    json_t *gate = ovnha_gate_load(r->context, i);
+    json_auto_t *gate = ovnha_gate_load(r->context, i);
     const json_t *ports = json_object_get(gate, "ports");
 
     for (size_t k = 0; k < json_array_size(ports); k++) {
@@ -363,7 +361,6 @@ static void see_to_backends(struct resident *r, size_t i,
             queue->length = backend.length;
         }
     }
-    json_decref(gate);
 }
 
 /* Once for each socket, and again when the server has doubled in size.  A server opens

@@ -12,6 +12,7 @@
 #include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/view.h"
+#include "libovnha/base/cleanup.h"
 
 /* How long a request waits for a current cluster view. */
 #define VIEW_MS 300
@@ -50,7 +51,7 @@ static json_t *decision_to_json(const struct resident *r)
     const struct ovnha_candidacy_verdict *verdict = &decision->verdict;
     const struct resident_view *view = ovnha_view(r);
     json_t *bans = json_object(), *awaited = json_array();
-    char *record = ovnha_repl_format(ovnha_sync_record(r));
+    OVNHA_AUTO_FREE char *record = ovnha_repl_format(ovnha_sync_record(r));
 
     for (size_t i = 0; i < view->n_nodes; i++) {
         if (view->node[i].ban[0]) {
@@ -79,7 +80,6 @@ static json_t *decision_to_json(const struct resident *r)
     json_object_set_new(json, "dispute", ovnha_reporting_dispute(r));
     json_object_set_new(json, "held", ovnha_reporting_held_nodes(r));
     json_object_set_new(json, "client-paths", ovnha_reachability_list_paths(r));
-    free(record);
     return json;
 }
 
@@ -106,10 +106,9 @@ static void answer(struct resident *r, const struct resident_asker *asker)
         ovnha_resident_inquire(r, asker->request, json);
         return;
     }
-    char *text = json_dumps(json, JSON_COMPACT);
+    OVNHA_AUTO_FREE char *text = json_dumps(json, JSON_COMPACT);
 
     ovnha_request_reply(asker->request, text);
-    free(text);
     json_decref(json);
 }
 

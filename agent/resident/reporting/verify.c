@@ -14,6 +14,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/cleanup.h"
 #include "libovnha/base/json_member.h"
 
 #define REPEAT_MS 1000
@@ -180,7 +181,7 @@ static enum ovnha_result pass_to_child(struct resident *r, struct ovnha_err *err
 {
     struct ovnha_verify *v = &r->reporting->verify;
     enum ovnha_result result = v->child.fd < 0 ? start_child(r, err) : OVNHA_OK;
-    char *text = NULL;
+    OVNHA_AUTO_FREE char *text = NULL;
 
     if (result == OVNHA_OK) {
         result = jsonrpc_append(&text, json_incref(v->step), err);
@@ -188,7 +189,6 @@ static enum ovnha_result pass_to_child(struct resident *r, struct ovnha_err *err
     if (result == OVNHA_OK) {
         result = jsonrpc_send(&v->to_child, text, ovnha_now(), err);
     }
-    free(text);
     return result;
 }
 
@@ -313,7 +313,7 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
                           const char *text)
 {
     struct ovnha_verify *v = &r->reporting->verify;
-    json_t *step = json_loads(text, 0, NULL);
+    json_auto_t *step = json_loads(text, 0, NULL);
     const size_t length = strlen(ovnha_json_string_or_empty(step, "session"));
 
     if (length == 0 || length >= OVNHA_UUID_SIZE) {
@@ -336,7 +336,6 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
         send_step(r);
         reply_if_complete(r);
     }
-    json_decref(step);
 }
 
 /*

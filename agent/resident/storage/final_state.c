@@ -84,7 +84,7 @@ static json_t *read_proof(const struct resident *r)
 void ovnha_final_state_load(struct resident *r)
 {
     struct ovnha_final_state *state = &r->storage->final_state;
-    json_t *proof = read_proof(r);
+    json_auto_t *proof = read_proof(r);
 
     ovnha_text_copy(state->generation, sizeof state->generation,
                     ovnha_json_string_or_empty(proof, "generation"));
@@ -92,7 +92,6 @@ void ovnha_final_state_load(struct resident *r)
                     ovnha_json_string_or_empty(proof, "barrier"));
     state->had_barrier = json_is_true(json_object_get(proof, "has-barrier"));
     state->was_missed = json_is_true(json_object_get(proof, "missed"));
-    json_decref(proof);
 }
 
 static const char *loaded_barrier(const struct resident *r)
@@ -136,7 +135,7 @@ bool ovnha_final_state_matches(struct resident *r)
         ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
         return false;
     }
-    json_t *proof = read_proof(r);
+    json_auto_t *proof = read_proof(r);
     const char *barrier = ovnha_json_string_or_empty(proof, "barrier");
     const bool matches =
         is_of_current_generation(r, proof) &&
@@ -146,6 +145,5 @@ bool ovnha_final_state_matches(struct resident *r)
         reader->is_current;
 
     ovnha_resident_tails_clear(&tails);
-    json_decref(proof);
     return matches;
 }

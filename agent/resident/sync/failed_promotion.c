@@ -36,14 +36,13 @@ static void load_stamp(struct resident_failure *failure, size_t i, json_t *array
 void ovnha_sync_load_failure(struct resident *r)
 {
     struct resident_failure *failure = &r->sync->failure;
-    json_t *note = ovnha_context_load(r->context, OVNHA_STATE_PROMOTION);
+    json_auto_t *note = ovnha_context_load(r->context, OVNHA_STATE_PROMOTION);
 
     failure->is_noted = note != NULL;
     failure->turn = (uint32_t)json_integer_value(json_object_get(note, "turn"));
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         load_stamp(failure, i, json_array_get(json_object_get(note, "stamps"), i));
     }
-    json_decref(note);
 }
 
 static json_t *note_to_json(const struct resident_failure *failure)

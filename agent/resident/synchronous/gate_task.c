@@ -109,10 +109,9 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
 /* The data is the report as text, which is invalid if it was too long. */
 static enum ovnha_result work(const struct ovnha_task_call *call)
 {
-    json_t *report = run(call->aux, ovnha_deadline_after(ovnha_now(), TASK_MS));
+    json_auto_t *report = run(call->aux, ovnha_deadline_after(ovnha_now(), TASK_MS));
 
     (void)json_dumpb(report, call->data, REPORT_SIZE - 1, JSON_COMPACT);
-    json_decref(report);
     return OVNHA_OK;
 }
 
@@ -128,13 +127,12 @@ static void ended(void *aux)
     if (!ovnha_task_take(&task->task, &outcome, text)) {
         return;
     }
-    json_t *report = json_loads(text, 0, NULL);
+    json_auto_t *report = json_loads(text, 0, NULL);
 
     if (!report) {
         report = json_pack("{s:s}", "error", "the child process ended without a result");
     }
     task->callback(report, task->aux);
-    json_decref(report);
     free(task);
 }
 

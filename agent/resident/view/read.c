@@ -32,7 +32,7 @@ static enum ovnha_result read_nodes(const struct ovnha_provider *p,
                                     const struct view_request *request,
                                     struct resident_view *view, struct ovnha_err *err)
 {
-    json_t *bans = p->ops->get_bans(p);
+    json_auto_t *bans = p->ops->get_bans(p);
     bool is_managed = true;
     enum ovnha_result result =
         bans ? p->ops->is_managed(p, "", &is_managed, err)
@@ -45,7 +45,6 @@ static enum ovnha_result read_nodes(const struct ovnha_provider *p,
                         request->nodes.voter[i].node);
         result = read_node(p, bans, i > 0, &view->node[i], err);
     }
-    json_decref(bans);
     return result;
 }
 

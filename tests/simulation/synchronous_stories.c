@@ -52,7 +52,7 @@ static int longest_pause(int ms)
 
 static void assert_reports(const struct host *host, const char *key, const char *expected)
 {
-    json_t *status = ovnha_synchronous_to_json(host->helper, "4.0.0");
+    json_t *status = ovnha_synchronous_to_json(host->helper);
     char *text = json_dumps(json_object_get(status, key), JSON_ENCODE_ANY | JSON_COMPACT);
 
     assert_string_equal(text ? text : "absent", expected);

@@ -3,6 +3,7 @@
 #include "scalar.h"
 
 #include <errno.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -59,7 +60,7 @@ static long long multiply(long long n, long long factor)
 {
     long long product;
 
-    return n < 0 || __builtin_mul_overflow(n, factor, &product) ? -1 : product;
+    return n < 0 || ckd_mul(&product, n, factor) ? -1 : product;
 }
 
 /* Seconds, or 0.  Months and years have no fixed length. */
@@ -87,7 +88,7 @@ static long long parse_iso_duration(const char *text)
         const long long unit = iso_unit(*end, in_time);
         const long long part = multiply(n, unit * 1000);
 
-        if (unit == 0 || part < 0 || __builtin_add_overflow(sum, part, &sum)) {
+        if (unit == 0 || part < 0 || ckd_add(&sum, sum, part)) {
             return -1;
         }
         at = end;

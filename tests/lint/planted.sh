@@ -29,6 +29,15 @@ plant_faults() {
 		    return atoi(text);
 		}
 	C
+	plant new/variadic.h <<-'C'
+		#include <stdarg.h>
+		static inline int first(int count, ...)
+		{
+		    va_list arguments;
+		    va_start(arguments, count);
+		    return va_arg(arguments, int);
+		}
+	C
 	printf '%s\n' '#!/usr/bin/python3' 'import os' | plant new/unused
 	printf '%s\n' 'def untyped(n):' '    return n' | plant new/untyped.py
 	# shellcheck disable=SC2016 # the fault
@@ -71,6 +80,7 @@ check_linters() { # DIRECTORY: where the small tree is made
 	ok "clang-format finds a planted fault" grep 'new/untidy\.c:1:.*clang-format' <<<"$found"
 	ok "clang-tidy does" grep 'new/integer\.c:6:.*cert-err34-c' <<<"$found"
 	ok "... in a header" grep 'new/null\.h:3:.*NullDereference' <<<"$found"
+	ok "... in a variadic function" grep 'new/variadic\.h:6:.*is leaked.*VAList' <<<"$found"
 	refused "... and has the flags that our headers need" grep 'clang-diagnostic-error' <<<"$found"
 	ok "pyflakes does" grep "new/unused:2:.*'os'" <<<"$found"
 	ok "mypy does" grep 'new/untyped\.py:1:.*no-untyped-def' <<<"$found"

@@ -113,6 +113,8 @@ static const struct {
      cli.set, DECISIVE},
     {"to", 't', "DIR", "backup", "Write the backup to a new DIR, or into an existing DIR/",
      &cli.to, DECISIVE},
+    {"expire", 'e', "TIME", "backup", "Then delete backups from before TIME, such as 14d, but keep seven",
+     &cli.expire, DECISIVE},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
      &cli.all, HARMLESS},
     {"done", 'd', NULL, "salvage", "Mark NAME, or a quarantined file, as reviewed",

@@ -47,24 +47,33 @@ const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file fil
     return ovnha_state_locate(root_of(file), resource, file, path);
 }
 
-size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE])
+json_t *ovnha_cli_list_resources(enum ovnha_state_file file)
 {
     DIR *dir = opendir(root_of(file));
-    size_t n = 0;
+    json_t *names = json_array();
 
     for (struct dirent *entry = dir ? readdir(dir) : NULL; entry; entry = readdir(dir)) {
         char path[OVNHA_PATH_SIZE];
 
         ovnha_cli_state_path(entry->d_name, file, path);
         if (entry->d_name[0] != '.' && access(path, F_OK) == 0) {
-            ovnha_text_copy(name, OVNHA_NODE_SIZE, entry->d_name);
-            n++;
+            json_array_append_new(names, json_string(entry->d_name));
         }
     }
     if (dir) {
         closedir(dir);
     }
-    return n;
+    return names;
+}
+
+size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE])
+{
+    json_auto_t *names = ovnha_cli_list_resources(file);
+
+    if (json_array_size(names) > 0) {
+        ovnha_text_copy(name, OVNHA_NODE_SIZE, json_string_value(json_array_get(names, 0)));
+    }
+    return json_array_size(names);
 }
 
 char *ovnha_cli_read_text(const char *path)

@@ -34,6 +34,7 @@ struct ovnha_cli {
     bool apply;        /* send the salvaged changes to the active server */
     bool convert;      /* restore a file that has another schema */
     const char *to;    /* where a backup goes; NULL: its usual place */
+    const char *expire; /* backups from before this time are deleted; NULL: none */
     const char *since; /* how far back; NULL: the last one */
     const char *until; /* the end of an undo's window; NULL: now */
     const char *table, *action; /* lists that select an undo's transactions; NULL: all */
@@ -89,6 +90,9 @@ const char *ovnha_cli_durable_dir(void);
 /* Returns `path`, the location of a file of `resource` on this node. */
 const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file file,
                                  char path[OVNHA_PATH_SIZE]);
+
+/* A new array with the names of the resources that have `file` on this node. */
+json_t *ovnha_cli_list_resources(enum ovnha_state_file file);
 
 /* How many resources have `file` on this node; `name`: one of them. */
 size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE]);

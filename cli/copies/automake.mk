@@ -16,6 +16,8 @@ cli_ovnha_SOURCES += \
 	cli/copies/backup.c \
 	cli/copies/backup_source.c \
 	cli/copies/backup_source.h \
+	cli/copies/expiry.c \
+	cli/copies/expiry.h \
 	cli/copies/kept.c \
 	cli/copies/restore.c \
 	cli/copies/restore_convert.c \

@@ -13,7 +13,9 @@
 
 #include "agent/state/last_backup.h"
 #include "cli/base/progress.h"
+#include "cli/base/stamp.h"
 #include "cli/view/judge.h"
+#include "expiry.h"
 #include "saved.h"
 #include "libovnha/base/shell_word.h"
 
@@ -32,13 +34,13 @@ static bool may_copy(const struct ovnha_cli_site *site)
     return false;
 }
 
-int ovnha_cli_backup(const struct ovnha_cli *cli)
+static int back_up(const struct ovnha_cli *cli, time_t expiry)
 {
     static struct ovnha_cli_site site;
     char path[OVNHA_CLI_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_activity_begin(cli);
+    memset(&site, 0, sizeof site);
     if (!ovnha_cli_look(cli, &site)) {
         return EXIT_UNKNOWN;
     }
@@ -63,5 +65,56 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
            "Copy the backup to another host. To restore it, run on the active node:\n"
            "    ovnha restore %s\n",
            path, OVNHA_SHELL(path));
+    if (cli->expire && ovnha_expire_backups(site.backups, expiry, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: the backup is complete, but old ones remain: %s\n", err.text);
+        return EXIT_WARNING;
+    }
     return EXIT_OK;
+}
+
+static bool read_expiry(const struct ovnha_cli *cli, time_t *expiry)
+{
+    struct ovnha_err err = {"expected an age such as 14d, or a date"};
+    int64_t at_ms;
+
+    if (cli->to) {
+        fprintf(stderr, "ovnha: --expire cannot be combined with --to: it applies only to "
+                        "the resource's own directory\n");
+        return false;
+    }
+    if (!ovnha_stamp_read_since(cli->expire, time(NULL), &at_ms, &err)) {
+        fprintf(stderr, "ovnha: invalid --expire '%s': %s\n", cli->expire, err.text);
+        return false;
+    }
+    *expiry = (time_t)(at_ms / 1000);
+    return true;
+}
+
+int ovnha_cli_backup(const struct ovnha_cli *cli)
+{
+    json_auto_t *resources = ovnha_cli_list_resources(OVNHA_STATE_CONTROL);
+    const bool is_for_all = !cli->resource && !cli->to && json_array_size(resources) > 1;
+    time_t expiry = 0;
+    int worst = EXIT_OK;
+
+    if (cli->expire && !read_expiry(cli, &expiry)) {
+        return EXIT_UNKNOWN;
+    }
+    ovnha_activity_begin(cli);
+    if (!is_for_all) {
+        return back_up(cli, expiry);
+    }
+    /* A failure of one resource must not leave the others without a backup. */
+    for (size_t i = 0; i < json_array_size(resources); i++) {
+        struct ovnha_cli one = *cli;
+
+        one.resource = json_string_value(json_array_get(resources, i));
+        const int code = back_up(&one, expiry);
+
+        if (code > EXIT_WARNING) {
+            fprintf(stderr, "ovnha: %s was not backed up\n", one.resource);
+        }
+        worst = code > worst ? code : worst;
+    }
+    return worst;
 }

@@ -171,6 +171,82 @@ ok "the next one succeeds" ovnha backup --to "$work/left/next"
 is "... and removes only what is abandoned" "$(cd "$work/left" && LC_ALL=C && echo *)" \
 	"mine.partial.2026-12-30 mine.partial.20261230 next notes-generation-1.partial.123 running-generation-1.partial.123"
 
+# --- the shipped timer --------------------------------------------------------------------------
+
+read -r -a timer < <(sed -n 's|^ExecStart=/usr/sbin/ovnha ||p' "$OVNHA_SRCDIR/cli/examples/ovnha-backup.service")
+backups=$work/durable/ovndb/backups
+
+old_backup() { # NAME DAYS [SED-SCRIPT]: sets $old
+	local taken=$((EPOCHSECONDS - $2 * 86400))
+	old=$backups/${1/TIME/$(date -u -d "@$taken" +%Y%m%dT%H%M%SZ)}
+	cp -r "$work/left/next" "$old"
+	sed -i -e "s/\"taken\": [0-9]*/\"taken\": $taken/" -e "${3-}" "$old/manifest.json"
+	touch -d "@$taken" "$old"
+}
+
+ages() { # of the routine backups, in days
+	sed -n 's/.*"taken": \([0-9]*\).*/\1/p' "$backups"/[0-9]*/manifest.json |
+		while read -r taken; do echo $(((EPOCHSECONDS - taken + 43200) / 86400)); done | sort -n | xargs
+}
+
+mkdir -p "$backups"
+mv "$backups" "$backups.before"
+mkdir "$backups"
+for days in 13 15 16 17 18 19 20 21; do old_backup TIME-generation-7 "$days"; done
+ok "a backup without --expire" ovnha backup
+is "[data-loss] ... deletes nothing" "$(ages)" "0 13 15 16 17 18 19 20 21"
+ok "the timer's command succeeds" ovnha "${timer[@]}"
+is "... and keeps seven backups, although some are old" "$(ages)" "0 0 13 15 16 17 18"
+
+for days in 1 2 3 4 5 6; do old_backup TIME-generation-7 "$days"; done
+old_backup before-restore-TIME-generation-7 16 && spared=("$old")
+old_backup before-undo-TIME-generation-7 400 && spared+=("$old")
+old_backup TIME-generation-6 30 's/"version": "[0-9.]*"/"version": "1.0.0"/' && spared+=("$old")
+old_backup TIME-generation-6 31 's/"version": "[0-9.]*"/"version": "1.0.0"/'
+old_backup TIME-generation-5 40 's/"OVN_Southbound"/"OVN_IC_Northbound"/' && spared+=("$old")
+old_backup TIME-generation-4 50 && spared+=("$old") && echo keep >"$old/notes"
+old_backup TIME-generation-3 60 's|"ovnsb_db.db"|"../../../../left/next/ovnsb_db.db"|' && spared+=("$old")
+old_backup TIME-generation-2 70 && mv "$old" "$work/linked" && ln -s "$work/linked" "$old" && spared+=("$old")
+ok "the timer runs again" ovnha "${timer[@]}"
+ok "[data-loss] ... and keeps each only copy" ls "${spared[@]/%//ovnnb_db.db}"
+is "... but no other backup of over 14 days" "$(ages)" "0 0 0 1 2 3 4 5 6 13 30 40 50 60 70"
+
+rm -r "${backups:?}"/*
+for days in 1 2 3 4 5 6 7; do
+	old_backup TIME-generation-7 "$days" && truncate -s 100 "$old/ovnnb_db.db"
+	old_backup TIME-generation-7 $((-400 - days))
+done
+old_backup TIME-generation-7 20
+ok "the timer runs beside damaged and misdated backups" ovnha "${timer[@]}"
+ok "[data-loss] ... which replace no good one" test -d "$old"
+
+rm -r "${backups:?}"/*
+for days in 20 21 22 23 24 25 26 27; do old_backup TIME-generation-7 "$days"; done
+helper_says "may not be promoted" "is not in sync with generation 6a0d2ab2" false
+refused "the timer fails on a node that is out of sync" ovnha "${timer[@]}"
+is "[data-loss] ... and deletes nothing" "$(ages)" "20 21 22 23 24 25 26 27"
+helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
+
+mkdir -p "$work/run/"{other,broken} "$work/durable/"{other,stopped} "$answers.other"
+cp -r "$backups" "$work/durable/stopped"
+sed 's|/durable/ovndb/|/durable/other/|' "$answers/judge" >"$answers.other/judge"
+"$OVNHA_BUILDDIR/tests/lib/fake_helper" "$work/run/other/helper.ctl" "$answers.other" &
+other=$!
+wait_for 30 test -S "$work/run/other/helper.ctl" || bail_out "no second helper"
+ok "the timer succeeds with two resources" ovnha "${timer[@]}"
+is "... and backs up the first" "$(ages)" "0 20 21 22 23 24 25"
+is "... and the second" "$(backups=$work/durable/other/backups ages)" 0
+is "[data-loss] ... and leaves a stopped one alone" "$(backups=$work/durable/stopped/backups ages)" "20 21 22 23 24 25 26 27"
+touch "$work/run/broken/helper.ctl"
+ok "a resource that fails is named" says "broken was not backed up" ovnha "${timer[@]}"
+is "... and does not stop the others" "$(backups=$work/durable/other/backups ages)" "0 0"
+ok "--to needs one resource" says "--resource" ovnha backup --to "$work/both"
+kill "$other"
+rm -r "$work/run/"{other,broken} "$backups"
+mv "$backups.before" "$backups"
+ok "an invalid age is refused" says "invalid --expire 'soon'" ovnha backup --expire soon
+ok "so is --expire with --to" says "cannot be combined" ovnha backup --expire 14d --to "$work/both"
+
 cat >"$work/bin/ovsdb-tool" <<-SCRIPT
 	#!/bin/sh
 	case "\$*" in */var/tmp/ovnha-restore*) kill -"\$SIGNAL" \$PPID ;; esac

@@ -185,6 +185,28 @@ static int lift_target_role(struct ovnha_cli_work *work, const char *resource,
     return told;
 }
 
+/* An administrator may have disabled the resource to replace its files, and may want only
+ * to clear a failure.  Servers that start then would load a part of those files. */
+static bool may_enable(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db)
+{
+    const char *role = ovnha_cli_pairs_get(&db->meta, "target-role");
+    const char *resource = db->id;
+    char statement[2 * OVNHA_NODE_SIZE + 160];
+
+    if (!ovnha_cli_bars_promotion(role)) {
+        role = ovnha_cli_pairs_get(&db->top_meta, "target-role");
+        resource = db->top;
+    }
+    if (!ovnha_cli_bars_promotion(role)) {
+        return true;
+    }
+    snprintf(statement, sizeof statement,
+             "%s has target-role=%s, which will be removed, so the databases will start and "
+             "serve clients",
+             resource, role);
+    return ovnha_cli_confirm(work, statement);
+}
+
 /* Of nodes that could all be promoted, this one is to be. */
 static int promote_node(struct ovnha_cli_work *work, const char *name)
 {
@@ -234,6 +256,9 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         (void)ovnha_find_unmanaged(&findings, OVNHA_CRITICAL, cluster, NULL);
         ovnha_cli_tell_findings(work, &findings);
         (void)ovnha_cli_accepts(work, &findings);
+        return EXIT_CRITICAL;
+    }
+    if (!may_enable(work, db)) {
         return EXIT_CRITICAL;
     }
     int lifted = lift_target_role(work, db->id, &db->meta);

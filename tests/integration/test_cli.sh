@@ -237,7 +237,12 @@ cp "$work/cibadmin" "$work/bin/cibadmin"
 sed -i 's|^sed |&-e "s,<nvpair id=.ovndb-clone-meta_attributes-notify.,<nvpair id=\\"t\\" name=\\"target-role\\" value=\\"Stopped\\"/>\&," -e |' \
 	"$work/bin/cibadmin"
 printf '#!/bin/sh\necho "$*" >>"%s/told"\n' "$work" >"$work/bin/crm_resource"
-says 0 "removed target-role=Stopped from ovndb-clone.*node3 is the active node" promote
+for words in clear "clear node1" promote "--json clear"; do
+	# shellcheck disable=SC2086 # several arguments
+	says 2 "ovndb-clone has target-role=Stopped, .*the databases will start.*use --yes" $words
+done
+refused "[data-loss] nothing was changed without a confirmation" test -e "$work/told"
+says 0 "removed target-role=Stopped from ovndb-clone.*node3 is the active node" --yes promote
 ok "Pacemaker was told so" grep -q -- "--resource ovndb-clone --meta --delete-parameter target-role" "$work/told"
 mv "$work/cibadmin" "$work/bin/cibadmin"
 cp "$work/bin/crm_attribute" "$work/bin/crm_resource"

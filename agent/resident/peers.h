@@ -193,6 +193,8 @@ bool ovnha_peers_has_left(const struct resident *r, const char *node);
 bool ovnha_resident_is_there(const struct resident *r, const char *node);
 /* A present peer whose last heartbeat reported that it serves, or NULL. */
 const struct resident_peer *ovnha_resident_serving_peer(const struct resident *r);
+/* A member of Corosync whose daemon was refused for its version, or NULL. */
+const char *ovnha_peers_find_unsupported(const struct resident *r);
 /* A node that asks the active node of the current generation to hand over, or NULL. */
 const char *ovnha_peers_find_claimant(const struct resident *r);
 /* Whether an in-sync peer runs, but fewer than half of the voters would without this

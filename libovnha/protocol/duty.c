@@ -124,8 +124,8 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
             /* The host has a new ID, so the voter's disk and its record are gone. */
             const struct ovnha_partner *host = find_partner(facts, voter->node);
 
-            tally.off += voter->id[0] && host && host->present && host->id[0] &&
-                         strcmp(host->id, voter->id) != 0;
+            tally.off +=
+                voter->id[0] && host && host->present && strcmp(host->id, voter->id) != 0;
         }
     }
     return tally;

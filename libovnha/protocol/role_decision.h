@@ -72,7 +72,7 @@ struct ovnha_peer_facts {
     bool is_off;           /* or its instance is stopped, so that it casts no vote */
     bool serves, measures; /* it serves; it reports the lag of this node */
     bool can_vote;         /* it knows of no fault of its state directory */
-    bool lacks_proof;      /* its version gives proofs, but has none for the request */
+    bool lacks_proof;      /* it has given none for the request */
     bool has_reported;     /* its record or its databases */
     bool is_candidate, is_ineligible; /* from its ovnha_role_memory */
     struct ovnha_contender contender;

@@ -435,7 +435,31 @@ static void replica_does_not_take_over_from_an_older_active_node_alone(void **st
     assert_all_is_well();
 }
 
+/* The replica has no session that would show that the other node serves. */
+static void loss_is_not_accepted_beside_an_older_active_node(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 2);
+    install(active, "1.3.0");
+    for (size_t i = 0; i < DATABASES; i++) {
+        replica->is_refused[i] = true;
+        kill_server(replica, i);
+    }
+    pass(SETTLE_MS);
+    json_auto_t *objection = ask_helper(replica, "ovnha/object-to-loss", "");
+
+    assert_non_null(strstr(json_string_value(objection), "unsupported version"));
+    assert_null(ask_helper(replica, "ovnha/accept-loss", ""));
+    assert_ptr_equal(the_active(), active);
+    lose_host(active);
+    pass(SETTLE_MS);
+    json_auto_t *later = ask_helper(replica, "ovnha/object-to-loss", "");
+
+    assert_string_equal(json_string_value(later), "");
+}
+
 static const struct CMUnitTest stories[] = {
+    STORY(loss_is_not_accepted_beside_an_older_active_node),
     STORY(older_replica_is_out_of_sync_until_it_is_upgraded),
     STORY(older_replica_is_not_off_even_after_its_fencing),
     STORY(two_nodes_serve_beside_an_older_one),

@@ -160,6 +160,19 @@ bool ovnha_peers_instance_is_off(const struct resident *r, const char *node)
     return ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_OFF;
 }
 
+const char *ovnha_peers_find_unsupported(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->state.evidence == OVNHA_EVIDENCE_UNSUPPORTED &&
+            may_be_member(r, peer)) {
+            return peer->state.node;
+        }
+    }
+    return nullptr;
+}
+
 static bool is_unknown_voter(const struct resident *r, const struct resident_peer *peer)
 {
     return ovnha_evidence_liveness(peer->state.evidence) == OVNHA_LIVENESS_UNKNOWN &&

@@ -30,8 +30,8 @@ static bool is_valid(json_t *message)
                           "tails", "completed") == 0;
 }
 
-/* The node gets no vote and cannot be in sync.  Its heartbeats still count: they can only
- * keep this node from serving beside it, or from being promoted with too little data. */
+/* The node gets no vote and cannot be in sync.  Its heartbeats are still taken, so that
+ * a replica of such an active node withdraws when it falls behind. */
 static void refuse(struct resident *r, uint32_t nodeid, const char *node, const char *version)
 {
     struct resident_peer *peer = ovnha_resident_add_peer(r, node);

@@ -73,6 +73,7 @@ static enum ovnha_result check_files(const struct resident *r, struct ovnha_err 
 static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
 {
     const struct resident_peer *serving = ovnha_resident_serving_peer(r);
+    const char *unsupported = ovnha_peers_find_unsupported(r);
 
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED, "this partition has no quorum");
@@ -96,6 +97,13 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           "%s is active: there is no loss to accept",
                           serving->state.node);
+    }
+    /* Its reports are refused, so it may be serving, or have the best data. */
+    if (unsupported) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s has an unsupported version of ovnha, and may have newer data: "
+                          "upgrade that node first",
+                          unsupported);
     }
     if (follows_living_node(r)) {
         return ovnha_fail(

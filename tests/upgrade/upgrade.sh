@@ -298,7 +298,6 @@ upgrade_with_relays() {
 	ok "a cluster proxy is created" configure "pcs resource create proxy ocf:ovnha:cluster-proxy resource=bundled"
 	add_chassis chassis1 0 "$VIP"
 	add_port "at first"
-	note_replies
 	for host in $(replicas) $(the_promoted); do
 		ok "ovnha is replaced on $host" install_version "$host" present
 		ok_within "$LIMIT" "all hosts agree" all_tell_the_same
@@ -312,8 +311,14 @@ upgrade_with_relays() {
 	ok "no process runs a replaced program" runs_no_replaced_program
 	ok_within "$LIMIT" "the status is OK, and names none" names_nothing_replaced
 	add_port "after the restart"
-	ok "the chassis has resumed" has_resumed chassis1
 	is_well "after the restart"
+
+	# The relays of the two versions have different transaction IDs, so the chassis has had to reload once.
+	note_replies
+	ok "all nodes restart again" ovnha node1 restart
+	add_port "after the second restart"
+	ok "the chassis has resumed" has_resumed chassis1
+	is_well "after the second restart"
 	stop_writer
 }
 

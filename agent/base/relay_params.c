@@ -17,8 +17,8 @@
 #define GROUP_LISTENER "listener"
 
 static const struct ovnha_choices schemas = {
-    .word =
-        {[OVNHA_RELAYED_SB] = "OVN_Southbound", [OVNHA_RELAYED_NB] = "OVN_Northbound"},
+    .word = {[OVNHA_RELAYED_SB] = "OVN_Southbound",
+             [OVNHA_RELAYED_NB] = "OVN_Northbound"},
     .wrong = "cannot be relayed",
     .is_string = true,
 };

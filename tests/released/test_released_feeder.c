@@ -62,7 +62,7 @@ static json_t *run_answer(const char *question)
 
     assert_int_equal(dup2(saved, STDOUT_FILENO), STDOUT_FILENO);
     assert_int_equal(code, EXIT_SUCCESS);
-    rewind(output);
+    assert_int_equal(fseek(output, 0, SEEK_SET), 0);
     return json_loadf(output, 0, nullptr);
 }
 

@@ -26,7 +26,7 @@
 #define DATE(ATTRIBUTES, CONTENT)                                                        \
     "<date_expression id='d' " ATTRIBUTES ">" CONTENT "</date_expression>"
 #define PRIMITIVE(SETS) "<primitive id='db'>" SETS "</primitive>"
-#define BUNDLE(SETS)    "<bundle id='b'><podman replicas='2'/>" PRIMITIVE(SETS) "</bundle>"
+#define BUNDLE(SETS) "<bundle id='b'><podman replicas='2'/>" PRIMITIVE(SETS) "</bundle>"
 
 static xmlDoc *doc;
 static struct ovnha_config config;

@@ -19,7 +19,7 @@ static enum ovnha_result read_versions(const struct ovnha_task_call *call)
     const struct resident *r = call->aux;
     const struct ovnha_settings *settings = &r->instance->facts.settings;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
-    char(*versions)[sizeof r->instance->schema[0]] = call->data;
+    char (*versions)[sizeof r->instance->schema[0]] = call->data;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {

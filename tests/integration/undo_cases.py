@@ -539,7 +539,7 @@ def salvage_restores_the_missing_rows_of_a_backup(lab, node):
     for source in (backup, backup + "/manifest.json", backup + "/ovnnb_db.db"):
         says(node.ovnha("salvage", source), "create Logical_Router")
     run("tar", "-czf", backup + ".tgz", "-C", backup, ".")
-    says(node.ovnha("salvage", backup + ".tgz", codes=[2]), "tar -xf", "'ovnha salvage DIR'")
+    says(node.ovnha("salvage", backup + ".tgz", codes=[2]), "the directory of a backup", "unpack an archive")
     says(node.ovnha("salvage", "--apply", "--yes", backup, codes=[1]), "changed since the backup")
     same(node.nbctl("get", "Logical_Switch", "other", "other_config:a"), '"2"')
     node.ovnha("salvage", "--apply", "--yes", "--force", backup)

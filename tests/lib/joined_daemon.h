@@ -12,6 +12,7 @@
 
 #include <cmocka.h>
 
+#include "agent/resident/reporting/verify.h"
 #include "tests/lib/neighbours.h"
 
 #define SELF "node3"
@@ -52,6 +53,13 @@ int32_t qb_loop_poll_add(qb_loop_t *l, enum qb_loop_priority p, int32_t fd,
     (void)events;
     (void)data;
     (void)dispatch_fn;
+    return 0;
+}
+
+int32_t qb_loop_poll_del(qb_loop_t *l, int32_t fd)
+{
+    (void)l;
+    (void)fd;
     return 0;
 }
 
@@ -98,6 +106,8 @@ static int tear_down(void **state)
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         callbacks->left(ovnha_peers_at(r, p)->nodeid, false, r);
     }
+    ovnha_feeder_answers_free(r);
+    ovnha_verify_free(r);
     json_decref(sent);
     sent = NULL;
     return free_resident(state);

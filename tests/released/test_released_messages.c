@@ -252,13 +252,11 @@ static void replay_line(const char *line)
     }
 }
 
-static void test_messages(void **state)
+static void replay(const char *name, void (*take_line)(const char *line))
 {
     char path[PATH_MAX], line[8192];
 
-    (void)state;
-    snprintf(path, sizeof path, "%s/tests/released/1.4.0/daemon-messages",
-             getenv("OVNHA_SRCDIR"));
+    snprintf(path, sizeof path, "%s/%s", getenv("OVNHA_SRCDIR"), name);
     FILE *file = fopen(path, "re");
 
     assert_non_null(file);
@@ -268,17 +266,49 @@ static void test_messages(void **state)
     r->viewer->view.read_at = 0; /* the recording does not include the CIB */
     while (fgets(line, sizeof line, file)) {
         if (line[0] != '#') {
-            replay_line(line);
+            take_line(line);
         }
     }
     fclose(file);
     assert_int_equal(ovnha_peers_count(r), 2);
 }
 
+static void test_messages(void **state)
+{
+    (void)state;
+    replay("tests/released/1.4.0/daemon-messages", replay_line);
+}
+
+static void deliver_line(const char *line)
+{
+    char *text;
+    const uint32_t nodeid = (uint32_t)strtoul(line, &text, 10);
+    json_auto_t *message = json_loads(text, 0, nullptr);
+
+    assert_non_null(message);
+    callbacks->message(nodeid, message, r);
+}
+
+static void test_older_daemons_are_refused(void **state)
+{
+    (void)state;
+    n_obeyed = 0;
+    replay("tests/data/unsupported-messages", deliver_line);
+    assert_int_equal(n_obeyed, 0);
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        assert_int_equal(peer->state.evidence, OVNHA_EVIDENCE_UNSUPPORTED);
+        assert_false(peer->state.present);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_messages, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_older_daemons_are_refused, set_up,
+                                        tear_down),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

@@ -14,8 +14,10 @@ static bool next_table(struct feeder_tables *tables, struct json_pull *reader,
             tables->id.table =
                 feeder_schema_table(schema, (struct json_text){name, strlen(name)});
             tables->n_rows = 0;
-            return json_pull_require(reader, tables->id.table != NULL) &&
-                   feeder_require_new(reader, &tables->seen,
+            if (!tables->id.table) {
+                return json_pull_require(reader, false);
+            }
+            return feeder_require_new(reader, &tables->seen,
                                       (size_t)(tables->id.table - schema->tables));
         }
         const bool is_flag = strcmp(name, "_is_diff") == 0;

@@ -146,6 +146,7 @@ static enum ovnha_result read_input(struct ovnha_fence_request *request,
             result = OVNHA_ERR_INVALID;
         }
     }
+    // NOLINTNEXTLINE(clang-analyzer-unix.Malloc): freed by scope
     return result;
 }
 

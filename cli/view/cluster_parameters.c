@@ -171,6 +171,7 @@ void ovnha_cli_cluster_view_on(const struct ovnha_cli_cluster *cluster, const ch
         *resource = cluster->resource[i];
         resource->params = read_on(cluster, &cluster->resource[i], node);
     }
+    // NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): `db` is one of the resources
     view->db = view->resource + (cluster->db - cluster->resource);
 }
 

@@ -71,6 +71,7 @@ static json_t *read_lines(struct salvage *s, FILE *file)
         line[strcspn(line, "\n")] = '\0';
         s->out_of_memory |= json_object_set_new_nocheck(lines, line, json_true()) != 0;
     }
+    // NOLINTNEXTLINE(clang-analyzer-unix.Malloc): freed by scope
     return lines;
 }
 

@@ -19,6 +19,8 @@
 
 /* A caller leaves out those that it cannot observe. */
 enum ovnha_impediment {
+    OVNHA_NO_IMPEDIMENT = 0,
+
     /* The cluster. */
     OVNHA_IS_ABSENT = 1 << 0,      /* offline, in standby, or its daemon is unreachable */
     OVNHA_IS_UNMANAGED = 1 << 1,   /* Pacemaker does not act on it */

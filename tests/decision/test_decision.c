@@ -107,7 +107,12 @@ static void run_line(FILE *out, struct scene *scene, char *line)
 {
     static struct ovnha_role_decision decision;
     const char *key = strsep(&line, ":");
-    const char *unknown = line ? scene_apply(scene, key, line) : key;
+
+    if (!line) {
+        fprintf(out, "  unknown word '%s'\n", key);
+        return;
+    }
+    const char *unknown = scene_apply(scene, key, line);
 
     if (unknown) {
         fprintf(out, "  unknown word '%s'\n", unknown);

@@ -88,6 +88,7 @@ struct host {
     uint8_t excused; /* it, or the host that it loaded from, lost power after the write */
     uint8_t final;   /* the counter of the generation whose final barrier it has */
     struct gate gate;
+    uint8_t padding; /* hosts are compared as bytes */
 };
 
 struct world {

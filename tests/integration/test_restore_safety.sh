@@ -33,6 +33,7 @@ cat >"$work/answers/judge" <<JSON
 "databases": [{"name": "nb", "socket": "unix:$work/nb.sock"}, {"name": "sb", "socket": "unix:$work/sb.sock"}],
 "record-file": "$durable/record.json"}
 JSON
+printf '{"judged": %s}\n' "$(<"$work/answers/judge")" >"$work/answers/status"
 echo '{}' | tee "$work/answers/renew" >"$work/answers/renew-open"
 printf '#!/bin/sh\ncat "%s"\n' "$OVNHA_SRCDIR/tests/data/pacemaker/plain.crm_mon.xml" >"$work/bin/crm_mon"
 printf '#!/bin/sh\ncat "%s"\n' "$OVNHA_SRCDIR/tests/data/pacemaker/plain.cib.xml" >"$work/bin/cibadmin"

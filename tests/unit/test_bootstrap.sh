@@ -101,7 +101,7 @@ selected() { # VARIABLE [ONLY=PATTERNS]
 if grep -q '^CMOCKA_LIBS = .' "$OVNHA_BUILDDIR/Makefile"; then
 	is "check-quick runs the unit and policy tests" \
 		"$(selected TESTS | cut -d/ -f1,2 | sort -u | xargs)" "tests/decision tests/policy tests/unit"
-	is "it runs one C test alone" "$(selected TESTS ONLY=tests/unit/test_plan)" tests/unit/test_rows
+	is "it runs one C test alone" "$(selected TESTS ONLY=tests/unit/test_plan)" tests/unit/test_plan
 	is "... and builds no other program" "$(selected check_PROGRAMS ONLY=tests/unit/test_plan)" ""
 fi
 programs=$(selected check_PROGRAMS ONLY=tests/integration/test_cli.sh)

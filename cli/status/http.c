@@ -11,6 +11,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -122,6 +123,7 @@ static void read_collector(struct server *server)
 static enum MHD_Result respond(struct MHD_Connection *connection, unsigned status,
                                const char *body)
 {
+    static const char metrics[] = "application/openmetrics-text; version=1.0.0; charset=utf-8";
     struct MHD_Response *response = MHD_create_response_from_buffer(
         strlen(body), (char *)body, MHD_RESPMEM_MUST_COPY);
 
@@ -130,7 +132,8 @@ static enum MHD_Result respond(struct MHD_Connection *connection, unsigned statu
     }
     MHD_add_response_header(response, MHD_HTTP_HEADER_CONNECTION, "close");
     MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE,
-                            "application/openmetrics-text; version=1.0.0; charset=utf-8");
+                            status == MHD_HTTP_OK ? metrics : "text/plain");
+    MHD_add_response_header(response, MHD_HTTP_HEADER_ALLOW, "GET, HEAD");
     const enum MHD_Result result = MHD_queue_response(connection, status, response);
 
     MHD_destroy_response(response);
@@ -146,9 +149,11 @@ static enum MHD_Result handle_request(void *aux, struct MHD_Connection *connecti
     struct server *server = aux;
 
     g_queue_remove(&server->silent, connection);
-    if (strcmp(method, MHD_HTTP_METHOD_GET) != 0) {
+    const bool is_read = strcmp(method, MHD_HTTP_METHOD_GET) == 0 || strcmp(method, MHD_HTTP_METHOD_HEAD) == 0;
+
+    if (!is_read) {
         return respond(connection, MHD_HTTP_METHOD_NOT_ALLOWED,
-                       "only GET is supported\n");
+                       "only GET and HEAD are supported\n");
     }
     if (strcmp(path, "/metrics") != 0) {
         return respond(connection, MHD_HTTP_NOT_FOUND, "only /metrics is available\n");
@@ -191,29 +196,43 @@ static void track_connection(void *aux, struct MHD_Connection *connection, void 
     }
 }
 
-/* Returns nullptr and sets errno if it cannot listen. */
-static struct MHD_Daemon *listen_on(const char *address, uint16_t port,
-                                    struct server *server)
+/* Returns -1 and sets errno on failure.  libmicrohttpd can open the socket too, but does
+ * not report why that has failed. */
+static int listen_on(const char *address, uint16_t port)
 {
     struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = htons(port)};
     struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = htons(port)};
     const bool is_ipv6 = inet_pton(AF_INET6, address, &v6.sin6_addr) == 1;
+    const struct sockaddr *own = is_ipv6 ? (struct sockaddr *)&v6 : (struct sockaddr *)&v4;
+    const int fd = socket(own->sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
-    inet_pton(AF_INET, address, &v4.sin_addr);
-    struct MHD_Daemon *daemon = MHD_start_daemon(
-        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | (is_ipv6 ? MHD_USE_DUAL_STACK : 0),
-        port, nullptr, nullptr, handle_request, server, MHD_OPTION_SOCK_ADDR,
-        is_ipv6 ? (struct sockaddr *)&v6 : (struct sockaddr *)&v4,
-        MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_CONNECTION_LIMIT,
-        CONNECTIONS_MAX, MHD_OPTION_NOTIFY_CONNECTION, track_connection, server,
-        MHD_OPTION_END);
-
-    if (daemon) {
-        fprintf(stderr, "ovnha: listening on http://%s%s%s:%u\n", is_ipv6 ? "[" : "",
-                address, is_ipv6 ? "]" : "",
-                MHD_get_daemon_info(daemon, MHD_DAEMON_INFO_BIND_PORT)->port);
+    if (fd < 0) {
+        return -1;
     }
-    return daemon;
+    inet_pton(AF_INET, address, &v4.sin_addr);
+    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
+    if (bind(fd, own, is_ipv6 ? sizeof v6 : sizeof v4) != 0 || listen(fd, SOMAXCONN) != 0) {
+        const int cause = errno;
+
+        close(fd);
+        errno = cause;
+        return -1;
+    }
+    return fd;
+}
+
+static void announce(const char *address, int fd)
+{
+    const bool is_ipv6 = strchr(address, ':') != nullptr;
+    union {
+        struct sockaddr any;
+        struct sockaddr_in v4;
+        struct sockaddr_in6 v6;
+    } own = {.v6 = {}};
+
+    getsockname(fd, &own.any, &(socklen_t){sizeof own});
+    fprintf(stderr, "ovnha: listening on http://%s%s%s:%u\n", is_ipv6 ? "[" : "", address,
+            is_ipv6 ? "]" : "", ntohs(is_ipv6 ? own.v6.sin6_port : own.v4.sin_port));
 }
 
 /* The collector ends with its parent. */
@@ -233,12 +252,23 @@ void ovnha_http_serve(const char *address, uint16_t port, ovnha_http_page *print
     signal(SIGINT, end);
     signal(SIGCHLD,
            SIG_DFL); /* if it were ignored, a failed collector would go unnoticed */
-    struct MHD_Daemon *daemon = listen_on(address, port, &server);
+    const int fd = listen_on(address, port);
 
-    if (!daemon) {
+    if (fd < 0) {
         (void)ovnha_fail_errno(err, errno, "cannot listen on %s, port %u", address, port);
         return;
     }
+    struct MHD_Daemon *daemon = MHD_start_daemon(
+        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME, 0, nullptr, nullptr, handle_request,
+        &server, MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S,
+        MHD_OPTION_CONNECTION_LIMIT, CONNECTIONS_MAX, MHD_OPTION_NOTIFY_CONNECTION,
+        track_connection, &server, MHD_OPTION_END);
+
+    if (!daemon) {
+        ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot start the HTTP server");
+        return;
+    }
+    announce(address, fd);
     const int epoll_fd = MHD_get_daemon_info(daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd;
 
     for (;;) {

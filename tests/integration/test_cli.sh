@@ -75,7 +75,11 @@ ok "it is scraped" answers "200 OK" "# EOF" "GET /metrics HTTP/1.1"
 ok "... and says which text it is" answers 200 "application/openmetrics-text; version=1.0.0" \
 	"GET /metrics HTTP/1.1"
 ok "there is nothing else" answers 404 "only /metrics is available" "GET / HTTP/1.1"
-ok "nor another method" answers 405 "only GET is supported" "DELETE /metrics HTTP/1.1"
+ok "nor another method" answers 405 "Allow: GET, HEAD" "DELETE /metrics HTTP/1.1"
+ok "a health check may use HEAD" answers 200 "openmetrics-text" "HEAD /metrics HTTP/1.1"
+expecting="a failure to listen"
+says 3 "cannot listen on 127.0.0.1, port $port: Address already in use" metrics --listen "$port"
+says 3 "cannot listen on 192.0.2.77, port 0: Cannot assign" metrics --public --listen 192.0.2.77:0
 refused "nonsense gets no metrics" answers 200 "" "hello"
 exec 8<>"/dev/tcp/127.0.0.1/$port"
 ok "one that says nothing holds up nobody" answers 200 "# EOF" "GET /metrics HTTP/1.1"

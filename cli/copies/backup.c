@@ -87,6 +87,10 @@ static bool read_expiry(const struct ovnha_cli *cli, time_t *expiry)
         return false;
     }
     *expiry = (time_t)(at_ms / 1000);
+    if (*expiry > time(NULL)) {
+        fprintf(stderr, "ovnha: invalid --expire '%s': it is in the future\n", cli->expire);
+        return false;
+    }
     return true;
 }
 

@@ -40,9 +40,10 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path, struct ovnha_er
     }
     if (report.n_records == 0) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "%s is damaged at offset 0: expected the directory of a backup "
-                          "or a standalone database file, uncompressed and without CRLF "
-                          "line endings; unpack an archive, or use another backup",
+                          "%s is not a database file, or is damaged at offset 0: "
+                          "expected the directory of a backup or a standalone database "
+                          "file, uncompressed and without CRLF line endings; unpack an "
+                          "archive, or use another backup",
                           path);
     }
     /* An end that is shorter than a checksum, such as a blank line, holds no record. */

@@ -245,6 +245,7 @@ kill "$other"
 rm -r "$work/run/"{other,broken} "$backups"
 mv "$backups.before" "$backups"
 ok "an invalid age is refused" says "invalid --expire 'soon'" ovnha backup --expire soon
+ok "so is a date in the future" says "is in the future" ovnha backup --expire 2999-01-01
 ok "so is --expire with --to" says "cannot be combined" ovnha backup --expire 14d --to "$work/both"
 
 cat >"$work/bin/ovsdb-tool" <<-SCRIPT
@@ -290,7 +291,7 @@ ok "a file that continues with zeros" spoiled "it has 1073741824 bytes instead o
 ok "a huge manifest" spoiled "the limit is 1048576" "truncate -s 60M manifest.json"
 ok "a syntax error in the manifest" spoiled "near '/' (line 2)" "sed -i '2i // note' manifest.json"
 truncate -s 1G "$work/zeros.db"
-ok "a single file of zeros" says "zeros.db is damaged at offset 0: expected" ovnha restore "$work/zeros.db"
+ok "a single file of zeros" says "zeros.db is not a database file, or is damaged at offset 0: expected" ovnha restore "$work/zeros.db"
 ok "a compressed file" spoiled "with its files uncompressed" "gzip ovnnb_db.db"
 ok "... under its old name" spoiled "copy it again, uncompressed" "gzip ovnnb_db.db; mv ovnnb_db.db.gz ovnnb_db.db"
 ok "a compressed manifest" spoiled "manifest.json is missing" "gzip manifest.json"
@@ -357,7 +358,7 @@ cp "$work/A/manifest.json" "$work/renamed.json"
 for name in packed.tgz packed nb.db.gz renamed.json; do
 	for verb in restore salvage; do
 		ok "$verb says what it expects instead of $name" \
-			says "$work/$name is damaged at offset 0: expected the directory of a backup" ovnha "$verb" "$work/$name"
+			says "$work/$name is not a database file, or is damaged at offset 0: expected the directory of a backup" ovnha "$verb" "$work/$name"
 	done
 done
 ok "a directory of backups is refused, with the next step" says "'ovnha restore $work/many/2" ovnha restore --yes "$work/many"
@@ -385,7 +386,7 @@ for offset in 0 "${offsets[1]}" "${offsets[-2]}" "${offsets[-1]}"; do
 		zeros) truncate -s $((offset + 70)) "$work/damaged.db" && truncate -r "$log" "$work/damaged.db" ;;
 		esac
 		ok "a damaged file is refused: $damage at $offset" \
-			says "$work/damaged.db is damaged at offset $offset:" ovnha restore --yes "$work/damaged.db"
+			says "is damaged at offset $offset:" ovnha restore --yes "$work/damaged.db"
 	done
 done
 head -c -9 "$log" >"$work/torn.db"

@@ -186,7 +186,7 @@ old_backup() { # NAME DAYS [SED-SCRIPT]: sets $old
 
 ages() { # of the routine backups, in days
 	sed -n 's/.*"taken": \([0-9]*\).*/\1/p' "$backups"/[0-9]*/manifest.json |
-		while read -r taken; do echo $(((EPOCHSECONDS - taken + 43200) / 86400)); done | sort -n | xargs
+		awk -v now="$EPOCHSECONDS" '{ print int((now - $1 + 43200) / 86400) }' | sort -n | xargs
 }
 
 mkdir -p "$backups"

@@ -51,6 +51,7 @@ TLS=()
 RESOURCE=ovndb
 NORTHD=yes
 # MIN-MAX, in ms: how long everything takes from the active to a replica, if set before cluster_up.
+# It needs synchronous=none: a gate identifies a replica by the addresses of its connection, which the proxy changes.
 REPLICATION_DELAY=
 # How many hosts `sandbox node add` may add later.  REPLICATION_DELAY needs their addresses in advance.
 SPARE_HOSTS=0
@@ -577,6 +578,13 @@ all_pids() { # of the servers on all hosts that are on, as one text
 	for host in $(hosts); do
 		printf '%s %s %s\n' "$host" "$(server_pid "$host" nb)" "$(server_pid "$host" sb)"
 	done
+}
+
+# The socket that no gate holds: the private one if the server has it.
+direct_socket() { # HOST nb|sb
+	local kind=sock
+	if on "$1" test -S "/run/ovn/ovn$2_db.priv"; then kind=priv; fi
+	echo "unix:/run/ovn/ovn$2_db.$kind"
 }
 
 local_nbctl() { # HOST ARGUMENTS...: without the network

@@ -52,13 +52,6 @@ writes_resume() {
 
 # --- the history check ------------------------------------------------------------------------
 
-# The socket that no gate holds: the private one if the server has it.
-direct_socket() { # HOST nb|sb
-	local kind=sock
-	if on "$1" test -S "/run/ovn/ovn$2_db.priv"; then kind=priv; fi
-	echo "unix:/run/ovn/ovn$2_db.$kind"
-}
-
 rows_on() { # HOST
 	on "$1" ovsdb-client -f csv --no-headings -d bare dump "$(direct_socket "$1" "$WRITE_DB")" \
 		"${SCHEMAS[$WRITE_DB]}" Address_Set name || return "$UNANSWERED"

@@ -53,31 +53,28 @@ static enum ovnha_tristate protection(const struct ovnha_param *param, json_t *v
     return memcmp(value.bytes, zero, sizeof zero) != 0 ? OVNHA_YES : OVNHA_NO;
 }
 
-/* The databases that a parameter names and the resource serves; 0 if it is malformed. */
-static unsigned served_subset(const json_t *values, const char *name)
+/* The synchronous databases among those that the resource serves. */
+static unsigned synchronous_databases(json_t *values)
 {
-    const char *databases = ovnha_values_get(values, "databases");
-    unsigned subset = 0, served = 0;
+    struct ovnha_params params;
 
-    (void)ovnha_param_parse_value(
-        OVNHA_PARAM_DATABASES,
-        databases[0] ? databases : ovnha_params_fallback("databases"), &served);
-    return ovnha_param_parse_value(OVNHA_PARAM_SUBSET, ovnha_values_get(values, name),
-                                   &subset)
-               ? 0
-               : subset & served;
+    ovnha_params_parse_leniently(ovnha_values_read, values, &params);
+    return params.synchronous & params.databases;
 }
 
 static bool would_weaken(const struct ovnha_fallback_facts *facts,
                          const struct ovnha_param *param)
 {
-    if (param->type == OVNHA_PARAM_SUBSET &&
-        served_subset(facts->configured, param->name) &
-            ~served_subset(facts->last, param->name)) {
-        return true;
+    const enum ovnha_tristate configured = protection(param, facts->configured);
+
+    if (configured != OVNHA_YES) {
+        return false;
     }
-    return protection(param, facts->configured) == OVNHA_YES &&
-           protection(param, facts->last) != OVNHA_YES;
+    if (param->type == OVNHA_PARAM_SUBSET) {
+        return synchronous_databases(facts->configured) &
+               ~synchronous_databases(facts->last);
+    }
+    return protection(param, facts->last) != OVNHA_YES;
 }
 
 static bool is_kept(const struct ovnha_fallback_facts *facts, const json_t *values,

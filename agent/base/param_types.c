@@ -33,8 +33,7 @@ static const char *const expects[] = {
     [OVNHA_PARAM_THREADS] = "an integer from 1 to 256",
     [OVNHA_PARAM_DATABASES] =
         "one or more of nb, sb, ic-nb and ic-sb, separated by spaces",
-    [OVNHA_PARAM_SUBSET] =
-        "any of nb, sb, ic-nb and ic-sb, separated by spaces, or no value",
+    [OVNHA_PARAM_SUBSET] = "any of nb, sb, ic-nb and ic-sb, separated by spaces, or none",
     [OVNHA_PARAM_DURATION] =
         "an integer with the unit ms, s (the default), min or h, from 0 to "
         "1h, such as 5s",
@@ -314,6 +313,10 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
     case OVNHA_PARAM_BOOLEAN:
         return ovnha_parse_boolean(text, value) ? NULL : "is not a valid boolean";
     case OVNHA_PARAM_PROBE:
+        if (!*text) {
+            *(int *)value = OVNHA_PROBE_UNSET;
+            return NULL;
+        }
         /* OVSDB raises 1..999 to 1000 without a word (MIN_PROBE in reconnect.c); who
          * writes so small a number most likely thought of seconds. */
         if (!parse_number(text, 0, INT_MAX, &number) || (number > 0 && number < 1000)) {
@@ -332,7 +335,7 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
     case OVNHA_PARAM_DATABASES:
         return parse_databases(text, value);
     case OVNHA_PARAM_SUBSET:
-        *(unsigned *)value = 0;
+        *(unsigned *)value = *text ? 0 : OVNHA_SUBSET_UNSET;
         return *text && !means_off(text) ? parse_databases(text, value) : NULL;
     case OVNHA_PARAM_DURATION:
         return parse_duration(text, HOUR_MS, value);

@@ -9,6 +9,10 @@
 
 #include "param_types.h"
 
+/* The gate holds probes while clients wait, which can last until a replica is fenced. */
+#define SYNCHRONOUS_PROBE_MS  120000
+#define ASYNCHRONOUS_PROBE_MS 5000
+
 /* Without the blanks around it, among them a carriage return of a script from Windows.
  * What is longer than any value stays as it is, and is refused. */
 static const char *strip(const char *text, char plain[OVNHA_PARAMS_TEXT_SIZE])
@@ -140,11 +144,6 @@ static enum ovnha_result check_rbac(const struct ovnha_params *params,
 static enum ovnha_result check_synchronous(const struct ovnha_params *params,
                                            struct ovnha_err *err)
 {
-    if (params->synchronous_durable && !params->synchronous) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "synchronous_durable: 'yes' requires a synchronous database: set "
-                          "synchronous=nb, or remove synchronous_durable");
-    }
     for (size_t i = 0; i < ovnha_n_databases; i++) {
         const char *name = ovnha_databases[i].name;
 
@@ -224,6 +223,26 @@ bool ovnha_params_is_synchronous(const struct ovnha_params *params, size_t i)
     return params->synchronous & 1U << (params->settings.db[i].database - ovnha_databases);
 }
 
+int ovnha_params_client_probe_ms(const struct ovnha_params *params, size_t i)
+{
+    if (params->client_probe_ms != OVNHA_PROBE_UNSET) {
+        return params->client_probe_ms;
+    }
+    return ovnha_params_is_synchronous(params, i) ? SYNCHRONOUS_PROBE_MS
+                                                  : ASYNCHRONOUS_PROBE_MS;
+}
+
+/* An unguarded instance has no daemon that could run a gate. */
+static void complete_mode(struct ovnha_params *params)
+{
+    if (params->synchronous == OVNHA_SUBSET_UNSET) {
+        params->synchronous = params->settings.guard ? params->databases : 0;
+    }
+    if (!params->synchronous) {
+        params->synchronous_durable = false;
+    }
+}
+
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases)
 {
     struct ovnha_settings *settings = &params->settings;
@@ -253,6 +272,7 @@ enum ovnha_result ovnha_params_parse(ovnha_params_get *get, void *aux,
     const enum ovnha_result result = ovnha_params_read(ovnha_params_table, ovnha_n_params,
                                                        false, get, aux, params, err);
 
+    complete_mode(params);
     ovnha_params_serve(params, params->databases);
     return result == OVNHA_OK ? check_together(params, err) : result;
 }
@@ -263,6 +283,7 @@ void ovnha_params_parse_leniently(ovnha_params_get *get, void *aux,
     memset(params, 0, sizeof *params);
     (void)!ovnha_params_read(ovnha_params_table, ovnha_n_params, true, get, aux, params,
                              NULL);
+    complete_mode(params);
     ovnha_params_serve(params, params->databases);
 }
 

@@ -15,10 +15,14 @@
 
 /* The resource's parameters: one table, from which come the parsed values and the
  * metadata.  The sixteen that ocf:ovn:ovndb-servers has, too, have its names and
- * defaults, so that a deployer changes one word. */
+ * meanings, so that a deployer changes one word. */
 
 /* Longer ones would not fit with a file's name behind them (OVNHA_PATH_SIZE). */
 #define OVNHA_PARAM_PATH_MAX 200
+
+/* The values of parameters that are not set, and whose default depends on others. */
+#define OVNHA_PROBE_UNSET  (-1)
+#define OVNHA_SUBSET_UNSET (~0U)
 
 enum ovnha_param_type {
     OVNHA_PARAM_PATH,      /* absolute, up to OVNHA_PARAM_PATH_MAX bytes */
@@ -32,7 +36,7 @@ enum ovnha_param_type {
     OVNHA_PARAM_NODES,     /* NODE:ADDRESS, separated by ';' or blanks */
     OVNHA_PARAM_THREADS,   /* 1 to 256, as ovn-northd has it */
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
-    OVNHA_PARAM_SUBSET,    /* the same, but it may be empty */
+    OVNHA_PARAM_SUBSET,    /* the same, or none */
     OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
     OVNHA_PARAM_PERIOD,    /* the same, up to a week */
 
@@ -108,6 +112,7 @@ struct ovnha_params {
     unsigned synchronous; /* databases in synchronous mode, with the bits of `databases` */
     bool synchronous_strict;
     bool synchronous_durable;
+    int client_probe_ms; /* see ovnha_params_client_probe_ms() */
     int northd_threads;
     int max_lag_ms;
     int undo_history_ms;
@@ -145,6 +150,9 @@ const struct ovnha_db_params *ovnha_params_of_db(const struct ovnha_params *para
 
 /* Whether params->settings.db[i] is in synchronous mode. */
 bool ovnha_params_is_synchronous(const struct ovnha_params *params, size_t i);
+
+/* The inactivity probe interval for the clients of params->settings.db[i]; 0 is off. */
+int ovnha_params_client_probe_ms(const struct ovnha_params *params, size_t i);
 
 /* Serve these databases, a bit each, whatever the parameter says. */
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases);

@@ -291,29 +291,30 @@ const struct ovnha_param ovnha_params_table[] = {
         .protects = true,
         .type = OVNHA_PARAM_SUBSET,
         .fallback = "",
+        .reloadable = true,
         .offset = AT(synchronous),
         .shortdesc = "Databases in synchronous mode",
         .longdesc =
-            "Databases that replicate synchronously, separated by spaces, for example "
-            "nb. A client receives its reply only after every promotable replica "
-            "has the write, so a failover loses no acknowledged write, whatever max_lag "
-            "is. Writes take longer, and clients wait while a failed replica is "
-            "excluded. This includes clients of the local Unix socket. By default, all "
-            "databases replicate asynchronously. Requires guard=yes. A change restarts "
-            "all nodes at once.",
+            "Databases that replicate synchronously, separated by spaces, or none. By "
+            "default, all databases do, unless guard=no. A client receives its reply only "
+            "after every promotable replica has the write, and waits while a failed "
+            "replica is excluded. A failover can lose acknowledged writes of any other "
+            "database. A running instance keeps its mode until 'ovnha restart' restarts "
+            "it.",
     },
     {
         .name = "synchronous_durable",
         .protects = true,
         .type = OVNHA_PARAM_BOOLEAN,
-        .fallback = "no",
+        .fallback = "yes",
+        .reloadable = true,
         .offset = AT(synchronous_durable),
         .shortdesc = "Hold replies until the write is on disk",
         .longdesc =
             "If yes, a client of a synchronous database sees a write only after the active node and every "
             "promotable replica have flushed it to disk, so it survives a power loss of all hosts. Each write "
-            "then waits for one flush, which concurrent writes share. Requires synchronous. "
-            "A change restarts all nodes at once.",
+            "then waits for one flush, which concurrent writes share. A running instance "
+            "keeps its mode until 'ovnha restart' restarts it.",
     },
     {
         .name = "synchronous_strict",
@@ -327,22 +328,22 @@ const struct ovnha_param ovnha_params_table[] = {
             "Behavior of the synchronous databases when the last replica fails. If no, "
             "writes continue after max_lag, and only the active node can be promoted "
             "until a replica has caught up. If yes, clients wait for a replica, so that "
-            "every acknowledged write is on at least two nodes. Has no effect while "
-            "synchronous is empty.",
+            "every acknowledged write is on at least two nodes. Has no effect with "
+            "synchronous=none.",
     },
     {
         .name = "inactive_probe_interval",
         .type = OVNHA_PARAM_PROBE,
-        .fallback = "5000",
+        .fallback = "",
         .reloadable = true,
-        .offset = AT(settings.client_probe_ms),
+        .offset = AT(client_probe_ms),
         .shortdesc = "Inactivity probe interval for clients (ms)",
         .longdesc =
             "Idle time, in milliseconds, after which an active server sends an "
             "inactivity probe to a client. The client is disconnected if it does not "
             "respond within the same time. The minimum is 1000; 0 disables probes. "
-            "Increase it, for example to 60000, if clients are busy or the databases are "
-            "large.",
+            "The default is 120000 for a synchronous database, whose probes wait whenever "
+            "its clients do, and 5000 for an asynchronous one.",
     },
     {
         .name = "inactive_probe_interval_to_master",

@@ -2,6 +2,7 @@
 /* What the configuration says, and checks of the parameters. */
 #include "doctor.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -102,39 +103,50 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
  * answers nothing meanwhile, and is cut off after two intervals. */
 #define PYTHON_MS_PER_MB 500
 
-static void judge_probe(const struct ovnha_doctor_facts *facts, const char *name,
+static void judge_probe(const struct ovnha_doctor_facts *facts, const char *name, int ms,
                         long least, const char *too_short, const char *proposed,
                         struct ovnha_findings *findings)
 {
-    const char *value = ovnha_doctor_parameter(facts->cluster->db, name);
-    const long ms = strtol(value, NULL, 10);
-
     if (ms == 0) {
         ovnha_say(findings, OVNHA_WARNING,
                   "%s is 0, which disables probes: connections to a failed peer are "
                   "never closed, and their locks are never released",
                   name);
     } else if (ms < least) {
-        ovnha_say(findings, OVNHA_WARNING, "%s is %s ms: %s", name, value, too_short);
+        ovnha_say(findings, OVNHA_WARNING, "%s is %d ms: %s", name, ms, too_short);
     } else {
         return;
     }
     ovnha_by_parameter(findings, facts->cluster->db->id, name, proposed);
 }
 
+static int shortest_client_probe_ms(const struct ovnha_params *params)
+{
+    int shortest = INT_MAX;
+
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const int ms = ovnha_params_client_probe_ms(params, i);
+
+        shortest = ms < shortest ? ms : shortest;
+    }
+    return shortest;
+}
+
 void ovnha_check_probes(const struct ovnha_doctor_facts *facts,
                         struct ovnha_findings *findings)
 {
     const long reads = PYTHON_MS_PER_MB * (long)(facts->host.database_bytes / MB) / 2;
+    const struct ovnha_params params = ovnha_cli_params_of(facts->cluster->db);
 
-    judge_probe(facts, "inactive_probe_interval",
+    judge_probe(facts, "inactive_probe_interval", shortest_client_probe_ms(&params),
                 reads > LEAST_CLIENT_PROBE ? reads : LEAST_CLIENT_PROBE,
                 reads > LEAST_CLIENT_PROBE
                     ? "Python clients such as Neutron are disconnected while they load "
                       "databases of this size, and must start again"
                     : "clients can be disconnected under load",
                 reads > 60000 ? "180000" : "60000", findings);
-    judge_probe(facts, "inactive_probe_interval_to_master", LEAST_REPLICATION_PROBE,
+    judge_probe(facts, "inactive_probe_interval_to_master",
+                params.settings.replica_probe_ms, LEAST_REPLICATION_PROBE,
                 "a replica can be disconnected during a resync, and must start again",
                 "60000", findings);
 }

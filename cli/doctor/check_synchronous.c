@@ -44,13 +44,12 @@ void ovnha_check_synchronous_durable(const struct ovnha_doctor_facts *facts,
                                      struct ovnha_findings *findings)
 {
     if (is_synchronous(facts) &&
-        !ovnha_cli_is_true(
-            ovnha_cli_pairs_get(&facts->cluster->db->params, "synchronous_durable"))) {
-        ovnha_say(
-            findings, OVNHA_FINE,
-            "synchronous_durable is not set: a power loss of all hosts can lose the last second of acknowledged writes");
+        !ovnha_cli_params_of(facts->cluster->db).synchronous_durable) {
+        ovnha_say(findings, OVNHA_FINE,
+                  "synchronous_durable is off: a power loss of all hosts can lose the "
+                  "last second of acknowledged writes");
         ovnha_advise(findings,
-                     "at the cost of a restart and of one flush for each write");
+                     "at the cost of a switchover and of one flush for each write");
         ovnha_by_parameter(findings, facts->cluster->db->id, "synchronous_durable",
                            "yes");
     }
@@ -131,12 +130,24 @@ static void advise_client_probes(struct ovnha_findings *findings, unsigned datab
                  has_sb ? "ovn-remote-probe-interval for ovn-controller, " : "");
 }
 
+static int synchronous_probe_ms(const struct ovnha_cli_resource *db)
+{
+    const struct ovnha_params params = ovnha_cli_params_of(db);
+
+    for (size_t i = 0; i < params.settings.n_dbs; i++) {
+        if (ovnha_params_is_synchronous(&params, i)) {
+            return ovnha_params_client_probe_ms(&params, i);
+        }
+    }
+    return 0;
+}
+
 /* The gate holds probes like all other output, and an unanswered one ends the session. */
 void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
                                     struct ovnha_findings *findings)
 {
     const char *name = "inactive_probe_interval";
-    const long probe = strtol(ovnha_doctor_parameter(facts->cluster->db, name), NULL, 10);
+    const int probe = synchronous_probe_ms(facts->cluster->db);
 
     if (!is_synchronous(facts)) {
         return;
@@ -148,7 +159,7 @@ void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
     snprintf(proposed, sizeof proposed, "%lld", (pause / 60000 + 1) * 60000);
     if (probe > 0 && probe < pause) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "%s is %ld ms, but a lost replica can pause the clients of a "
+                  "%s is %d ms, but a lost replica can pause the clients of a "
                   "synchronous database for %lld s: they would be disconnected, and "
                   "reload the database",
                   name, probe, seconds);
@@ -177,9 +188,9 @@ void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
     if (!is_synchronous(facts) &&
         ovnha_cli_is_true(ovnha_doctor_parameter(cluster->db, "synchronous_strict"))) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "synchronous_strict has no effect, because synchronous is empty: "
-                  "replication is asynchronous");
-        ovnha_advise(findings, "set synchronous, or remove synchronous_strict");
+                  "synchronous_strict has no effect, because no database is "
+                  "synchronous");
+        ovnha_advise(findings, "turn synchronous mode on, or remove synchronous_strict");
     }
     if (is_synchronous(facts) && ovnha_cli_wants_guard(cluster) &&
         !ovnha_cli_is_guarded(cluster)) {

@@ -13,18 +13,12 @@
 #include "bundle.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
-
-static const char *get_parameter(const char *name, void *pairs)
-{
-    return ovnha_cli_pairs_get(pairs, name);
-}
+#include "vip.h"
 
 void ovnha_cli_params(const struct ovnha_cli_cluster *cluster,
                       struct ovnha_params *params)
 {
-    struct ovnha_cli_pairs pairs = cluster->db->params;
-
-    ovnha_params_parse_leniently(get_parameter, &pairs, params);
+    *params = ovnha_cli_params_of(cluster->db);
     ovnha_text_copy(params->settings.resource, sizeof params->settings.resource,
                     cluster->db->id);
 }

@@ -202,8 +202,7 @@ static void take_mode(struct ovnha_overview *o, const struct ovnha_cli_resource 
         }
     }
     o->synchronous_strict = ovnha_cli_is_strict(db);
-    o->synchronous_durable = synchronous &&
-        ovnha_cli_is_true(ovnha_cli_pairs_get(&db->params, "synchronous_durable"));
+    o->synchronous_durable = ovnha_cli_params_of(db).synchronous_durable;
 }
 
 void ovnha_overview_take_cluster(struct ovnha_overview *o,

@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "agent/base/param_types.h"
 #include "agent/cib/address.h"
 
 static const char *value_of(const struct ovnha_cli_resource *resource, const char *name)
@@ -64,25 +63,31 @@ const char *ovnha_cli_vip_address(const struct ovnha_cli_cluster *cluster)
     return master_ip[0] || !vip ? master_ip : value_of(vip, "ip");
 }
 
+static const char *get_parameter(const char *name, void *aux)
+{
+    const struct ovnha_cli_resource *resource = aux;
+
+    return ovnha_cli_pairs_get(&resource->params, name);
+}
+
+struct ovnha_params ovnha_cli_params_of(const struct ovnha_cli_resource *resource)
+{
+    struct ovnha_params params;
+
+    ovnha_params_parse_leniently(get_parameter, (void *)resource, &params);
+    return params;
+}
+
 unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource)
 {
-    const char *value = ovnha_cli_pairs_get(&resource->params, "databases");
-    unsigned databases;
-
-    if (!value || !value[strspn(value, " \t\r\n")]) {
-        value = ovnha_params_fallback("databases");
-    }
-    (void)ovnha_param_parse_value(OVNHA_PARAM_DATABASES, value, &databases);
-    return databases;
+    return ovnha_cli_params_of(resource).databases;
 }
 
 unsigned ovnha_cli_synchronous_databases(const struct ovnha_cli_resource *resource)
 {
-    unsigned databases = 0;
+    const struct ovnha_params params = ovnha_cli_params_of(resource);
 
-    (void)ovnha_param_parse_value(OVNHA_PARAM_SUBSET,
-                                  value_of(resource, "synchronous"), &databases);
-    return databases & ovnha_cli_databases(resource);
+    return params.synchronous & params.databases;
 }
 
 bool ovnha_cli_is_strict(const struct ovnha_cli_resource *resource)

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "agent/base/params.h"
 #include "cluster.h"
 
 /* The virtual address, at which clients meet the active, and the resource that brings it
@@ -28,11 +29,15 @@ bool ovnha_cli_has_master_ip(const struct ovnha_cli_cluster *cluster,
 /* Where clients connect: master_ip, else what ovnha_cli_vip() brings up, else "". */
 const char *ovnha_cli_vip_address(const struct ovnha_cli_cluster *cluster);
 
+/* The parameters of a database resource, with their defaults.  An invalid value counts as
+ * absent. */
+struct ovnha_params ovnha_cli_params_of(const struct ovnha_cli_resource *resource);
+
 /* Which of ovnha_databases the resource serves, a bit each, by its parameter `databases`:
  * those that are known, if it has others, too. */
 unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource);
 
-/* Those of them that the parameter `synchronous` names. */
+/* Those of them that are configured to be synchronous. */
 unsigned ovnha_cli_synchronous_databases(const struct ovnha_cli_resource *resource);
 
 /* Whether they hold writes while no replica is in sync. */

@@ -178,7 +178,6 @@ static void init_facts(struct ovnha_facts *facts, const struct kind *kind)
                                         .manage_northd = true,
                                         .guard = kind->guard,
                                         .northd_standby = kind->standby,
-                                        .client_probe_ms = 5000,
                                         .replica_probe_ms = 60000,
                                         .hold = HOLD};
     for (size_t i = 0; i < settings->n_dbs; i++) {

@@ -208,9 +208,6 @@ static bool take_settings_word(struct ovnha_facts *facts, const struct word *wor
     if (strcmp(word->key, "protocol") == 0) {
         return take_protocol(settings, word);
     }
-    if (strcmp(word->key, "inactive_probe_interval") == 0) {
-        return take_number(word, &settings->client_probe_ms);
-    }
     return strcmp(word->key, "inactive_probe_interval_to_master") == 0 &&
            take_number(word, &settings->replica_probe_ms);
 }
@@ -624,7 +621,6 @@ static void init_settings(struct ovnha_settings *settings)
         .n_dbs = 2,
         .master_ip = "10.77.0.100",
         .listen_on_master_ip_only = true,
-        .client_probe_ms = 5000,
         .replica_probe_ms = 60000,
         .hold = "unix:/held",
     };

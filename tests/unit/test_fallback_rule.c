@@ -95,6 +95,7 @@ static void a_protection_stays_on(void **state)
 {
     (void)state;
     check("nb_master_protocol=ssl", "nb_master_protocol=sll", "nb_master_protocol=ssl");
+    check("", "synchronous=nbb", "");
     check("synchronous=nb", "synchronous=nbb", "synchronous=nb");
     check("synchronous=nb", "synchronous=ic-nb", "synchronous=nb");
     check("synchronous=nb", "synchronous=nb guard=no", "synchronous=nb");
@@ -110,6 +111,8 @@ static void a_requested_protection_is_not_given_up(void **state)
     check("guard=no", "guard=no synchronous=nb", NULL);
     unusable = "nb";
     check("synchronous=sb", "synchronous=nb", NULL);
+    unusable = "";
+    check("synchronous=nb", "", NULL);
     unusable = "none";
     check("master_ip= listen_on_master_ip_only=no", "master_ip=", NULL);
 }

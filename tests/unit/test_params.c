@@ -121,7 +121,7 @@ static void test_defaults(void **state)
     assert_true(settings->listen_on_master_ip_only);
     assert_false(settings->manage_northd);
     assert_int_equal(settings->on_crash, OVNHA_ON_CRASH_AUTO);
-    assert_int_equal(settings->client_probe_ms, 5000);
+    assert_int_equal(ovnha_params_client_probe_ms(&params, 0), 120000);
     assert_int_equal(settings->replica_probe_ms, 60000);
     assert_int_equal(params.node_addresses.n, 0);
     assert_string_equal(params.ovn_rundir, "/var/run/ovn");
@@ -155,7 +155,7 @@ static void test_each_value_goes_to_its_field(void **state)
     assert_int_equal(params.settings.db[0].protocol, OVNHA_TCP);
     assert_int_equal(params.settings.db[1].protocol, OVNHA_SSL);
     assert_true(params.settings.manage_northd);
-    assert_int_equal(params.settings.client_probe_ms, 180000);
+    assert_int_equal(ovnha_params_client_probe_ms(&params, 0), 180000);
     assert_int_equal(params.settings.replica_probe_ms, 0);
     assert_false(params.settings.listen_on_master_ip_only);
     assert_string_equal(params.tls[0].privkey, "/nk");
@@ -268,9 +268,9 @@ static void test_probes(void **state)
 
     (void)state;
     parse(SET({"inactive_probe_interval", "1000"}), &params);
-    assert_int_equal(params.settings.client_probe_ms, 1000);
+    assert_int_equal(ovnha_params_client_probe_ms(&params, 0), 1000);
     parse(SET({"inactive_probe_interval", "2147483647"}), &params);
-    assert_int_equal(params.settings.client_probe_ms, 2147483647);
+    assert_int_equal(ovnha_params_client_probe_ms(&params, 0), 2147483647);
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         snprintf(
             text, sizeof text,

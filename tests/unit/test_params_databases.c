@@ -136,7 +136,7 @@ static void test_synchronous(void **state)
 
     (void)state;
     assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
-    assert_int_equal(params.synchronous, 0);
+    assert_int_equal(params.synchronous, params.databases);
     assert_false(params.synchronous_strict);
     set[2].value = "ic-sb, sb";
     assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
@@ -170,8 +170,6 @@ static void test_synchronous_refused(void **state)
     (void)state;
     assert_refused("yes", NULL, NULL, "synchronous: 'yes' has an unknown database");
     assert_refused(",", NULL, NULL, "synchronous: ',' names no database");
-    assert_refused("", "synchronous_durable", "yes",
-                   "synchronous_durable: 'yes' requires a synchronous database");
     assert_refused("nb ic-nb", NULL, NULL, "synchronous: 'ic-nb' is not in databases");
     assert_refused("sb", "guard", "no",
                    "synchronous: 'sb' cannot be combined with guard=no: set guard=yes");
@@ -195,13 +193,51 @@ static void test_synchronous_off(void **state)
 /* Turning the mode off must not stop the resource. */
 static void test_strict_alone(void **state)
 {
-    struct fake_variable set[] = {
-        {"master_ip", "192.0.2.10"}, {"synchronous_strict", "yes"}, {NULL, NULL}};
+    struct fake_variable set[] = {{"master_ip", "192.0.2.10"},
+                                  {"synchronous", "none"},
+                                  {"synchronous_durable", "yes"},
+                                  {"synchronous_strict", "yes"},
+                                  {NULL, NULL}};
     struct ovnha_params params;
 
     (void)state;
     assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
     assert_int_equal(params.synchronous, 0);
+    assert_false(params.synchronous_durable);
+}
+
+static void test_defaults_follow_the_mode(void **state)
+{
+    static const struct {
+        const char *name, *value;
+        unsigned synchronous;
+        bool is_durable;
+        int probe_ms[2];
+    } cases[] = {
+        {"manage_northd", "yes", 0x3, true, {120000, 120000}},
+        {"synchronous", "", 0x3, true, {120000, 120000}},
+        {"synchronous", " \r\n", 0x3, true, {120000, 120000}},
+        {"synchronous", "nb", 0x1, true, {120000, 5000}},
+        {"synchronous", "none", 0, false, {5000, 5000}},
+        {"synchronous_durable", "no", 0x3, false, {120000, 120000}},
+        {"guard", "no", 0, false, {5000, 5000}},
+        {"databases", "ic-nb ic-sb", 0xc, true, {120000, 120000}},
+        {"inactive_probe_interval", "5000", 0x3, true, {5000, 5000}},
+        {"inactive_probe_interval", "0", 0x3, true, {0, 0}},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fake_variable set[] = {
+            {"master_ip", "192.0.2.10"}, {cases[i].name, cases[i].value}, {NULL, NULL}};
+        struct ovnha_params params;
+
+        assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
+        assert_int_equal(params.synchronous, cases[i].synchronous);
+        assert_int_equal(params.synchronous_durable, cases[i].is_durable);
+        assert_int_equal(ovnha_params_client_probe_ms(&params, 0), cases[i].probe_ms[0]);
+        assert_int_equal(ovnha_params_client_probe_ms(&params, 1), cases[i].probe_ms[1]);
+    }
 }
 
 int main(void)
@@ -216,6 +252,7 @@ int main(void)
         cmocka_unit_test(test_synchronous_refused),
         cmocka_unit_test(test_synchronous_off),
         cmocka_unit_test(test_strict_alone),
+        cmocka_unit_test(test_defaults_follow_the_mode),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

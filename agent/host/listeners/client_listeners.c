@@ -27,11 +27,10 @@ static size_t list_listeners(const struct ovnha_context *context,
                              struct ovnha_listener_spec specs[2])
 {
     const struct ovnha_db_params *params = ovnha_params_of_db(&context->params, i);
-    const struct ovnha_settings *settings = &facts->settings;
+    const int probe_ms = ovnha_params_client_probe_ms(&context->params, i);
 
-    specs[0] = (struct ovnha_listener_spec){.name = "clients",
-                                            .role = params->rbac_role,
-                                            .probe_ms = settings->client_probe_ms};
+    specs[0] = (struct ovnha_listener_spec){
+        .name = "clients", .role = params->rbac_role, .probe_ms = probe_ms};
     ovnha_source_clients_listener(facts, i, specs[0].target);
     if (!specs[0].target[0] || !params->privileged_port) {
         return specs[0].target[0] ? 1 : 0;
@@ -40,7 +39,7 @@ static size_t list_listeners(const struct ovnha_context *context,
 
     ovnha_connection_parse_target(specs[0].target, &clients);
     specs[1] = (struct ovnha_listener_spec){
-        .name = "privileged", .role = "", .probe_ms = settings->client_probe_ms};
+        .name = "privileged", .role = "", .probe_ms = probe_ms};
     ovnha_method_passive(specs[1].target, clients.protocol, clients.addr,
                          params->privileged_port);
     return 2;

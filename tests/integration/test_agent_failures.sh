@@ -331,7 +331,6 @@ run 1 stop
 expecting="no module to log with"
 expect 1 start 0 OVNHA_MODULE=/nonexistent.so
 
-config+=(OCF_RESKEY_guard=no)
 fresh active
 is "without an address it listens for no replica" "$(listening)" "$vip:6641 $vip:6642"
 cat >"$work/bin/crm_mon" <<END

@@ -139,8 +139,8 @@ touch "$(state_dir 1)/ic/record.json"
 before=$(find "$(state_dir 1)" -printf '%p %T@\n')
 expecting="others than the record is about"
 expect 1 start 2 "^databases: 'ic-nb': set 'ic-nb ic-sb' again, its value at the first promotion; other databases need a" \
-	OCF_RESKEY_databases=ic-nb
-expect 1 start 2 "^databases: 'nb sb': set 'ic-nb ic-sb' again" OCF_RESKEY_databases=
+	OCF_RESKEY_databases=ic-nb OCF_RESKEY_guard=yes
+expect 1 start 2 "^databases: 'nb sb': set 'ic-nb ic-sb' again" OCF_RESKEY_databases= OCF_RESKEY_guard=yes
 is "nothing is touched" "$(find "$(state_dir 1)" -printf '%p %T@\n')" "$before"
 rm "$(state_dir 1)/ic/record.json"
 expecting="others, without a record"

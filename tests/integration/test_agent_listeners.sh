@@ -17,7 +17,6 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=c
 tls=(--private-key="$work/key.pem" --certificate="$work/cert.pem" --ca-cert="$work/cert.pem")
 use_tls=(OCF_RESKEY_sb_master_protocol=ssl OCF_RESKEY_ovn_sb_db_privkey="$work/key.pem"
 	OCF_RESKEY_ovn_sb_db_cert="$work/cert.pem" OCF_RESKEY_ovn_sb_db_cacert="$work/cert.pem")
-config+=(OCF_RESKEY_guard=no)
 
 rows() { # nb|sb [COLUMNS]
 	"$1ctl" 1 --format=csv --data=bare --no-headings --columns="${2-target}" list Connection |

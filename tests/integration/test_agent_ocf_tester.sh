@@ -24,7 +24,7 @@ cp -P "$OVNHA_BUILDDIR"/libovnha/.libs/libovnha.so* "$work/ocf"
 chmod -R a+rX "$work"
 
 tester() { # NAME=VALUE...: ocf-tester with these parameters
-	local options=() parameter
+	local options=(-o guard=no) parameter
 	for parameter; do options+=(-o "$parameter"); done
 	env -i PATH="$host_path" LD_LIBRARY_PATH="$work/ocf" OVNHA_STATE_DIR="$(state_dir 1)" \
 		OVNHA_DURABLE_DIR="$(state_dir 1)" \

@@ -40,7 +40,7 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=c
 tls=(--private-key="$work/key.pem" --certificate="$work/cert.pem" --ca-cert="$work/cert.pem")
 printf '#!/bin/sh\nexec %s --ovn-sb-log="-vconsole:off -vsyslog:err" "$@"\n' "$ovn_ctl" >wrapper
 chmod +x wrapper
-set_parameters guard=no ovn_ctl="$work/wrapper" server_log_levels=reconnect:file:dbg sb_master_protocol=ssl \
+set_parameters ovn_ctl="$work/wrapper" server_log_levels=reconnect:file:dbg sb_master_protocol=ssl \
 	ovn_sb_db_privkey="$work/key.pem" ovn_sb_db_cert="$work/cert.pem" ovn_sb_db_cacert="$work/cert.pem"
 expecting=
 cluster_says_promoted 2 1

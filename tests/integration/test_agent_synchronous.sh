@@ -21,7 +21,7 @@ tls=(--private-key="$work/chassis1.key" --certificate="$work/chassis1.pem" --ca-
 config+=(OCF_RESKEY_sb_master_protocol=ssl
 	OCF_RESKEY_ovn_sb_db_privkey="$work/chassis1.key" OCF_RESKEY_ovn_sb_db_cert="$work/chassis1.pem"
 	OCF_RESKEY_ovn_sb_db_cacert="$work/chassis1.pem")
-both="OCF_RESKEY_synchronous=nb sb"
+both=("OCF_RESKEY_synchronous=nb sb" OCF_RESKEY_guard=yes)
 state=$(state_dir 1)/ovndb
 declare -A schema=([nb]=OVN_Northbound [sb]=OVN_Southbound [ic-nb]=OVN_IC_Northbound)
 
@@ -34,8 +34,14 @@ release() {
 	done
 }
 
+# Synchronous mode needs guard=yes.  The plans then involve the daemon, unless the instance has none.
+without_daemon() {
+	sed -i -E 's/("guarded": )[^,]*/\1"no"/' "$(state_dir 1)"/*/memory.json
+}
+
 plan() { # ACTION CODE [REASON] [NAME=VALUE...]: like expect, in synchronous mode
-	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" "$both")
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" "${both[@]}")
+	without_daemon
 	expect 1 "$@"
 }
 
@@ -44,7 +50,7 @@ monitor() { plan monitor 8 "${as_promoted[@]}" && release; }
 
 audit() {
 	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan
-	run 1 audit OCF_RESKEY_synchronous="$1"
+	run 1 audit OCF_RESKEY_guard=yes OCF_RESKEY_synchronous="$1"
 	cat "$work/out"
 }
 
@@ -123,9 +129,10 @@ check_gate_beside() { # ADDRESS PORT CODE [REASON] [NAME=VALUE...]
 cluster_says_promoted 2 1
 
 expecting="no cluster"
-expect 1 start 5 "^the gate '/nowhere' cannot be executed" "$both" OVNHA_GATE=/nowhere
+expect 1 start 5 "^the gate '/nowhere' cannot be executed" "${both[@]}" OVNHA_GATE=/nowhere
 expect 1 start 0
-expect 1 promote 1 "^synchronous requires a guarded instance" "$both"
+without_daemon
+expect 1 promote 1 "^synchronous requires a guarded instance" "${both[@]}"
 is "nothing listens" "$(listening)" ""
 
 expecting="asynchronous mode"
@@ -368,7 +375,7 @@ is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:66
 	"127.0.0.1:6643 127.0.0.1:6644/written denied"
 is "off: also on the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
-expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "$both"
+expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "${both[@]}"
 monitor
 is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
 	"127.0.0.1:* 127.0.0.1:*/written"
@@ -393,9 +400,9 @@ expecting="a load balancer, with IPv6"
 promote OCF_RESKEY_listen_on_master_ip_only=no OCF_RESKEY_master_ip=2001:db8::10
 is "every address is served" "$(write nb 'tcp:[::1]:6641') $(write nb tcp:127.0.0.7:6641)" "written written"
 kill_hard 1 nb
-expect 1 demote 0 "$both"
+expect 1 demote 0 "${both[@]}"
 is "a demotion ends the gate of a dead server" "$(listening)" ""
-expect 1 stop 0 "$both"
+expect 1 stop 0 "${both[@]}"
 refused "a stop leaves no default socket" compgen -G '/run/ovn/ovn?b_db.sock'
 
 expecting="ovn-northd"
@@ -403,11 +410,11 @@ expect 1 start 0
 plan promote 0 OCF_RESKEY_manage_northd=yes
 ok "it works while the gates hold everything" \
 	ovn-nbctl --timeout=30 --db=unix:/run/ovn/ovnnb_db.priv --wait=sb ls-add northd
-expect 1 stop 0 "$both" OCF_RESKEY_manage_northd=yes
+expect 1 stop 0 "${both[@]}" OCF_RESKEY_manage_northd=yes
 
 expecting="a port is in use"
 occupy 0.0.0.0 6641
-expect 1 start 1 "^nb_master_port: '6641' is already in use" "$both"
+expect 1 start 1 "^nb_master_port: '6641' is already in use" "${both[@]}"
 config+=(OCF_RESKEY_ovn_user=daemon OCF_RESKEY_sb_master_protocol=tcp OCF_RESKEY_sb_rbac_role=)
 expect 1 start 0
 plan promote 1 "^nb: cannot start the gate: cannot listen on .*6641.*in use"
@@ -445,7 +452,7 @@ pid=$(pid_of 1 sb)
 kill "$pid"
 wait_for 30 gone "$pid"
 rm -r "$state"/*-gate*
-expect 1 stop 0 "$both"
+expect 1 stop 0 "${both[@]}"
 is "a stop ends the gates" "$(listening)" ""
 
 finish

@@ -134,7 +134,6 @@ report
 "$OVNHA_BUILDDIR/tests/lib/fake_helper" cli-state/ovndb/helper.ctl answers &
 on_exit kill_jobs
 wait_for 30 test -S cli-state/ovndb/helper.ctl || bail_out "the fake daemon does not start"
-config+=(OCF_RESKEY_guard=no)
 cluster_says_promoted 2 1
 expect 1 start 0
 expect 1 promote 0

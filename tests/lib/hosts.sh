@@ -62,8 +62,9 @@ furnish
 
 # --- the agent ------------------------------------------------------------------------------
 
-# What Pacemaker would pass with every action; a test changes it as it needs.
-config=(OCF_RESKEY_master_ip="$vip"
+# What Pacemaker would pass with every action; a test changes it as it needs.  The guard needs a
+# cluster.
+config=(OCF_RESKEY_master_ip="$vip" OCF_RESKEY_guard=no
 	OCF_RESKEY_node_addresses="node1:127.0.0.1;node2:127.0.0.2;node3:127.0.0.3"
 	OCF_RESOURCE_INSTANCE=ovndb:0 OCF_RESOURCE_PROVIDER=ovnha OCF_RESOURCE_TYPE=ovndb-servers
 	OCF_ROOT=/usr/lib/ocf OCF_RA_VERSION_MAJOR=1 OCF_RA_VERSION_MINOR=1

@@ -23,7 +23,7 @@ static json_int_t last_id;
 void set_synchronous_mode(enum synchronous_mode mode)
 {
     synchronous_mode = mode;
-    setenv("OCF_RESKEY_synchronous", mode ? "nb" : "", 1);
+    setenv("OCF_RESKEY_synchronous", mode ? "nb" : "none", 1);
     setenv("OCF_RESKEY_synchronous_strict", mode == STRICTLY_SYNCHRONOUS ? "yes" : "no",
            1);
 }

@@ -64,7 +64,6 @@ unit_tests = \
 	tests/unit/test_file_integrity \
 	tests/unit/test_file_repair \
 	tests/unit/test_group \
-	tests/unit/test_guard_config \
 	tests/unit/test_hands_off \
 	tests/unit/test_helper_client \
 	tests/unit/test_role_probe \
@@ -178,7 +177,6 @@ unit_tests = \
 	tests/unit/test_succession \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
-	tests/unit/test_daemon_start \
 	tests/unit/test_resync_rules \
 	tests/unit/test_synchronous_rules \
 	tests/unit/test_tail \
@@ -533,7 +531,7 @@ script_tests = \
 	tests/integration/test_gate_ovs.sh \
 	tests/integration/test_gate_replication.sh \
 	tests/integration/test_gate_tls.sh \
-	tests/integration/test_guarded_peer.sh \
+	tests/integration/test_agent_guard.sh \
 	tests/integration/test_manual.sh \
 	tests/integration/test_metrics.sh \
 	tests/integration/test_mixed_property.sh \

@@ -155,7 +155,7 @@ void ovnha_container_warn_unguarded(const struct ovnha_context *context)
 
     if (ovnha_container_is_guest()) {
         ovnha_log(LOG_WARNING,
-                  "this bundle is unguarded: to guard it, run 'pcs resource create "
+                  "this bundle has no cluster proxy: to add it, run 'pcs resource create "
                   "%s-proxy ocf:ovnha:cluster-proxy resource=%s clone' and '%s'; see "
                   "ovnha_cluster-proxy(7)",
                   resource, resource,

@@ -206,11 +206,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "Prevents the promotion of a node with outdated data, which would overwrite "
             "newer data on the other nodes. With guard=yes, the ovnha daemon on each "
-            "node tracks which nodes are in sync. With guard=no, on a Pacemaker Remote "
-            "node and in a bundle without the cluster proxy, an instance has no such "
-            "protection. If only some instances have the protection, the others "
-            "replicate but are never promoted. Keep the default unless the databases are "
-            "on shared storage. A change restarts all nodes at once.",
+            "node tracks which nodes are in sync. That needs a cluster node, or a bundle "
+            "with the cluster proxy; elsewhere, such as on a Pacemaker Remote node, the "
+            "instance refuses to start. With guard=no, there is no such protection, "
+            "replication is asynchronous, and any number of writes can be lost, unless "
+            "the databases are on shared storage. The value must be the same on all "
+            "nodes. A change restarts all nodes at once.",
     },
     {
         .name = "on_crash",

@@ -13,8 +13,6 @@ agent_libxml_a_SOURCES = \
 	agent/cib/config.h \
 	agent/cib/constraints.c \
 	agent/cib/constraints.h \
-	agent/cib/guard_config.c \
-	agent/cib/guard_config.h \
 	agent/cib/managed.c \
 	agent/cib/managed.h \
 	agent/cib/node_status.c \

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Recognizes guarded bundles, and maps their guest nodes to hosts. */
+/* Maps the guest nodes of bundles to their hosts. */
 #include "bundle.h"
 
 #include <string.h>
 
-#include "resources.h"
 #include "xml.h"
 
 typedef bool predicate(const xmlNode *element, const char *value);
@@ -24,58 +23,6 @@ static const xmlNode *search(const xmlNode *parent, const char *name, predicate 
     }
     return NULL;
 }
-
-/*
- * The CIB.
- */
-
-static bool is_proxy_of(const struct ovnha_config *config, const xmlNode *proxy,
-                        const xmlNode *primitive)
-{
-    const struct ovnha_query query = {.scope = OVNHA_SCOPE_PARAMETERS, .resource = proxy};
-    const char *served = ovnha_resource_has_agent(proxy, "ovnha", "cluster-proxy")
-                             ? ovnha_config_value(config, &query, "resource").text
-                             : NULL;
-
-    return served && ovnha_xml_attribute_is(primitive, "id", served);
-}
-
-static bool has_proxy(const struct ovnha_config *config, const xmlNode *primitive)
-{
-    const xmlNode *proxy = ovnha_resource_next(config->resources, NULL);
-
-    while (proxy && !is_proxy_of(config, proxy, primitive)) {
-        proxy = ovnha_resource_next(config->resources, proxy);
-    }
-    return proxy != NULL;
-}
-
-/* Whether the mapping's target is `path` or a directory above it. */
-static bool covers(const xmlNode *mapping, const char *path)
-{
-    const char *target = ovnha_xml_get(mapping, "target-dir");
-    size_t length = strlen(target);
-
-    while (length > 0 && target[length - 1] == '/') {
-        length--;
-    }
-    return length >= strlen("/run") && strncmp(path, target, length) == 0 &&
-           (path[length] == '/' || path[length] == '\0') &&
-           strncmp(target, "/var", length) != 0;
-}
-
-bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *primitive)
-{
-    const xmlNode *bundle = ovnha_resource_bundle(primitive);
-
-    return (search(bundle, "storage-mapping", covers, "/run/ovnha") ||
-            search(bundle, "storage-mapping", covers, "/var/run/ovnha")) &&
-           has_proxy(config, primitive);
-}
-
-/*
- * The status.
- */
 
 /* Pacemaker before 2.1 writes "ocf::heartbeat:podman". */
 static bool has_agent(const xmlNode *resource, const char *suffix)

@@ -2,22 +2,10 @@
 #ifndef OVNHA_AGENT_CIB_BUNDLE_H
 #define OVNHA_AGENT_CIB_BUNDLE_H
 
-#include "config.h"
+#include <libxml/tree.h>
 
-/* Bundles in Pacemaker's XML.  All strings belong to the document. */
-
-/*
- * In the CIB.  `primitive` is the element of an ovndb-servers resource.
- */
-
-/* Whether the primitive's bundle maps /run/ovnha into its containers, and an
- * ocf:ovnha:cluster-proxy is configured for the primitive.  The parameter `guard` is not
- * considered: see guard_config.h. */
-bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *primitive);
-
-/*
- * In the status XML of crm_mon and crm_simulate.
- */
+/* Bundles in the status XML of crm_mon and crm_simulate.  All strings belong to the
+ * document. */
 
 /* Whether `element` is an instance of `resource`, such as "ovndb" or "ovndb:2". */
 bool ovnha_status_is_instance(const xmlNode *element, const char *resource);

@@ -12,8 +12,8 @@ agent_libagent_a_SOURCES += \
 agent_libhelper_a_SOURCES += \
 	agent/cluster/admin_epoch.c \
 	agent/cluster/admin_epoch.h \
-	agent/cluster/guarded_peer.c \
-	agent/cluster/guarded_peer.h \
+	agent/cluster/guard_setting.c \
+	agent/cluster/guard_setting.h \
 	agent/cluster/saved_cib.c \
 	agent/cluster/saved_cib.h \
 	agent/cluster/state_property.c \

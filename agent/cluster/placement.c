@@ -12,7 +12,6 @@
 #include "agent/base/scalar.h"
 #include "agent/cib/xml.h"
 #include "agent/cib/bundle.h"
-#include "agent/cib/guard_config.h"
 
 #define ASK_MS     2000
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
@@ -197,25 +196,6 @@ bool ovnha_placement_read(const char *xml, const char *resource,
     return placement->known;
 }
 
-/* A node with guard=no runs no daemon, so a first start would wait for it for ever. */
-static void exclude_unguarded(const char *resource, const char *file,
-                              struct ovnha_placement *placement)
-{
-    xmlDoc *doc = ovnha_xml_read(file, nullptr);
-    struct ovnha_guard_config config;
-    struct ovnha_config cib;
-
-    ovnha_config_open(&cib, xmlDocGetRootElement(doc), time(NULL));
-    ovnha_guard_config_read(&cib, resource, &config);
-    for (size_t i = 0; i < config.n; i++) {
-        if (config.node[i].guarded == OVNHA_NO && !config.node[i].is_remote) {
-            add_name(placement->never, &placement->n_never, config.node[i].name);
-        }
-    }
-    ovnha_config_close(&cib);
-    xmlFreeDoc(doc);
-}
-
 enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
                                       struct ovnha_placement *placement,
                                       struct ovnha_err *err)
@@ -235,9 +215,6 @@ enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
     if (result == OVNHA_OK && !ovnha_placement_read(output, resource, placement)) {
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                             "crm_simulate reported no instances of %s", resource);
-    }
-    if (result == OVNHA_OK && file) {
-        exclude_unguarded(resource, file, placement);
     }
     free(output);
     return result;

@@ -71,8 +71,9 @@ static void forget_processes(const struct ovnha_context *context)
     }
 }
 
-/* The proxy has appeared beside a running, unguarded instance.  The next monitor starts
- * the daemon, and looks up the active node again by the name of its host. */
+/* The proxy has appeared beside an instance that ovnha 1.4.0 started unguarded.  The next
+ * monitor starts the daemon, and looks up the active node again by the name of its host.
+ */
 static void become_guarded(const struct ovnha_context *context)
 {
     struct ovnha_memory memory;

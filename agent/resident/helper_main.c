@@ -6,8 +6,8 @@
  *
  *   ovnha-helper cluster-facts RESOURCE NODE MS
  *       prints {"managed": BOOL, "promoted": NODE or ""}, after MS milliseconds at most
- *   ovnha-helper guarded-peer RESOURCE NODE MS
- *       prints {"guarded": NODE or ""} (guarded_peer.h)
+ *   ovnha-helper guard-setting RESOURCE MS
+ *       prints how the CIB sets the parameter guard (guard_setting.h)
  *   ovnha-helper look-up-nodes MS | look-up-nodes-again MS
  *       writes down the nodes of the cluster (node_lookup.h), for the resource that the
  *       environment describes; ends after MS milliseconds, whatever it waits for
@@ -42,7 +42,7 @@
 #include "agent/base/log_qb.h"
 #include "agent/base/scope.h"
 #include "agent/cluster/crm_mon.h"
-#include "agent/cluster/guarded_peer.h"
+#include "agent/cluster/guard_setting.h"
 #include "agent/cluster/local_provider.h"
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/service/ovn_services.h"
@@ -344,11 +344,11 @@ int main(int argc, char *argv[])
     if (argc == 5 && strcmp(argv[1], "cluster-facts") == 0) {
         return cluster_facts(argv[2], argv[3], argv[4]);
     }
-    if (argc == 5 && strcmp(argv[1], "guarded-peer") == 0) {
+    if (argc == 4 && strcmp(argv[1], "guard-setting") == 0) {
         ovnha_msec deadline;
 
-        return read_deadline(argv[4], &deadline)
-                   ? ovnha_guarded_peer_print(argv[2], argv[3], deadline)
+        return read_deadline(argv[3], &deadline)
+                   ? ovnha_guard_setting_print(argv[2], deadline)
                    : EXIT_FAILURE;
     }
     if (argc == 3 && (strcmp(argv[1], "look-up-nodes") == 0 ||
@@ -364,7 +364,7 @@ int main(int argc, char *argv[])
     }
     fprintf(stderr,
             "usage: %s cluster-facts RESOURCE NODE MS | look-up-nodes MS | "
-            "look-up-nodes-again MS | guarded-peer RESOURCE NODE MS | set-aside MS | "
+            "look-up-nodes-again MS | guard-setting RESOURCE MS | set-aside MS | "
             "run | proxy\n",
             argv[0]);
     return EXIT_FAILURE;

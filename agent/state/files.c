@@ -24,7 +24,6 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_LAG] = {"lag.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_LIVENESS] = {"liveness.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_LAST_CHANGE] = {"last-change", RUNTIME, 0644, 0},
-    [OVNHA_STATE_GUARDED_PEER] = {"guarded-peer.json", RUNTIME, 0644, 0},
     [OVNHA_STATE_CONFIGURATION] = {"configuration", RUNTIME, 0600, 0},
     [OVNHA_STATE_STARTED] = {"DB.started", RUNTIME, 0644, 1},
     [OVNHA_STATE_LISTENER] = {"DB.listener", RUNTIME, S_IFLNK | 0777, 0},

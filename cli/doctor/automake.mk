@@ -6,7 +6,6 @@ cli_libcli_a_SOURCES += \
 	cli/doctor/check_bundle.c \
 	cli/doctor/check_clone.c \
 	cli/doctor/check_cluster.c \
-	cli/doctor/check_guard.c \
 	cli/doctor/check_host.c \
 	cli/doctor/check_nodes.c \
 	cli/doctor/check_operations.c \

@@ -9,6 +9,7 @@
 
 #include "cli/view/bundle.h"
 #include "cli/view/judge_bundle.h"
+#include "cli/view/judge_guard.h"
 
 #define PROXY_MONITOR_MS 10000
 

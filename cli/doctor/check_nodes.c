@@ -1,11 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks of what the daemons of all nodes report: versions, readiness and clocks. */
+/* Checks of all nodes: their guard, and the versions, readiness and clocks they report.
+ */
 #include "doctor.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/view/judge_guard.h"
 #include "cli/view/judge_readiness.h"
+
+void ovnha_check_mixed_guard(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *findings)
+{
+    ovnha_find_unguarded_nodes(findings, facts->cluster);
+}
 
 void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *findings)

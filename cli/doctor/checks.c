@@ -100,8 +100,8 @@ const struct ovnha_check ovnha_checks[] = {
      "within seconds.",
      CLUSTER, ovnha_check_members},
     {"mixed-guard",
-     "An unguarded instance (on a remote node, or with guard=no) runs beside guarded "
-     "ones and will never be promoted. Critical if it is already promoted.",
+     "An instance can be placed on a Pacemaker Remote node without guard=no, or guard "
+     "differs between the nodes. Such an instance refuses to start.",
      CLUSTER, ovnha_check_mixed_guard},
     {"constraints", "An earlier move has left a location constraint behind.", CLUSTER,
      ovnha_check_constraints},

@@ -7,6 +7,7 @@
 #include <ovnha/text.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_guard.h"
 #include "cli/view/judge_preference.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/own_constraint.h"
@@ -234,6 +235,7 @@ void ovnha_restart_check(const struct ovnha_restart_queue *queue,
     if (!next) {
         return;
     }
+    ovnha_find_unguarded(f, cluster);
     ovnha_cli_preflight_leave(cluster, moves ? active->name : next->name, f);
     if (moves) {
         check_active(cluster, active->name, f);

@@ -12,6 +12,7 @@
 #include "cli/view/judge.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_bundle.h"
+#include "cli/view/judge_guard.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_readiness.h"
 #include "cli/view/judge_synchronous.h"
@@ -648,7 +649,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         judge_vip(o, f);
         ovnha_find_holds(f, &o->cluster);
         ovnha_find_address_conflict(f, OVNHA_CRITICAL, &o->cluster);
-        ovnha_find_unguarded_bundle(f, &o->cluster);
+        ovnha_find_unguarded(f, &o->cluster);
         ovnha_find_stopped_proxies(f, &o->cluster);
     }
     judge_carriers(o, f);

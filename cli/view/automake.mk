@@ -47,6 +47,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/judge_address.h \
 	cli/view/judge_bundle.c \
 	cli/view/judge_bundle.h \
+	cli/view/judge_guard.c \
+	cli/view/judge_guard.h \
 	cli/view/judge_listeners.c \
 	cli/view/judge_listeners.h \
 	cli/view/judge_preference.c \

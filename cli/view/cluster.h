@@ -315,11 +315,6 @@ size_t ovnha_cli_cluster_placeable(const struct ovnha_cli_cluster *cluster,
 const char *ovnha_cli_default_timeout(const struct ovnha_cli_cluster *cluster,
                                       const char *operation);
 
-/* Where the databases' instances are guarded (agent/cib/guard_config.h). */
-struct ovnha_guard_config;
-void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
-                             struct ovnha_guard_config *config);
-
 /* What the controller of the node `dc` is at, "S_IDLE" when nothing is under way; "" when
  * that is not known.  It is written into `state`. */
 const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit,

@@ -15,8 +15,8 @@ static const xmlNode *element_of(const struct ovnha_cli_cluster *cluster,
 }
 
 /* In an opt-in cluster, a node needs a constraint.  A bundle's guests need none. */
-static bool is_placeable(const struct ovnha_cli_cluster *cluster,
-                         const struct ovnha_config_node *node)
+bool ovnha_cli_is_placeable(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_config_node *node)
 {
     bool allowed =
         node->bundle ||
@@ -57,7 +57,7 @@ size_t ovnha_cli_cluster_placeable(const struct ovnha_cli_cluster *cluster,
         const struct ovnha_config_node *node = &config->node[i];
 
         if (node->bundle == bundle && is_candidate(cluster, node) &&
-            is_placeable(cluster, node)) {
+            ovnha_cli_is_placeable(cluster, node)) {
             names[n++] = node->name;
         }
     }

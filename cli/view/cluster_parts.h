@@ -34,6 +34,10 @@ struct ovnha_cli_pairs ovnha_cli_query(const struct ovnha_cli_cluster *cluster,
  * been read. */
 void ovnha_cli_read_parameters(struct ovnha_cli_cluster *cluster);
 
+/* Whether the constraints let the databases run on `node`. */
+bool ovnha_cli_is_placeable(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_config_node *node);
+
 /* Fills in cluster->bundle if cluster->db is in one. */
 void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster);
 

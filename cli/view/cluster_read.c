@@ -10,7 +10,6 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/cib/guard_config.h"
 #include "agent/cib/managed.h"
 #include "cluster_parts.h"
 #include "own_constraint.h"
@@ -257,12 +256,6 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
         xmlFreeDoc(doc);
     }
     return state;
-}
-
-void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
-                             struct ovnha_guard_config *config)
-{
-    ovnha_guard_config_read(&cluster->documents->config, cluster->db->id, config);
 }
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)

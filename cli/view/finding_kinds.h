@@ -97,7 +97,8 @@ enum ovnha_finding_trait {
     X(RELAY_ADDRESS_DOWN, "relay-address-down", 0, "WARNING. No node has one of the floating addresses of a relay.") \
     X(RELAY_STOPPED, "relay-stopped", 0, "WARNING. A node runs the databases, but not the relay with client_resume=yes, which chassis reach at the virtual IP.") \
     X(SET_ASIDE, "set-aside", 0, "WARNING. A node has kept database files with writes that the active node lacks. They need to be salvaged.") \
-    X(UNGUARDED_BUNDLE, "unguarded-bundle", 0, "WARNING. The bundle has no proxy or does not mount `/run/ovnha`, so a node with outdated data can be promoted. Not reported with `guard=no`.") \
+    X(UNGUARDED_BUNDLE, "unguarded-bundle", 0, "CRITICAL. The bundle has no proxy or does not mount `/run/ovnha`, so a running instance can lose writes, and a stopped one cannot start. Not reported with `guard=no`.") \
+    X(UNGUARDED_NODE, "unguarded-node", 0, "CRITICAL. An instance runs, or can only run, on a Pacemaker Remote node without `guard=no`. Or `guard` differs between the nodes.") \
     X(NO_PROXY, "no-proxy", 0, "CRITICAL on the active node, otherwise WARNING. A container runs on a host on which the proxy is stopped. A disabled proxy is one finding for the whole cluster.") \
     X(MISSING_CAPABILITY, "missing-capability", 0, "WARNING. The daemon lacks a capability. `next` has the command that adds it.") \
     X(MISSING_MOUNT, "missing-mount", 0, "WARNING. The database directory or the run directory is not mounted from the host. `next` has the command that mounts it.") \

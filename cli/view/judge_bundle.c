@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds problems of a bundle: no guard, no proxy, missing capabilities and mounts. */
+/* Finds problems of a bundle: a stopped proxy, missing capabilities and mounts. */
 #include "judge_bundle.h"
 
 #include <ctype.h>
@@ -74,28 +74,8 @@ void ovnha_by_mount(struct ovnha_findings *findings,
 }
 
 /*
- * The guard.
+ * The proxy.
  */
-
-void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
-                                 const struct ovnha_cli_cluster *cluster)
-{
-    if (!ovnha_cli_in_bundle(cluster) || !ovnha_cli_wants_guard(cluster) ||
-        ovnha_cli_is_guarded(cluster)) {
-        return;
-    }
-    ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_UNGUARDED_BUNDLE, "",
-                       "bundle %s is unguarded, because it %s: after a cluster restart, "
-                       "a node with outdated data can be promoted",
-                       cluster->bundle.id,
-                       ovnha_cli_proxy(cluster)
-                           ? "does not mount " OVNHA_CLI_STATE_MOUNT
-                           : "has no ocf:ovnha:cluster-proxy resource");
-    ovnha_advise(findings,
-                 "add the proxy clone and the mounts (\"Bundles\" in doc/migration.md); "
-                 "to keep the bundle unguarded without this warning, set guard=no on %s",
-                 cluster->db->id);
-}
 
 /* A disabled proxy has the same text for each node, which makes it one finding. */
 static void say_no_proxy(struct ovnha_findings *findings,

@@ -6,10 +6,6 @@
 
 /* Findings about a bundle that both `ovnha status` and `ovnha doctor` report. */
 
-/* A bundle that is unguarded although guard=no is not set. */
-void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
-                                 const struct ovnha_cli_cluster *cluster);
-
 /* Hosts that run a guarded instance without the proxy. */
 void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
                                 const struct ovnha_cli_cluster *cluster);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "judge.h"
+#include "judge_guard.h"
 #include "judge_synchronous.h"
 #include "move_constraint.h"
 #include "own_constraint.h"
@@ -66,6 +67,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
         (void)ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node);
     }
     (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
+    ovnha_find_unguarded(f, cluster);
     if (move && !move->inactive) {
         ovnha_find_own_constraint(f, OVNHA_CRITICAL, move);
     }

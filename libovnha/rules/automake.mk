@@ -30,8 +30,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/connections.c \
 	libovnha/rules/connections.h \
 	libovnha/rules/continuity.c \
-	libovnha/rules/daemon_start.c \
-	libovnha/rules/daemon_start.h \
 	libovnha/rules/decide.c \
 	libovnha/rules/decide_monitor.c \
 	libovnha/rules/decisions.c \
@@ -54,8 +52,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/job_plan.c \
 	libovnha/rules/job_plan.h \
 	libovnha/rules/listener_rules.c \
-	libovnha/rules/mixed_guard_rule.c \
-	libovnha/rules/mixed_guard_rule.h \
 	libovnha/rules/names.c \
 	libovnha/rules/northd.c \
 	libovnha/rules/northd_stall.c \

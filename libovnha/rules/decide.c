@@ -24,12 +24,6 @@ static void refuse(const struct ovnha_facts *facts, struct ovnha_plan *plan)
     ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED, "%s", text);
 }
 
-/* Of an unguarded replica that follows no node. */
-static int held_score(const struct ovnha_facts *facts)
-{
-    return is_barred_unguarded(facts) ? OVNHA_SCORE_NEVER : OVNHA_SCORE_HELD;
-}
-
 /* start ends Unpromoted whatever was found, and never guesses about a server
  * that does not answer: stop can end that one, start must not. */
 static void decide_start(const struct ovnha_facts *facts, struct ovnha_plan *plan)
@@ -52,7 +46,7 @@ static void decide_start(const struct ovnha_facts *facts, struct ovnha_plan *pla
     if (follows && ovnha_facts_northd_waits_hot(facts)) {
         plan_try(plan, OVNHA_STEP_START_NORTHD_PAUSED); /* none is left by now */
     }
-    plan_publish(plan, facts->settings.guard ? OVNHA_SCORE_NEVER : held_score(facts));
+    plan_publish(plan, facts->settings.guard ? OVNHA_SCORE_NEVER : OVNHA_SCORE_HELD);
     plan_remember(plan, OVNHA_ROLE_BACKUP, follows ? ovnha_source_node(facts) : "");
     if (facts->settings.guard) {
         ovnha_plan_add(plan, OVNHA_STEP_START_HELPER, 0);
@@ -91,8 +85,7 @@ static void decide_promote(const struct ovnha_facts *facts, struct ovnha_plan *p
         refuse(facts, plan);
         return;
     }
-    if ((ovnha_facts_guarded(facts) || is_barred_unguarded(facts)) &&
-        eligibility.score == OVNHA_SCORE_NEVER) {
+    if (ovnha_facts_guarded(facts) && eligibility.score == OVNHA_SCORE_NEVER) {
         plan_publish(plan, OVNHA_SCORE_NEVER);
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED, "%s", eligibility.reason);
         return;
@@ -132,7 +125,7 @@ static void decide_demote(const struct ovnha_facts *facts, struct ovnha_plan *pl
     }
     ovnha_convert_to_backup(facts, plan);
     if (!whole || !ovnha_facts_guarded(facts)) {
-        plan_publish(plan, whole ? held_score(facts) : OVNHA_SCORE_NEVER);
+        plan_publish(plan, whole ? OVNHA_SCORE_HELD : OVNHA_SCORE_NEVER);
     }
     plan_remember(plan, OVNHA_ROLE_BACKUP, "");
     plan_tell_helper(facts, plan);

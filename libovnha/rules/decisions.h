@@ -18,10 +18,6 @@ void plan_remember(struct ovnha_plan *plan, enum ovnha_role role, const char *pr
 /* The helper sees now what has changed, not at its next look; if there is one. */
 void plan_tell_helper(const struct ovnha_facts *facts, struct ovnha_plan *plan);
 
-/* Whether this instance is unguarded beside guarded ones; the lineage says why (facts.c).
- */
-bool is_barred_unguarded(const struct ovnha_facts *facts);
-
 /* Whether some server of an active listens for no replica. */
 bool lacks_listener(const struct ovnha_facts *facts);
 

@@ -51,7 +51,7 @@ static struct ovnha_eligibility backup_eligibility(const struct ovnha_facts *fac
 {
     char unfit[OVNHA_ERR_SIZE];
 
-    if (ovnha_facts_guarded(facts) || is_barred_unguarded(facts)) {
+    if (ovnha_facts_guarded(facts)) {
         return guarded_eligibility(facts);
     }
     ovnha_condition_unfit(facts, unfit);

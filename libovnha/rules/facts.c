@@ -2,17 +2,9 @@
 /* All that a decision looks at. */
 #include <ovnha/facts.h>
 
-#include "decisions.h"
-
 bool ovnha_facts_guarded(const struct ovnha_facts *facts)
 {
     return facts->settings.guard && facts->memory.guarded != OVNHA_NO;
-}
-
-bool is_barred_unguarded(const struct ovnha_facts *facts)
-{
-    return !ovnha_facts_guarded(facts) && facts->lineage.known &&
-           facts->lineage.candidacy == OVNHA_MAY_NOT;
 }
 
 bool ovnha_facts_northd_waits_hot(const struct ovnha_facts *facts)

@@ -14,7 +14,6 @@
 #include "decisions.h"
 #include "forced_promotion.h"
 #include "hung_disk_plan.h"
-#include "mixed_guard_rule.h"
 #include "reinit_rule.h"
 #include "resync_rules.h"
 
@@ -270,7 +269,6 @@ static void plan_role_change(const struct ovnha_facts *facts, struct ovnha_plan 
             (facts->db[i].resync.has_feeder && server->presence == OVNHA_PRESENCE_ABSENT);
     }
     ovnha_barred_sources_apply(&judged);
-    ovnha_mixed_guard_judge(facts, &judged.lineage);
     decide_with_free_ports(facts, &judged, plan);
     plan_feeders(facts, plan);
     note_forgotten_sources(facts, plan);
@@ -292,9 +290,6 @@ static bool postpones_reload(const struct ovnha_facts *facts)
 static void plan_unless_refused(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     ovnha_plan_init(plan);
-    if (facts->guard.is_new) {
-        ovnha_plan_add_preparation(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
-    }
     if (refuse_moved_files(facts, plan)) {
         return;
     }
@@ -393,7 +388,6 @@ void ovnha_job_decide(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 }
 
 static const bool is_tolerated[OVNHA_PREPARATIONS_N] = {
-    [OVNHA_PREPARE_SAVE_GUARD_CHECK] = true,
     [OVNHA_PREPARE_PROTECT_FILES] = true,
     [OVNHA_PREPARE_REFUSE_REINIT] = true,
     [OVNHA_PREPARE_STOP_GATES] = true,

@@ -499,7 +499,6 @@ static void a_reinit_takes_effect_once(void **state)
         .action = OVNHA_START,
         .self = "node1",
         .promoting = "node2",
-        .guard.is_new = true,
         .reinit = {.request = "id",
                    .state = {.is_known = true, .promotion_is_complete = true}}};
     static struct ovnha_plan plan;
@@ -507,7 +506,7 @@ static void a_reinit_takes_effect_once(void **state)
 
     (void)state;
     job.settings.guard = true;
-    for (size_t k = 0; k < 8; k++) {
+    for (size_t k = 0; k < 6; k++) {
         struct reinit reinit = {.fail_at = k / 2, .has_files = true, .has_request = true};
 
         job.reinit.state.self_is_in_sync = k % 2;
@@ -517,7 +516,7 @@ static void a_reinit_takes_effect_once(void **state)
         if (job.reinit.state.self_is_in_sync) {
             assert_true(starts && reinit.has_files);
         } else {
-            assert_int_equal(starts, reinit.fail_at != 1 && reinit.fail_at != 2);
+            assert_int_equal(starts, reinit.fail_at == 2);
             assert_int_equal(reinit.has_request, !starts);
             assert_true(reinit.has_request || !reinit.has_files);
         }

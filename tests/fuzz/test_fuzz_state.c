@@ -19,7 +19,6 @@
 #include "agent/host/database/served.h"
 #include "agent/host/database/start_record.h"
 #include "agent/host/listeners/run_relay.h"
-#include "agent/host/operation/mixed_guard.h"
 #include "agent/host/repair/promotion_ban.h"
 #include "agent/host/service/feeder_notes.h"
 #include "agent/host/service/gate_process.h"
@@ -200,15 +199,6 @@ static bool read_bundle_host(void)
 static bool read_outage(void)
 {
     (void)ovnha_outage_begin(r->context);
-    return true;
-}
-
-static bool read_guarded_peer(void)
-{
-    static struct ovnha_facts facts;
-
-    facts = (struct ovnha_facts){.action = OVNHA_DEMOTE};
-    ovnha_mixed_guard_gather(r->context, 0, &facts);
     return true;
 }
 
@@ -436,7 +426,6 @@ static const struct {
     {"diverged", read_divergence, NULL},
     {"files.json", read_file_notes, NULL},
     {"final.json", read_final_state, NULL},
-    {"guarded-peer.json", read_guarded_peer, NULL},
     {"history.jsonl", read_history, NULL},
     {"host.json", read_bundle_host, NULL},
     {"last-backup.json", read_last_backup, NULL},

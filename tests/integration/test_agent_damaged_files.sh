@@ -40,7 +40,6 @@ last=$(last_record_offset "$nb")
 
 is_refused header "$first" "invalid record header"
 is_refused body "$middle" "checksum mismatch"
-is_refused body "$middle" "checksum mismatch" OCF_RESKEY_guard=yes
 is_refused zeros "$middle" "invalid record header"
 is_refused body "$last" "checksum mismatch"
 is_refused truncate "$first" "incomplete record"

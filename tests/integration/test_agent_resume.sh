@@ -16,7 +16,7 @@ runtime=$(dirname "$(memory 2)")
 
 # Only a guarded instance resumes.
 follow() {
-	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" OCF_RESKEY_guard=yes)
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" OCF_RESKEY_{guard=yes,synchronous=none})
 	sed -i -E 's/("guarded": )[^,]*/\1"yes"/' "$(memory 2)"
 	post_promote 2 1
 	((code == 0)) || { cat "$work/err"; return 1; }
@@ -39,7 +39,7 @@ is_direct() {
 }
 
 as_daemon() { # ACTION CODE
-	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" OCF_RESKEY_guard=yes)
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" OCF_RESKEY_{guard=yes,synchronous=none})
 	expect 2 "$@"
 }
 

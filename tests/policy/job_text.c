@@ -77,10 +77,6 @@ static bool take_job_word(struct ovnha_facts *job, const char *key, const char *
         {"manual", .flag = &promotion->is_manual},
         {"active", .values = "retired unheard serving",
          .choice = &promotion->active_state},
-        {"guarded-peer", .text = job->guard.guarded},
-        {"guard-checked", .flag = &job->guard.is_new},
-        {"cib-silent", .flag = &job->guard.timed_out},
-        {"container", .flag = &job->guard.in_container},
         {"reinit", .text = job->reinit.request},
         {"local-state", .flag = &job->reinit.has_local_state},
         {"cib-state", .flag = &job->reinit.state.is_known},
@@ -235,7 +231,6 @@ void job_text_gather(const struct job_text *text, struct ovnha_facts *facts)
     facts->barred = job->barred;
     facts->disk = job->disk;
     facts->promotion = job->promotion;
-    facts->guard = job->guard;
     facts->reinit = job->reinit;
     gather_promotion(&text->job, facts);
     const unsigned gates = ovnha_job_wants_gate_checks(facts);

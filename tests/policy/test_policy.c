@@ -208,7 +208,6 @@ static void say_all_substeps(struct lines *lines, const struct job_text *private
 static void say_preparations(struct lines *lines, const struct ovnha_plan *plan)
 {
     static const char *const names[OVNHA_PREPARATIONS_N] = {
-        [OVNHA_PREPARE_SAVE_GUARD_CHECK] = "save-guard-check",
         [OVNHA_PREPARE_PROTECT_FILES] = "protect-files",
         [OVNHA_PREPARE_MOVE_FILES] = "move-files",
         [OVNHA_PREPARE_FINISH_REINIT] = "finish-reinit",

@@ -33,7 +33,6 @@
 #include "agent/cluster/nodes.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/server_log.h"
-#include "agent/host/operation/mixed_guard.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/database/served.h"
 #include "agent/proxy/outage.h"
@@ -42,7 +41,6 @@
 #include "agent/state/role_change.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/flush_state.h"
-#include "libovnha/rules/mixed_guard_rule.h"
 #include "libovnha/copies/inheritance.h"
 #include "libovnha/copies/kept_files.h"
 #include "tests/lib/resident_state.h"
@@ -467,19 +465,6 @@ static void test_bundle(void **state)
     assert_string_equal(described.node, "node3");
     assert_int_equal(ovnha_outage_begin(context_with(RUNTIME "/proxy-outage.json")),
                      1053218 + OVNHA_OUTAGE_GRACE_MS);
-}
-
-static void test_guarded_peer(void **state)
-{
-    static struct ovnha_facts facts = {.action = OVNHA_DEMOTE};
-    struct ovnha_lineage_facts lineage = {.known = false};
-
-    (void)state;
-    ovnha_mixed_guard_gather(context_with(RUNTIME "/guarded-peer.json"), 0, &facts);
-    ovnha_mixed_guard_judge(&facts, &lineage);
-    assert_true(lineage.known);
-    assert_int_equal(lineage.candidacy, OVNHA_MAY_NOT);
-    assert_non_null(strstr(lineage.reason, "node2"));
 }
 
 /*
@@ -1001,7 +986,6 @@ int main(void)
         TEST("0.3.0", "0.3.0/host", test_final_state),
         TEST("0.3.0", "0.3.0/host", test_gate_and_listener),
         TEST("0.3.0", "0.3.0/host", test_bundle),
-        TEST("0.3.0", "0.3.0/host", test_guarded_peer),
         TEST("0.4.0", "0.4.0/host", test_record),
         TEST("0.4.0", "0.4.0/host", test_history),
         TEST("0.4.0", "0.4.0/host", test_last_backup),

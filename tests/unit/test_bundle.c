@@ -15,61 +15,8 @@
 #include "agent/base/env.h"
 #include "agent/cib/xml.h"
 #include "agent/cluster/crm_mon.h"
-#include "agent/cib/guard_config.h"
 #include "agent/cluster/placement.h"
 #include "fake_env.h"
-
-/*
- * The CIB.
- */
-
-#define BUNDLE(TARGET, GUARD)                                                            \
-    "<bundle id='b'><storage><storage-mapping target-dir='" TARGET "'/></storage>"       \
-    "<primitive id='db'><instance_attributes><nvpair name='guard' value='" GUARD "'/>"   \
-    "</instance_attributes></primitive></bundle>"
-#define PROXY(RESOURCE)                                                                  \
-    "<clone><primitive provider='ovnha' type='cluster-proxy'><instance_attributes>"      \
-    "<nvpair name='resource' value='" RESOURCE "'/></instance_attributes></primitive>"   \
-    "</clone><primitive id='compute' provider='pacemaker' type='remote'/>"
-
-static void test_guarded_bundles(void **state)
-{
-    static const struct {
-        const char *resources;
-        size_t n;
-        enum ovnha_tristate guarded;
-    } cases[] = {
-        {BUNDLE("/run/ovnha", "yes") PROXY("db"), 2, OVNHA_YES},
-        {PROXY("db") BUNDLE("/var/run/ovnha/", "yes"), 2, OVNHA_YES},
-        {BUNDLE("/run", "yes") PROXY("db"), 2, OVNHA_YES},
-        {BUNDLE("/run/ovnha", "no") PROXY("db"), 2, OVNHA_NO},
-        {BUNDLE("/run/ovnha", "yes"), 0, OVNHA_UNKNOWN},
-        {BUNDLE("/run/ovnha", "yes") PROXY("other"), 0, OVNHA_UNKNOWN},
-        {BUNDLE("/run/ovn", "yes") PROXY("db"), 0, OVNHA_UNKNOWN},
-        {BUNDLE("/var", "yes") PROXY("db"), 0, OVNHA_UNKNOWN},
-    };
-    struct ovnha_guard_config config;
-    char text[1024];
-
-    (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        snprintf(text, sizeof text,
-                 "<cib><configuration><nodes><node uname='h1'/><node uname='h2'/></nodes>"
-                 "<resources>%s</resources></configuration></cib>",
-                 cases[i].resources);
-        xmlDoc *doc = ovnha_xml_parse(text);
-        struct ovnha_config cib;
-
-        ovnha_config_open(&cib, xmlDocGetRootElement(doc), 0);
-        ovnha_guard_config_read(&cib, "db", &config);
-        if (config.n != cases[i].n ||
-            (config.n && config.node[1].guarded != cases[i].guarded)) {
-            fail_msg("%zu nodes for %s", config.n, cases[i].resources);
-        }
-        ovnha_config_close(&cib);
-        xmlFreeDoc(doc);
-    }
-}
 
 /*
  * The status.  Replica 0 runs on h2, replica 1 on h1, and replica 2 is stopped.
@@ -226,7 +173,6 @@ static void test_invocation(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_guarded_bundles),
         cmocka_unit_test(test_crm_mon_answers_in_the_callers_terms),
         cmocka_unit_test(test_placement_names_hosts),
         cmocka_unit_test(test_invocation),

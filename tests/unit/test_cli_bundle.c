@@ -144,7 +144,7 @@ static const struct mistake {
 } mistakes[] = {
     {"", "", "", ""},
     {"value=\"ovndb\"", "value=\"other\"",
-     "warning bundle-guard; critical bundle-proxy; ",
+     "critical bundle-guard; critical bundle-proxy; ",
      "pcs resource create ovndb-proxy ocf:ovnha:cluster-proxy resource=ovndb "},
     {PROXY_CLONE, PROXY, "critical bundle-proxy; warning bundle-order; ", ""},
     {"</clone>", CLONE_META("target-role", "Stopped"), "critical bundle-proxy; ",
@@ -156,7 +156,7 @@ static const struct mistake {
      "pcs constraint order start proxy-clone then start ovndb-bundle kind=Optional"},
     {" kind=\"Optional\"", "", "warning bundle-order; ", "pcs constraint delete o && "},
     {"target-dir=\"/run/ovnha\"", "target-dir=\"/run/ovnha2\"",
-     "warning bundle-guard; critical bundle-mounts; ",
+     "critical bundle-guard; critical bundle-mounts; ",
      "pcs resource bundle update ovndb-bundle storage-map add id=ovndb-bundle-run-ovnha "
      "source-dir=/run/ovnha target-dir=/run/ovnha options=rw"},
     {RUN_MAPPING, "source-dir=\"/var/run/ovnha/\" target-dir=\"/var/run/ovnha/\"", "",
@@ -219,16 +219,18 @@ static void test_doctor_finds_each_mistake(void **state)
     }
 }
 
-static void test_unguarded_bundle_gets_one_warning(void **state)
+static void test_unguarded_bundle_is_critical(void **state)
 {
     (void)state;
     load_unguarded();
     assert_false(ovnha_cli_is_guarded(parse(mon)));
-    assert_string_equal(examine(), "warning bundle-guard; ");
+    assert_string_equal(examine(), "critical bundle-guard; ");
     ovnha_overview_judge(all, &findings);
-    assert_int_equal(findings.worst, OVNHA_WARNING);
+    assert_int_equal(findings.worst, OVNHA_CRITICAL);
     assert_contains(ovnha_remedy_render(&find("unguarded-bundle")->remedy).advice,
-                    "doc/migration.md");
+                    "add the cluster proxy");
+    assert_contains(ovnha_remedy_render(&find("unguarded-bundle")->remedy).advice,
+                    "guard=no");
 
     replace(cib, "name=\"manage_northd\" value=\"yes\"", "name=\"guard\" value=\"no\"");
     parse(mon);
@@ -490,7 +492,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(test_doctor_finds_each_mistake, tear_down),
-        cmocka_unit_test_teardown(test_unguarded_bundle_gets_one_warning, tear_down),
+        cmocka_unit_test_teardown(test_unguarded_bundle_is_critical, tear_down),
         cmocka_unit_test_teardown(test_synchronous_mode_needs_the_guard, tear_down),
         cmocka_unit_test_teardown(test_stopped_proxy, tear_down),
         cmocka_unit_test_teardown(test_container_failure_is_reported, tear_down),

@@ -275,7 +275,7 @@ static const struct configuration {
      "<instance_attributes id=\"s\"><rule id=\"r\" score=\"0\"><expression id=\"e\" "
      "attribute=\"#uname\" operation=\"eq\" value=\"node2\"/></rule><nvpair id=\"g\" "
      "name=\"guard\" value=\"no\"/></instance_attributes><instance_attributes id=\"i\">",
-     "warning mixed-guard; ", "cibadmin --delete --xpath \"//nvpair[@id='g']\"", NULL},
+     "critical mixed-guard; ", "cibadmin --delete --xpath \"//nvpair[@id='g']\"", NULL},
     {"a remote node", RESOURCES_END,
      "<primitive id=\"far\" class=\"ocf\" provider=\"pacemaker\" "
      "type=\"remote\"/>" RESOURCES_END,

@@ -51,6 +51,7 @@ MOCK(enum ovnha_result, ovnha_context_init, struct ovnha_context *context,
     (void)err;
     memset(context, 0, sizeof *context);
     context->invocation = from;
+    context->params.settings.guard = true;
     for (size_t i = 0; i < 2; i++) {
         context->params.settings.db[i].database = &ovnha_databases[i];
     }
@@ -77,7 +78,7 @@ MOCK(void, ovnha_memory_load, const struct ovnha_context *context,
      struct ovnha_memory *memory)
 {
     (void)context;
-    (void)memory;
+    memory->guarded = found.memory.guarded;
 }
 
 /* The test's context names no directories and no ports. */

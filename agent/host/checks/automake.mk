@@ -6,6 +6,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/checks/condition.h \
 	agent/host/checks/database_check.c \
 	agent/host/checks/database_check.h \
+	agent/host/checks/guard_check.c \
+	agent/host/checks/guard_check.h \
 	agent/host/checks/option_check.c \
 	agent/host/checks/option_check.h \
 	agent/host/checks/ordering_probe.c \

@@ -29,8 +29,6 @@ agent_libagent_a_SOURCES += \
 	agent/host/operation/gather_server.c \
 	agent/host/operation/hung_disk.c \
 	agent/host/operation/hung_disk.h \
-	agent/host/operation/mixed_guard.c \
-	agent/host/operation/mixed_guard.h \
 	agent/host/operation/operation.c \
 	agent/host/operation/operation.h \
 	agent/host/operation/prepare.c \

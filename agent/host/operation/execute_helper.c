@@ -3,18 +3,13 @@
  * done. */
 #include "execute_steps.h"
 
-#include <errno.h>
 #include <stdio.h>
-#include <unistd.h>
 
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/base/container.h"
 #include "agent/base/helper_client.h"
-#include "agent/base/log.h"
 #include "agent/cluster/publish.h"
-#include "libovnha/rules/daemon_start.h"
 
 /* Of what is left: a hung helper must leave time for what comes after it, publishing and
  * remembering. */
@@ -24,46 +19,6 @@
  * monitor. */
 #define COPIES_PERCENT 50
 
-/* Only a start looks at the disk, which may hang during any other action. */
-static struct ovnha_no_cluster_facts gather_no_cluster(const struct execution *x)
-{
-    const struct ovnha_context *context = x->context;
-
-    return (struct ovnha_no_cluster_facts){
-        .action = x->facts->action,
-        .synchronous = context->params.synchronous != 0,
-        .is_proxied = context->invocation->proxied,
-        .lacks_state = x->facts->action == OVNHA_START &&
-                       access(context->paths.record, F_OK) != 0 && errno == ENOENT,
-    };
-}
-
-/* `err` tells why the daemon has not started. */
-static enum ovnha_result handle_no_cluster(struct execution *x, struct ovnha_err *err)
-{
-    const struct ovnha_no_cluster_facts facts = gather_no_cluster(x);
-
-    switch (ovnha_no_cluster_decide(&facts)) {
-    case OVNHA_NO_CLUSTER_RUN_UNGUARDED:
-        ovnha_log(LOG_WARNING,
-                  "this instance runs without protection against promoting outdated "
-                  "data: %s",
-                  err->text);
-        ovnha_container_warn_unguarded(x->context);
-        x->memory.guarded = OVNHA_NO;
-        return OVNHA_OK;
-    case OVNHA_NO_CLUSTER_REJECT_SYNCHRONOUS:
-        ovnha_err_wrap(err, "synchronous requires a guarded instance: run it on a cluster "
-                            "node or in a bundle with the cluster proxy, or remove "
-                            "synchronous");
-        break;
-    case OVNHA_NO_CLUSTER_FAIL:
-        break;
-    }
-    return OVNHA_ERR_UNAVAILABLE;
-}
-
-/* Without corosync that is remembered, and the scores say what replication says. */
 enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err *err)
 {
     /* The one that has this operation in hand, if there is one. */
@@ -72,9 +27,6 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
             ? OVNHA_OK
             : ovnha_helper_start(x->context, x->context->deadline, err);
 
-    if (result == OVNHA_ERR_UNAVAILABLE) {
-        return handle_no_cluster(x, err);
-    }
     if (result == OVNHA_OK) {
         x->memory.guarded = OVNHA_YES;
     }

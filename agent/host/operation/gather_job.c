@@ -21,7 +21,6 @@
 #include "libovnha/rules/forced_promotion.h"
 #include "libovnha/rules/hung_disk_plan.h"
 #include "libovnha/rules/job_plan.h"
-#include "mixed_guard.h"
 #include "reinit.h"
 
 /* The share of the remaining time for asking Pacemaker. */
@@ -276,7 +275,6 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     facts->northd = northd_for_plan(daemon->controls_northd, facts);
     /* A server may have blocked while it was asked. */
     ovnha_hung_disk_gather(context, daemon, disk_deadline(context, facts), facts);
-    ovnha_mixed_guard_gather(context, deadline, facts);
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         facts->db[i].resync = ovnha_feeder_gather(context, facts, i);
     }

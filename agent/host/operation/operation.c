@@ -13,6 +13,7 @@
 #include "agent/base/memory.h"
 #include "gather_job.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/checks/guard_check.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/listeners/port_check.h"
 #include "prepare.h"
@@ -150,7 +151,10 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(context, err);
     }
-    return code == OVNHA_OCF_SUCCESS ? ovnha_tls_check(&context->params, err) : code;
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_tls_check(&context->params, err);
+    }
+    return code == OVNHA_OCF_SUCCESS ? ovnha_guard_check_start(context, err) : code;
 }
 
 /* What brings something up is strict about parameters; what looks or takes down does its
@@ -170,8 +174,11 @@ static enum ovnha_ocf check(struct ovnha_context *context,
     }
     const enum ovnha_ocf code = ovnha_params_check_host(&context->params, err);
 
-    return code == OVNHA_OCF_SUCCESS && action == OVNHA_START ? check_start(context, err)
-                                                              : code;
+    if (code != OVNHA_OCF_SUCCESS || action == OVNHA_RELOAD) {
+        return code;
+    }
+    return action == OVNHA_START ? check_start(context, err)
+                                 : ovnha_guard_check_promote(context, err);
 }
 
 /*

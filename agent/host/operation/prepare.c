@@ -8,7 +8,6 @@
 #include "agent/host/preserve/overwrite.h"
 #include "fencing_request.h"
 #include "hung_disk.h"
-#include "mixed_guard.h"
 #include "reinit.h"
 
 struct preparations {
@@ -61,9 +60,6 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
     const char *request = p->facts->reinit.request;
 
     switch (preparation) {
-    case OVNHA_PREPARE_SAVE_GUARD_CHECK:
-        ovnha_mixed_guard_save(p->context, &p->facts->guard);
-        break;
     case OVNHA_PREPARE_PROTECT_FILES:
         protect_files(p);
         break;

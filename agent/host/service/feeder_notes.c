@@ -113,16 +113,6 @@ static bool exists(const struct ovnha_context *context, enum ovnha_state_file fi
     return access(ovnha_context_path(context, file, path), F_OK) == 0;
 }
 
-/* A feeder waits for the daemon.  A start connects its servers before it knows whether
- * one can run, and goes on without it only if there is neither a proxy nor a record. */
-static bool will_have_daemon(const struct ovnha_context *context,
-                             const struct ovnha_facts *facts)
-{
-    return ovnha_facts_guarded(facts) &&
-           (facts->memory.guarded == OVNHA_YES || context->invocation->proxied ||
-            access(context->paths.record, F_OK) == 0);
-}
-
 /* Hashes of a file show nothing about a server whose memory may differ from it. */
 struct ovnha_resync_facts ovnha_feeder_gather(const struct ovnha_context *context,
                                               const struct ovnha_facts *facts, size_t i)
@@ -131,7 +121,7 @@ struct ovnha_resync_facts ovnha_feeder_gather(const struct ovnha_context *contex
 
     return (struct ovnha_resync_facts){
         .mode = context->params.resync,
-        .is_guarded = will_have_daemon(context, facts),
+        .is_guarded = ovnha_facts_guarded(facts),
         .is_durable = ovnha_is_durable(context, i),
         .bytes = ovnha_database_file_size(context->paths.file[i]),
         .has_feeder = ovnha_feeder_is_wanted(context, i),

@@ -86,8 +86,19 @@ rows() { "${family}_rows" "$@"; }
 
 # --- ours -------------------------------------------------------------------------------------
 
+# The parameters of the mode that the system's label names.  An earlier version is asynchronous without any.
+print_mode() {
+	case $system in
+	earlier) ;;
+	durable) echo synchronous=nb ;;
+	strict*) echo synchronous=nb synchronous_durable=no synchronous_strict=yes ;;
+	*synchronous) echo synchronous=nb synchronous_durable=no ;;
+	*) echo synchronous=none ;;
+	esac
+}
+
 ours_create() {
-	local guard=yes order=$ORDER mode=
+	local guard=yes order=$ORDER mode
 	if [[ $system == large-site* ]]; then
 		create_large_site
 		return
@@ -104,9 +115,7 @@ ours_create() {
 		run_step tutorial create >&2 && run_step tutorial start >&2 && note_push
 		return
 	fi
-	! is_synchronous || mode=synchronous=nb
-	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
-	[[ $system != durable ]] || mode+=' synchronous_durable=yes'
+	mode=$(print_mode)
 	[[ $system != *-full && $system != *-incremental ]] || mode+=" resync=${system#*-}"
 	[[ $system != ours-unordered ]] || order=none
 	[[ $system != ours-unguarded ]] || guard=no
@@ -139,9 +148,10 @@ create_site_with_ipmi() {
 	note_push
 }
 
-# The shipped example, and for comparison the same without client_resume or without its relays.
+# The shipped example in asynchronous mode, and for comparison the same without client_resume or without its relays.
 create_large_site() {
 	example large-site.pcs
+	on node1 sed -i "s/ master_ip=/ $(print_mode)&/" /root/large-site.pcs
 	[[ $system == large-site-@(resume|floating) ]] || on node1 sed -i 's/ client_resume=yes//' /root/large-site.pcs
 	on node1 sh /root/large-site.pcs </dev/null >&2 || return
 	if [[ $system == large-site-floating ]]; then
@@ -155,7 +165,7 @@ create_large_site() {
 create_with_tls() {
 	local -a files=(privkey=/etc/ovn/ovn.key cert=/etc/ovn/ovn.pem cacert=/etc/ovn/ca.pem)
 	set_up_tls >&2
-	create_resource monitor=$MONITOR order="$ORDER" -- master_ip="$VIP" manage_northd=yes \
+	create_resource monitor=$MONITOR order="$ORDER" -- master_ip="$VIP" manage_northd=yes "$(print_mode)" \
 		{nb,sb}_master_protocol=ssl "${files[@]/#/ovn_nb_db_}" "${files[@]/#/ovn_sb_db_}" || return
 	configure "pcs resource create ovn-relay ocf:ovnha:ovn-relay sb_db=ssl:$VIP:6642 protocol=ssl ${files[*]} \
 		resync=incremental client_resume=yes clone" >&2

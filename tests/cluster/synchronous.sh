@@ -7,31 +7,38 @@
 
 # shellcheck disable=SC2154 # cluster_up sets scratch
 
-# Where the writers connect, if not to the virtual IP.
+# Where the writers connect, if not to the virtual IP.  The port is that of the first database in WRITE_DB.
 WRITE_ADDRESS='' WRITE_PORT=6641
-# The database that they write, and whose replication stalls: nb or sb.
+# The databases that they write, and whose replication stalls: nb, sb or 'nb sb'.
 WRITE_DB=nb
 declare -rA SCHEMAS=([nb]=OVN_Northbound [sb]=OVN_Southbound)
+# ovn-northd leaves the rows of these tables alone.
+declare -rA TABLES=([nb]=Address_Set [sb]=Chassis_Private)
 writers=()
 
 # --- writers ----------------------------------------------------------------------------------
 
 # As start_writers, with two kinds of writer.  The patient ones wait for a held reply, so they notice
 # if it is released wrongly.  The others give up and send new rows over new connections.
-start_mixed_writers() { # NAME N RATE-OF-EACH
-	local i holder patience
+start_mixed_writers() { # NAME N RATE-OF-EACH: N for each database
+	local i db holder patience port=$WRITE_PORT
 	find_holder "$SANDBOX_STATE/client/init" || bail_out "the sandbox has no client namespace"
 	all_acks=() writers=()
-	for ((i = 1; i <= $2; i++)); do
-		patience=$((i % 2 ? 500 : 15000))
-		all_acks+=("$scratch/acks.$1.$i")
-		: >"${all_acks[-1]}"
-		OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
-			"$WRITER" -r "$3" -w "$patience" -p 100 -s "${SCHEMAS[$WRITE_DB]}" -n "$1.$i" \
-			"${WRITE_ADDRESS:-$VIP}" "$WRITE_PORT" "${all_acks[-1]}" </dev/null >/dev/null &
-		writers+=($!)
+	for db in $WRITE_DB; do
+		for ((i = 1; i <= $2; i++)); do
+			patience=$((i % 2 ? 500 : 15000))
+			all_acks+=("$scratch/acks.$1.$db.$i")
+			: >"${all_acks[-1]}"
+			OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
+				"$WRITER" -r "$3" -w "$patience" -p 100 -s "${SCHEMAS[$db]}" -t "${TABLES[$db]}" -n "$1.$db.$i" \
+				"${WRITE_ADDRESS:-$VIP}" "$port" "${all_acks[-1]}" </dev/null >/dev/null &
+			writers+=($!)
+		done
+		port=$((port + 1))
 	done
-	ok_within "$LIMIT" "[outage] $1: $2 clients write" have_acknowledged $(($2 * 3))
+	for db in $WRITE_DB; do
+		ok_within "$LIMIT" "[outage] $1: $2 clients write to $db" has_acknowledged_in "$db" $(($2 * 3))
+	done
 }
 
 # Does not wait for outstanding replies.  A writer logs each acknowledgement at once.
@@ -41,20 +48,36 @@ kill_writers() {
 	writers=()
 }
 
-acknowledged_rows() {
-	"$HISTORY" count "${all_acks[@]}"
+acknowledged_rows() { # [nb|sb]: by default, in all databases
+	local file
+	local -a files=()
+	for file in "${all_acks[@]}"; do
+		if [[ ! ${1-} || $WRITE_DB == "$1" || $file == *".$1."+([0-9]) ]]; then files+=("$file"); fi
+	done
+	"$HISTORY" count "${files[@]}"
 }
 
-# Requires more rows than the replies that may be on their way.
+has_acknowledged_in() { # nb|sb N
+	(($(acknowledged_rows "$1") >= $2))
+}
+
+# In each database.  Requires more rows than the replies that may be on their way.
 writes_resume() {
-	writers_go_on $((2 * ${#writers[@]}))
+	local db
+	for db in $WRITE_DB; do
+		wait_for "$LIMIT" has_acknowledged_in "$db" $(($(acknowledged_rows "$db") + 2 * ${#writers[@]})) || return
+	done
 }
 
 # --- the history check ------------------------------------------------------------------------
 
+# The name of a row tells its database.
 rows_on() { # HOST
-	on "$1" ovsdb-client -f csv --no-headings -d bare dump "$(direct_socket "$1" "$WRITE_DB")" \
-		"${SCHEMAS[$WRITE_DB]}" Address_Set name || return "$UNANSWERED"
+	local db
+	for db in $WRITE_DB; do
+		on "$1" ovsdb-client -f csv --no-headings -d bare dump "$(direct_socket "$1" "$db")" \
+			"${SCHEMAS[$db]}" "${TABLES[$db]}" name || return "$UNANSWERED"
+	done
 }
 
 # Prints the number of acknowledged rows that one of the hosts lacks.  Stop the writers first.
@@ -84,11 +107,15 @@ rows_are_lost() { # HOST...
 }
 
 delete_rows() {
-	local_transact "$(the_promoted)" '{"op":"delete","table":"Address_Set","where":[]}'
+	local db
+	for db in $WRITE_DB; do
+		local_transact "$(the_promoted)" '{"op":"delete","table":"'"${TABLES[$db]}"'","where":[]}' "$db" || return
+	done
 }
 
-local_transact() { # HOST OPERATIONS: without the gate
-	on "$1" ovsdb-client --timeout=20 transact "$(direct_socket "$1" nb)" "[\"OVN_Northbound\",$2]" >/dev/null
+local_transact() { # HOST OPERATIONS [nb|sb]: without the gate
+	local db=${3:-nb}
+	on "$1" ovsdb-client --timeout=20 transact "$(direct_socket "$1" "$db")" "[\"${SCHEMAS[$db]}\",$2]" >/dev/null
 }
 
 # --- the cluster ------------------------------------------------------------------------------
@@ -190,13 +217,32 @@ resume_replication() { # ACTIVE REPLICA...
 
 # In one process: a replica that stalls a second before the others is excluded.
 replication_rules() { # add|del ACTIVE REPLICA...
-	local replica to family=-4 port=$REPLICATION_PORT
-	[[ $WRITE_DB == nb ]] || port=$((port + 1))
+	on "$2" sh -ec "$(print_replication_rules "$@")"
+}
+
+print_replication_rules() { # add|del ACTIVE REPLICA...: a shell command
+	local db replica to family=-4 port
 	[[ $(address "$2") != *:* ]] || family=-6
-	for replica in "${@:3}"; do
-		to=$(address "$replica")
-		echo "rule $1 to ${to//[][]/} ipproto tcp sport $port blackhole"
-	done | on "$2" ip "$family" -batch -
+	echo "ip $family -batch - <<RULES"
+	for db in $WRITE_DB; do
+		port=$REPLICATION_PORT
+		[[ $db == nb ]] || port=$((port + 1))
+		for replica in "${@:3}"; do
+			to=$(address "$replica")
+			echo "rule $1 to ${to//[][]/} ipproto tcp sport $port blackhole"
+		done
+	done
+	echo RULES
+}
+
+# The replication to all other hosts stalls, and COMMAND then runs on ACTIVE.  One process keeps the time exact.
+stall_and_run() { # ACTIVE SECONDS COMMAND
+	# shellcheck disable=SC2046 # one word each
+	on "$1" sh -ec "$(print_replication_rules add "$1" $(other_hosts "$1"))"$'\n'"sleep $2; $3" # fault: the stall
+}
+
+stall_and_lose_host() { # ACTIVE SECONDS
+	stall_and_run "$1" "$2" 'ip rule add priority 1 blackhole; ip -6 rule add priority 1 blackhole' && sandbox poweroff "$1"
 }
 
 # By more than one row for each writer: without a gate, the writers have seen replies for some of them.
@@ -236,7 +282,7 @@ kill_gates() { # HOST [OPTION]
 	on "$1" kill -KILL $pids
 }
 
-signal_server() { # HOST SIGNAL: of Northbound
+signal_server() { # HOST SIGNAL [nb|sb]: by default of Northbound
 	local pid
-	pid=$(server_pid "$1" nb) && on "$1" kill "-$2" "$pid"
+	pid=$(server_pid "$1" "${3:-nb}") && on "$1" kill "-$2" "$pid"
 }

@@ -3,7 +3,7 @@
 #
 # witness.sh - two nodes with watchdogs, and the host "witness" with their quorum device.  Source it after lib.sh.
 #
-#   witness_site_up [fast] [PARAMETER...]    # the whole site, with durable Northbound
+#   witness_site_up [fast] [PARAMETER...]    # the whole site, with default settings
 #   sandbox poweroff witness                 # a cord; also of node1 and node2
 #   sandbox cut --cable node1                # a cable
 #   sandbox cut --between node1 node2        # only the link between the nodes
@@ -39,8 +39,7 @@ witness_site_up() { # [fast] [PARAMETER...]
 	local -a profile=()
 	if [[ ${1-} == fast ]]; then profile=(fast) && shift; fi
 	witness_cluster_up "${profile[@]}"
-	ok "the resource is created" create_witness_resource -- master_ip="$VIP" manage_northd="$NORTHD" \
-		synchronous=nb synchronous_durable=yes "$@"
+	ok "the resource is created" create_witness_resource -- master_ip="$VIP" manage_northd="$NORTHD" "$@"
 }
 
 count_resets() { # HOST...
@@ -62,7 +61,7 @@ witness_votes() {
 # Checks a site that a document or an example has built.
 survives_pulled_cord() {
 	local lost survivor
-	ok_within "$LIMIT" "the site is OK and durable" status_exits node1 0 "nb (durable)"
+	ok_within "$LIMIT" "the site is OK and durable" status_exits node1 0 "nb sb (durable)"
 	is "doctor finds nothing in its quorum and fencing" \
 		"$(doctor node1 | grep -E '^[a-z]+ +(fencing.*|quorum.*|heuristic|watchdog|requires|transition-delay|throttling|order):')" ""
 	ok_within "$LIMIT" "Pacemaker has applied load-threshold" is_unthrottled

@@ -30,7 +30,7 @@ undo_faults() {
 	fi
 	for name in "${parameters[@]}"; do
 		value=
-		[[ $name != synchronous || $mode == asynchronous ]] || value=nb
+		[[ $name != synchronous || $mode != asynchronous ]] || value=none
 		wait_for "$LIMIT" set_parameter "$name" "$value" || return
 	done
 	[[ ! $in_maintenance ]] || wait_for "$LIMIT" set_maintenance false

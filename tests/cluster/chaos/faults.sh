@@ -163,7 +163,7 @@ parameter() { # NAME=VALUE
 
 other_mode() { # no arguments
 	mode_changed=yes
-	if [[ $mode == asynchronous ]]; then parameter synchronous=nb; else parameter synchronous=; fi
+	if [[ $mode == asynchronous ]]; then parameter synchronous=; else parameter synchronous=none; fi
 }
 
 # No arguments.  Changes a parameter that cannot be reloaded.

@@ -114,7 +114,7 @@ must_serve_after_fault() {
 	! is_pending 'enable|enable_address|repair_fencing' && has_quorum "$(observer)" >/dev/null || return
 	if is_pending 'manage|manage_address|end_maintenance|end_resource_maintenance' || is_held_by_node_maintenance; then
 		# No replica is needed, and a cut could have had the active node fenced.
-		[[ ! $interrupted && $affected != ABC && $victim_letter != A && $fault != cut && ${#parameters[@]} == 0 ]] &&
+		[[ ! $interrupted && $affected != ABC && $victim_letter != A && $fault != cut ]] && is_asynchronous &&
 			! grep -E " (${node[B]}|${node[C]}) " "$round/acks"
 		return
 	fi
@@ -283,7 +283,7 @@ only_allowed_rows_are_lost() {
 	local from=0 to=0 second_from=0 second_to=0
 	active_has_all_rows && return
 	[[ -s $round/lost ]] || return
-	if [[ $fault != reboot && ${#parameters[@]} == 0 ]]; then
+	if [[ $fault != reboot ]] && is_asynchronous; then
 		from=$((fault_began - LOSS_MS)) to=$((fault_began + 1000))
 		[[ $fault != power_off ]] || to=$fault_done
 		[[ $fault != cut ]] || to=$fault_ended
@@ -292,7 +292,7 @@ only_allowed_rows_are_lost() {
 		((from)) || from=$fault_began
 		to=$chosen_at
 	fi
-	if [[ $second_crash && ${#parameters[@]} == 0 ]]; then
+	if [[ $second_crash ]] && is_asynchronous; then
 		second_from=$((second_crash - LOSS_MS)) second_to=$((second_crash + 1000))
 	fi
 	awk -v from="$from" -v to="$to" -v second_from="$second_from" -v second_to="$second_to" '

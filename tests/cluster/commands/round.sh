@@ -24,6 +24,8 @@ declare -A node role_nodes
 has_fencing='' has_witness=''
 on_exit kill_jobs
 
+is_asynchronous() { [[ ${parameters[*]-} == *synchronous=none* ]]; }
+
 eventually() { # QUESTION...: prints the last answer if it stays no
 	wait_for "$LIMIT" "$@" || "$@"
 }
@@ -127,8 +129,7 @@ need_cluster() { # NODES NOTIFY [PARAMETER...]
 	(($1 != 2)) || options=(--two-node) has_fencing=yes
 	options+=(${has_fencing:+--fencing})
 	[[ ! $has_witness ]] || options=() up=(witness_cluster_up ${profile:+"$profile"}) create=(create_witness_resource)
-	# A gate identifies a replica by the addresses of its connection, which the delay proxy would change.
-	if [[ $* == *synchronous=* || ${has_no_proxy-} ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
+	if [[ $* != *synchronous=none* || ${has_no_proxy-} ]]; then REPLICATION_DELAY='' NODE_ADDRESSES=''; else REPLICATION_DELAY=$DELAY; fi
 	"${up[@]}" "${options[@]}"
 	stopped='' intervals=2,3
 	ok "the resource is created" "${create[@]}" -- master_ip="$VIP" "${NODE_ADDRESSES-}" "${@:3}"

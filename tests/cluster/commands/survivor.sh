@@ -131,7 +131,7 @@ has_lost_quorum() {
 # A gate stops waiting for a replica as soon as another one is in sync, even one that Pacemaker may not promote.
 may_be_superseded() {
 	local letter
-	[[ $interrupted && ${#parameters[@]} != 0 ]] || return
+	[[ $interrupted ]] && ! is_asynchronous || return
 	(($(all_nodes | wc -l) > 2)) || return
 	for letter in "${!node[@]}"; do
 		[[ $letter != "$victim_letter" ]] || continue
@@ -146,7 +146,7 @@ can_know() { # LETTER
 
 # Prints the time before which no write may have been acknowledged without a replica.
 awaited_until() {
-	if [[ $routine_began && ${#parameters[@]} != 0 ]] && ! compgen -G "$round/missed-membership.*" >/dev/null; then
+	if [[ $routine_began ]] && ! is_asynchronous && ! compgen -G "$round/missed-membership.*" >/dev/null; then
 		echo $((routine_began + AWAITED_MS))
 	else
 		echo 0
@@ -156,7 +156,7 @@ awaited_until() {
 # Or should have them.  The file shows the rows even while the server restarts.
 has_acknowledged_rows() { # HOST
 	local tolerated=$TOLERATED_LAG_MS
-	((${#parameters[@]} == 0)) || tolerated=-1
+	is_asynchronous || tolerated=-1
 	cp "$round/acks" "$round/acks-so-far"
 	"$HERE/chaos/rows" "$SANDBOX_STATE/hosts/$1/disk/var/lib/ovn/ovnnb_db.db" >"$round/rows.$1" || return
 	awk -v host="$1" -v fault="$fault_began" -v tolerated="$tolerated" -v awaited="$(awaited_until)" '

@@ -187,7 +187,7 @@ expect 1 stop 0
 keeps_pidfile() { # START-TIME: of the container
 	install_runtime_file container.json started "$1"
 	echo 999999 >"$(pidfile 1 nb)"
-	run 1 monitor "${probe[@]}" OCF_RESKEY_CRM_meta_physical_host=node3 \
+	run 1 monitor "${probe[@]}" OCF_RESKEY_guard=yes OCF_RESKEY_CRM_meta_physical_host=node3 \
 		OCF_RESKEY_CRM_meta_container_attribute_target=host
 	test -e "$(pidfile 1 nb)"
 }

@@ -12,7 +12,7 @@ readonly RELEASED=$SOURCE/_build/released/$FROM
 readonly VERSIONS=/opt/ovnha-versions INSTALLED=/opt/ovnha-installed
 
 # At each boot a host gets its own files; at its first they are those of the released version.
-write_at_boot() { # FILE
+write_package_mounts() { # FILE
 	{
 		printf '#!/bin/bash\nset -e\nprefix=%q versions=%q installed=%q\n' "$PREFIX" "$VERSIONS" "$INSTALLED"
 		cat <<-'SCRIPT'
@@ -59,7 +59,7 @@ with_released_packages() { # FUNCTION ARGUMENT...
 		bail_out "there is no released version to come from: see above"
 	own=$(mktemp -d)
 	on_exit rm -rf "$own"
-	write_at_boot "$own/at-boot"
+	write_package_mounts "$own/at-boot"
 	"$@" --at-boot /opt/at-boot --bind "$own/at-boot:/opt/at-boot" \
 		--bind "$RELEASED/root$PREFIX:$VERSIONS/released" --bind "$PREFIX:$VERSIONS/present"
 }

@@ -39,6 +39,8 @@ gate_libgate_a_SOURCES = \
 	gate/flush_file.h \
 	gate/flusher.c \
 	gate/flusher.h \
+	gate/forward.c \
+	gate/forward.h \
 	gate/framer.c \
 	gate/framer.h \
 	gate/hold.c \

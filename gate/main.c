@@ -2,6 +2,7 @@
 /* ovnha-gate: serves the replication port of ovsdb-server, and in synchronous mode holds
  * its output for clients until the replicas have confirmed it. */
 #include <stdlib.h>
+#include <sys/prctl.h>
 
 #include "agent/loop/detach.h"
 #include "barrier.h"
@@ -73,7 +74,7 @@ static struct gate_user find_user(void)
 }
 
 /* Nothing is read from the network until this has dropped the privileges. */
-static void start(void)
+static void start_gate(void)
 {
     const struct gate_user user = find_user();
 
@@ -105,6 +106,24 @@ static void start(void)
     gate_drop_privileges(&user);
 }
 
+static void do_nothing(void)
+{
+}
+
+/* The backend is replaced at each change of the role, so it is found by its path. */
+static void start_forwarder(void)
+{
+    const struct gate_user user = find_user();
+
+    (void)prctl(PR_SET_NAME, "ovnha-forwarder");
+    gate_lock_pidfile(options.pidfile);
+    (void)gate_raise_file_limit();
+    gate_loop_open(do_nothing);
+    gate_sessions_init();
+    gate_listener_open(&options.listeners[0]);
+    gate_drop_privileges(&user);
+}
+
 int main(int argc, char **argv)
 {
     int code;
@@ -118,7 +137,11 @@ int main(int argc, char **argv)
     if (options.detach && !ovnha_detach(-1, &code)) {
         return code;
     }
-    start();
+    if (options.forwards) {
+        start_forwarder();
+    } else {
+        start_gate();
+    }
     if (options.detach && !ovnha_detach_ready(EXIT_SUCCESS)) {
         gate_fatal("the process that started the gate has stopped waiting for it");
     }

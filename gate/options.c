@@ -7,6 +7,7 @@
 #include "client.h"
 #include "command_line.h"
 #include "control.h"
+#include "forward.h"
 #include "log.h"
 #include "replica.h"
 #include "tcp.h"
@@ -21,6 +22,8 @@ static const char usage[] =
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
+    "       ovnha-gate --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
+    "         [--access-like SOCKET] --forward unix:PATH=unix:PATH\n"
     "       ovnha-gate --check-tls --private-key FILE --certificate FILE --ca-cert FILE\n"
     "\n"
     "Gives replicas read-only access to ovsdb-server, and holds its output for\n"
@@ -54,7 +57,7 @@ static struct gate_listener_config *add_listener(struct gate_options *options,
 
     *listener = (struct gate_listener_config){
         .name = text, .dscp = options->dscp, .service = service};
-    if (service == &gate_client_service && is_unix(text)) {
+    if (service != &gate_replica_service && is_unix(text)) {
         listener->path = text + strlen(UNIX_PREFIX);
         listener->model = options->model;
     } else if (!gate_address_parse(text, &listener->address)) {
@@ -65,9 +68,11 @@ static struct gate_listener_config *add_listener(struct gate_options *options,
     return listener;
 }
 
-static void add_client_listener(void *aux, const char *text)
+/* `text` is LISTENER=BACKEND. */
+static struct gate_listener_config *add_pair(struct gate_options *options,
+                                             const char *text,
+                                             const struct gate_service *service)
 {
-    struct gate_options *options = aux;
     const char *separator = strstr(text, is_unix(text) ? "=" UNIX_PREFIX : "=");
 
     if (!separator) {
@@ -76,14 +81,30 @@ static void add_client_listener(void *aux, const char *text)
                    text);
     }
     const size_t length = (size_t)(separator - text);
-    struct gate_listener_config *listener = add_listener(
-        options, memcpy(gate_alloc(length + 1), text, length), &gate_client_service);
+    struct gate_listener_config *listener =
+        add_listener(options, memcpy(gate_alloc(length + 1), text, length), service);
+
+    listener->backend = gate_alloc(sizeof *listener->backend);
+    parse_backend(text + length + 1, listener->backend);
+    return listener;
+}
+
+static void add_client_listener(void *aux, const char *text)
+{
+    struct gate_options *options = aux;
+    struct gate_listener_config *listener = add_pair(options, text, &gate_client_service);
 
     listener->is_optional =
         !listener->path && options->required &&
         strncmp(text, options->required, strlen(options->required)) != 0;
-    listener->backend = gate_alloc(sizeof *listener->backend);
-    parse_backend(text + length + 1, listener->backend);
+}
+
+static void add_forward_listener(void *aux, const char *text)
+{
+    struct gate_options *options = aux;
+
+    options->forwards = true;
+    add_pair(options, text, &gate_forward_service);
 }
 
 static void add_replica_listener(void *aux, const char *text)
@@ -153,7 +174,12 @@ static void check(const struct gate_options *options)
 {
     const struct gate_credentials *tls = &options->tls_files;
 
-    if (!options->check_tls) {
+    if (options->forwards) {
+        gate_require(options->pidfile, "--pidfile");
+        if (options->n_listeners > 1) {
+            gate_fatal("--forward cannot be combined with another listener; remove one");
+        }
+    } else if (!options->check_tls) {
         gate_require(options->database || options->replicas_only, "--database");
         gate_require(options->control, "--control");
         gate_require(options->pidfile, "--pidfile");
@@ -186,6 +212,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"access-like", .text = &options->model},
         {"require-only", .text = &options->required},
         {"client", .parse = add_client_listener},
+        {"forward", .parse = add_forward_listener},
         {"replica", .parse = add_replica_listener},
         {"replica-backend", .parse = set_replica_backend},
         {"private-key", .text = &options->tls_files.key},

@@ -13,6 +13,7 @@ struct gate_options {
     bool no_watch;
     bool check_tls;
     bool replicas_only;
+    bool forwards;
     int probe_ms;
     struct gate_credentials tls_files;
     struct gate_tls_policy tls_policy;

@@ -53,7 +53,7 @@ int gate_socket_file_listen(const char *path, const char *model)
     if (fd < 0) {
         return -1;
     }
-    if (!model || lstat(model, &access) != 0 || !S_ISSOCK(access.st_mode)) {
+    if (!model || lstat(model, &access) != 0 || S_ISLNK(access.st_mode)) {
         access = (struct stat){.st_uid = geteuid(), .st_gid = getegid(), .st_mode = 0600};
     }
     const int file = bind_with_mode(fd, path, access.st_mode)

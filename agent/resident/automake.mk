@@ -174,6 +174,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous/gate_link.h \
 	agent/resident/synchronous/gate_task.c \
 	agent/resident/synchronous/gate_task.h \
+	agent/resident/synchronous/local_clients.c \
 	agent/resident/synchronous/private.h \
 	agent/resident/synchronous/probe.c \
 	agent/resident/synchronous/replica_gates.c \

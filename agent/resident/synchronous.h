@@ -71,6 +71,8 @@ void ovnha_synchronous_sample_stamps(struct resident *r);
 void ovnha_synchronous_supervise(struct resident *r);
 /* The same for the gates of asynchronous databases. */
 void ovnha_replica_gates_supervise(struct resident *r);
+/* Keeps the default sockets in step with the servers. */
+void ovnha_local_clients_supervise(struct resident *r);
 /* Looks for listeners that bypass the gates. */
 void ovnha_synchronous_audit(struct resident *r);
 

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-/* The default socket of a synchronous database, DIRECTORY/NAME.sock, belongs to the gate
+/* The default socket of a synchronous database, DIRECTORY/NAME.sock, leads to the gate
  * on the active node.  The server therefore also listens on DIRECTORY/NAME.priv, whose
  * replies are never held.  Nothing that is written there may be acknowledged to a user.
  *

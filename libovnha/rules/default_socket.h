@@ -4,17 +4,19 @@
 
 #include <ovnha/facts.h>
 
-/* The facts about a database on whose default Unix socket no process listens. */
+/* Whether a server itself serves the clients of its database's default socket. */
+
 struct ovnha_default_socket_facts {
     bool synchronous;
     bool has_gate;
-    const struct ovnha_server_facts *server; /* NULL until the rule asks for it */
+    bool is_served; /* a process listens for those clients */
+    const struct ovnha_server_facts *server;
 };
 
 enum ovnha_default_socket_action {
     OVNHA_DEFAULT_SOCKET_LEAVE,
-    OVNHA_DEFAULT_SOCKET_CHECK_SERVER, /* and decide again */
     OVNHA_DEFAULT_SOCKET_GIVE_TO_SERVER,
+    OVNHA_DEFAULT_SOCKET_TAKE_FROM_SERVER,
 };
 
 enum ovnha_default_socket_action

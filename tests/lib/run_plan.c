@@ -11,6 +11,7 @@
 
 #include "agent/host/operation/execute.h"
 #include "agent/host/listeners/gate_check.h"
+#include "agent/host/listeners/local_sockets.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/operation/gather.h"
 #include "agent/host/operation/operation.h"
@@ -39,6 +40,11 @@ static enum ovnha_result call_gate(const struct ovnha_context *context, size_t i
 
     if (strcmp(context->invocation->action, "check-gate") == 0) {
         return check_gate(context, i, err);
+    }
+    if (strcmp(context->invocation->action, "update-sockets") == 0) {
+        return ovnha_local_sockets_update(context, i, context->deadline)
+                   ? OVNHA_OK
+                   : OVNHA_ERR_SYSTEM;
     }
     if (strcmp(context->invocation->action, "audit") != 0) {
         return ovnha_gate_restart(context, i, context->deadline, err);

@@ -220,20 +220,33 @@ static void a_failed_flush_ends_the_service_only_if_strict_and_managed(void **st
 
 static void the_default_socket_never_bypasses_a_gate(void **state)
 {
-    static const struct ovnha_server_facts replica = {.answered = true,
-                                                      .sync.state = OVNHA_SYNC_BACKUP};
+    static const struct ovnha_server_facts replica = {
+        .answered = true,
+        .sync = {.state = OVNHA_SYNC_BACKUP, .link = OVNHA_LINK_REPLICATING}};
+    static const struct ovnha_server_facts demoted = {
+        .answered = true,
+        .sync = {.state = OVNHA_SYNC_BACKUP, .link = OVNHA_LINK_CONNECTING}};
     static const struct ovnha_server_facts active = {.answered = true,
                                                      .sync.state = OVNHA_SYNC_ACTIVE};
-    static const struct ovnha_server_facts silent = {.sync.state = OVNHA_SYNC_BACKUP};
+    static const struct ovnha_server_facts silent = {
+        .sync = {.state = OVNHA_SYNC_BACKUP, .link = OVNHA_LINK_REPLICATING}};
 
     (void)state;
-    EXPECT_SOCKET(GIVE_TO_SERVER, .synchronous = false);
-    EXPECT_SOCKET(LEAVE, .has_gate = true);
+    EXPECT_SOCKET(GIVE_TO_SERVER, .server = &active);
+    EXPECT_SOCKET(GIVE_TO_SERVER, .server = &demoted);
+    EXPECT_SOCKET(LEAVE, .has_gate = true, .server = &active);
     EXPECT_SOCKET(LEAVE, .synchronous = true, .has_gate = true, .server = &replica);
-    EXPECT_SOCKET(CHECK_SERVER, .synchronous = true);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .has_gate = true, .is_served = true,
+                  .server = &active);
     EXPECT_SOCKET(GIVE_TO_SERVER, .synchronous = true, .server = &replica);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .is_served = true, .server = &replica);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .server = &demoted);
     EXPECT_SOCKET(LEAVE, .synchronous = true, .server = &active);
     EXPECT_SOCKET(LEAVE, .synchronous = true, .server = &silent);
+    EXPECT_SOCKET(TAKE_FROM_SERVER, .synchronous = true, .is_served = true,
+                  .server = &demoted);
+    EXPECT_SOCKET(TAKE_FROM_SERVER, .synchronous = true, .is_served = true,
+                  .server = &active);
 }
 
 int main(void)

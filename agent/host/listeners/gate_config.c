@@ -12,6 +12,7 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
+#include "local_sockets.h"
 #include "replica_listeners.h"
 
 static int number_at(const json_t *array, size_t k)
@@ -53,9 +54,13 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
                           json_integer(ovnha_gated_row_probe_ms(json)));
 }
 
-/* Like the server's own, it has no restrictions and no inactivity probe. */
-static void add_default_socket(struct ovnha_gate_config *config, const char *socket)
+/* Like a server's default socket, it has no restrictions and no inactivity probe. */
+static void add_local_socket(struct ovnha_gate_config *config,
+                             const struct ovnha_context *context, size_t i)
 {
+    char socket[OVNHA_LOCAL_SOCKET_SIZE];
+
+    ovnha_local_socket(context, i, socket);
     json_array_append_new(config->clients,
                           json_pack("{s:s,s:b,s:s,s:b,s:i}", "listen", socket, "tls",
                                     false, "role", "", "read_only", false, "dscp", 0));
@@ -204,7 +209,7 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
             add_client(config, json_array_get(rows, k), &facts->settings);
         }
     }
-    add_default_socket(config, context->paths.socket[i]);
+    add_local_socket(config, context, i);
     if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
         add_replicas(config->replicas, context, facts, i, first);
         if (db->protocol == OVNHA_SSL) {
@@ -229,8 +234,11 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config)
 {
     json_t *arguments = json_copy(config->replicas); /* with the default DSCP */
+    char directory[OVNHA_PATH_SIZE];
 
-    add_option(arguments, "access-like", strchr(context->paths.private_socket[i], '/'));
+    /* Its owner is the server's user, even after ovn-ctl has changed that of others. */
+    ovnha_gate_path(context, i, "", directory);
+    add_option(arguments, "access-like", directory);
     for (size_t k = 0; k < json_array_size(config->clients); k++) {
         const json_t *client = json_array_get(config->clients, k);
         const int dscp = (int)json_integer_value(json_object_get(client, "dscp"));
@@ -270,12 +278,13 @@ bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
 {
     json_auto_t *stored = ovnha_gate_load(context, i);
     json_auto_t *wanted = ovnha_gate_config_to_json(context, i, config);
+    char local[OVNHA_LOCAL_SOCKET_SIZE];
     struct ovnha_daemon gate;
 
+    ovnha_local_socket(context, i, local);
     return json_equal(stored, wanted) &&
            ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
-           gate.presence == OVNHA_PRESENCE_RUNNING &&
-           ovnha_socket_is_bound(context->paths.socket[i]);
+           gate.presence == OVNHA_PRESENCE_RUNNING && ovnha_socket_is_bound(local);
 }
 
 enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
@@ -292,7 +301,8 @@ enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
     json_decref(remotes.bypassing);
     *up_to_date = false;
     if (result != OVNHA_OK || !remotes.has_clients || is_bypassed ||
-        !ovnha_socket_is_bound(context->paths.private_socket[i])) {
+        !ovnha_socket_is_bound(context->paths.private_socket[i]) ||
+        !ovnha_socket_is_bound(context->paths.socket[i])) {
         return result;
     }
     result = ovnha_gate_config_read(context, facts, i, facts->server[i].replica_address,

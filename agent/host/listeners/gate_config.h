@@ -17,7 +17,7 @@
 
 struct ovnha_gate_config {
     json_t *rows; /* the Connection rows that are served */
-    /* What the gate listens on: the rows, ordered by address, and then the default
+    /* What the gate listens on: the rows, ordered by address, and then the local
      * socket. The backends must be replaced if this changes. */
     json_t *clients;
     json_t *probes;   /* of each client listener, in milliseconds */
@@ -43,7 +43,7 @@ struct ovnha_listener_db
 ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
                            const struct ovnha_gate_config *config);
 
-/* Whether a gate is running with this configuration, and still has the default socket. */
+/* Whether a gate is running with this configuration, and still has the local socket. */
 bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config);
 

@@ -4,22 +4,32 @@
 
 #include "agent/base/context.h"
 
+#define OVNHA_LOCAL_SOCKET_SIZE (sizeof "unix:" + OVNHA_PATH_SIZE)
+
 /* The Unix sockets of the server of database `i`.
  *
- * The server of a synchronous database listens on the default socket only while it is
- * read-only.  Before it becomes writable, it closes that socket and the sessions on it.
- * The gate then listens there. */
+ * The default socket of a synchronous database belongs to the forwarder (gate_process.h),
+ * which connects its clients to the local socket.  On the active node, the gate listens
+ * there.  The server does so only while it replicates from the active node. */
+
+/* Writes the local socket as a connection method. */
+void ovnha_local_socket(const struct ovnha_context *context, size_t i,
+                        char method[OVNHA_LOCAL_SOCKET_SIZE]);
 
 /* Opens the private socket if it is missing, and closes every remote that bypasses the
- * gate, including the default socket.  The sessions of those remotes have ended when this
+ * gate, including the local socket.  The sessions of those remotes have ended when this
  * function succeeds. */
 [[nodiscard]] enum ovnha_result
 ovnha_local_sockets_make_private(const struct ovnha_context *context, size_t i,
                                  ovnha_msec deadline, struct ovnha_err *err);
 
-/* Gives the default socket back to the server, if no gate needs it and the server is
- * read-only or the database is asynchronous.  A failure is logged. */
-void ovnha_local_sockets_restore_default(const struct ovnha_context *context, size_t i,
-                                         ovnha_msec deadline);
+/* Whether ovnha_local_sockets_update() has something to do.  Does not block. */
+bool ovnha_local_sockets_are_outdated(const struct ovnha_context *context, size_t i,
+                                      const struct ovnha_server_facts *server);
+
+/* Starts the forwarder if no process listens on the default socket, and opens or closes
+ * the server's local socket.  Logs a failure, and returns false then. */
+bool ovnha_local_sockets_update(const struct ovnha_context *context, size_t i,
+                                ovnha_msec deadline);
 
 #endif

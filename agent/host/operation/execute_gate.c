@@ -184,9 +184,13 @@ enum ovnha_result ovnha_substep_restart_gate(struct step_run *s, struct ovnha_er
 
 enum ovnha_result ovnha_substep_start_gate(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_gate_config_is_running(s->context, s->db, &s->gate)
-               ? OVNHA_OK
-               : ovnha_substep_restart_gate(s, err);
+    const enum ovnha_result result =
+        ovnha_gate_config_is_running(s->context, s->db, &s->gate)
+            ? OVNHA_OK
+            : ovnha_substep_restart_gate(s, err);
+
+    ovnha_local_sockets_update(s->context, s->db, s->x->deadline);
+    return result;
 }
 
 enum ovnha_result ovnha_substep_drain_gate(struct step_run *s, struct ovnha_err *err)
@@ -196,13 +200,25 @@ enum ovnha_result ovnha_substep_drain_gate(struct step_run *s, struct ovnha_err 
     return OVNHA_OK;
 }
 
+static enum ovnha_result stop_gate(const struct step_run *s, ovnha_msec deadline,
+                                   struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_gate_stop(s->context, s->db, deadline, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    return s->x->facts->action == OVNHA_STOP
+               ? ovnha_forwarder_stop(s->context, s->db, deadline, err)
+               : OVNHA_OK;
+}
+
 enum ovnha_result ovnha_substep_stop_gate(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_gate_stop(s->context, s->db, s->x->deadline, err);
+    return stop_gate(s, s->x->deadline, err);
 }
 
 enum ovnha_result ovnha_substep_stop_gate_first(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_gate_stop(s->context, s->db, ovnha_execute_deadline(s->x, STOP_PERCENT),
-                           err);
+    return stop_gate(s, ovnha_execute_deadline(s->x, STOP_PERCENT), err);
 }

@@ -173,7 +173,7 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
         result = ovnha_execute_verify(x, &(struct awaited){.clients = open}, err);
     }
     if (result == OVNHA_OK && x->facts->action != OVNHA_STOP) {
-        ovnha_local_sockets_restore_default(x->context, x->step->db, x->deadline);
+        ovnha_local_sockets_update(x->context, x->step->db, x->deadline);
     }
     return result;
 }

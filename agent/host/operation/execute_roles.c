@@ -144,7 +144,7 @@ enum ovnha_result ovnha_execute_connect(struct execution *x, const char *source,
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE, source);
         x->memory.probe_ms = x->facts->settings.replica_probe_ms;
-        ovnha_local_sockets_restore_default(x->context, x->step->db, x->deadline);
+        ovnha_local_sockets_update(x->context, x->step->db, x->deadline);
     }
     return result;
 }

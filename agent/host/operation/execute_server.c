@@ -8,6 +8,7 @@
 #include "agent/base/log.h"
 #include "agent/host/checks/database_check.h"
 #include "agent/host/database/installed_schema.h"
+#include "agent/host/listeners/local_sockets.h"
 #include "agent/host/preserve/conversion.h"
 #include "agent/host/preserve/held_file.h"
 #include "agent/host/preserve/overwrite.h"
@@ -86,7 +87,12 @@ enum ovnha_result ovnha_substep_confirm_start(struct step_run *s, struct ovnha_e
     }
     ovnha_text_copy(s->x->memory.remote[s->db], OVNHA_METHOD_SIZE,
                     s->x->facts->settings.hold);
-    return ovnha_execute_verify(s->x, &closed_replica, err);
+    const enum ovnha_result result = ovnha_execute_verify(s->x, &closed_replica, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_local_sockets_update(s->context, s->db, s->x->deadline);
+    }
+    return result;
 }
 
 enum ovnha_result ovnha_substep_check_open_file(struct step_run *s, struct ovnha_err *err)

@@ -45,6 +45,7 @@ static bool may_have_gate(const struct ovnha_context *context, size_t i)
         return ovnha_client_gate_is_wanted(context, i);
     }
     return ovnha_any_gate_is_wanted(context, i) ||
+           ovnha_forwarder_was_started(context, i) ||
            ovnha_params_is_synchronous(&context->params, i);
 }
 

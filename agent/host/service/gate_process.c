@@ -159,12 +159,13 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
 }
 
 /* If the pidfile is missing, the state directory may have been cleared under a gate. */
-static enum ovnha_result end_process(const struct ovnha_context *context, size_t i,
+static enum ovnha_result end_process(const struct ovnha_context *context,
+                                     enum ovnha_state_file pid, size_t i,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     char pidfile[OVNHA_PATH_SIZE];
     const struct ovnha_service gate = {
-        .name = "the gate",
+        .name = pid == OVNHA_STATE_GATE_PID ? "the gate" : "the forwarder",
         .program = "ovnha-gate",
         .paths.pidfile = pidfile,
         .launcher = OVNHA_LAUNCH_DIRECT,
@@ -174,7 +175,7 @@ static enum ovnha_result end_process(const struct ovnha_context *context, size_t
         .term_ms = TERM_MS,
     };
 
-    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
+    ovnha_context_db_path(context, pid, i, pidfile);
     return ovnha_service_stop(&gate, deadline, err);
 }
 
@@ -275,7 +276,8 @@ static enum ovnha_result replace_process(const struct ovnha_context *context, si
                                          json_t *config, ovnha_msec deadline,
                                          struct ovnha_err *err)
 {
-    enum ovnha_result result = end_process(context, i, deadline, err);
+    enum ovnha_result result =
+        end_process(context, OVNHA_STATE_GATE_PID, i, deadline, err);
 
     if (result == OVNHA_OK) {
         ovnha_service_prepare_start(context->invocation->resource, deadline);
@@ -328,12 +330,56 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
                                   ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)forget(context, OVNHA_STATE_REPLICA_GATE_ARGUMENTS, i);
-    const bool was_wanted = forget(context, OVNHA_STATE_GATE_ARGUMENTS, i);
-    const enum ovnha_result result = end_process(context, i, deadline, err);
+    (void)forget(context, OVNHA_STATE_GATE_ARGUMENTS, i);
+    return end_process(context, OVNHA_STATE_GATE_PID, i, deadline, err);
+}
 
-    /* The gate lacks the permission to remove its socket. */
-    if (was_wanted && !ovnha_socket_is_bound(context->paths.socket[i])) {
+/*
+ * The forwarder.
+ */
+
+enum ovnha_result ovnha_forwarder_start(const struct ovnha_context *context, size_t i,
+                                        const struct ovnha_server_user *user,
+                                        ovnha_msec deadline, struct ovnha_err *err)
+{
+    char pidfile[OVNHA_PATH_SIZE], local[OVNHA_PATH_SIZE];
+    const enum ovnha_result result =
+        end_process(context, OVNHA_STATE_FORWARDER_PID, i, deadline, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    ovnha_context_db_path(context, OVNHA_STATE_FORWARDER_PID, i, pidfile);
+    ovnha_gate_path(context, i, OVNHA_GATE_LOCAL_SOCKET, local);
+    ovnha_service_prepare_start(context->invocation->resource, deadline);
+    return run(
+        json_pack("[o,o,o,o,o,s]", program_path(context),
+                  json_sprintf("--pidfile=%s", pidfile),
+                  json_sprintf("--user=%u:%u", user->uid, user->gid),
+                  json_sprintf("--access-like=%s",
+                               strchr(context->paths.private_socket[i], '/')),
+                  json_sprintf("--forward=%s=unix:%s", context->paths.socket[i], local),
+                  "--detach"),
+        deadline, err);
+}
+
+bool ovnha_forwarder_was_started(const struct ovnha_context *context, size_t i)
+{
+    return exists(context, OVNHA_STATE_FORWARDER_PID, i);
+}
+
+enum ovnha_result ovnha_forwarder_stop(const struct ovnha_context *context, size_t i,
+                                       ovnha_msec deadline, struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        end_process(context, OVNHA_STATE_FORWARDER_PID, i, deadline, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    (void)forget(context, OVNHA_STATE_FORWARDER_PID, i);
+    if (!ovnha_socket_is_bound(context->paths.socket[i])) {
         (void)unlink(strchr(context->paths.socket[i], '/'));
     }
-    return result;
+    return OVNHA_OK;
 }

@@ -21,6 +21,9 @@
 /* The socket in the gate's directory on which the server listens for replicas. */
 #define OVNHA_GATE_REPLICA_SOCKET "/replicas"
 
+/* The socket in that directory to which the forwarder connects local clients. */
+#define OVNHA_GATE_LOCAL_SOCKET "/local"
+
 /* Where the gate listens for a row with the address `addr`; "" is ovnha's own choice. */
 const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings);
 
@@ -87,6 +90,23 @@ static inline bool ovnha_any_gate_is_wanted(const struct ovnha_context *context,
 [[nodiscard]] enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context,
                                                 size_t i, ovnha_msec deadline,
                                                 struct ovnha_err *err);
+
+/* The forwarder is a second process of the same program.  It listens on the default
+ * socket until the instance stops, so that the socket's file outlives every gate. */
+
+/* Replaces a running one.  `user` is the server's. */
+[[nodiscard]] enum ovnha_result
+ovnha_forwarder_start(const struct ovnha_context *context, size_t i,
+                      const struct ovnha_server_user *user, ovnha_msec deadline,
+                      struct ovnha_err *err);
+
+/* Whether one was started, and has not been stopped since. */
+bool ovnha_forwarder_was_started(const struct ovnha_context *context, size_t i);
+
+/* Succeeds if there is none. */
+[[nodiscard]] enum ovnha_result ovnha_forwarder_stop(const struct ovnha_context *context,
+                                                     size_t i, ovnha_msec deadline,
+                                                     struct ovnha_err *err);
 
 /* Queries the active server for listeners that the gate does not cover.  On success,
  * *report is a new reference to an object with two arrays of strings:

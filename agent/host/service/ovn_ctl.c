@@ -187,15 +187,12 @@ static bool needs_private_socket(const struct ovnha_context *context, size_t i)
 }
 
 /* ovn-ctl passes the words after "--" to the server, after its own options. */
-static void add_server_options(const struct ovnha_context *context, size_t i,
+static void add_server_options(const struct ovnha_context *context,
                                struct ovnha_words *args)
 {
     const size_t n = args->n;
 
     ovnha_words_add(args, "--");
-    if (needs_private_socket(context, i)) {
-        ovnha_words_add(args, "--remote=p%s", context->paths.private_socket[i]);
-    }
     ovnha_words_add_server_options(args, &context->params.options);
     if (args->n == n + 1) {
         args->argv[--args->n] = NULL;
@@ -228,6 +225,11 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
     ovnha_words_add(&args, "--db-%s-sync-from-port=%s", option, port + 1);
     ovnha_words_add(&args, "--db-%s-use-remote-in-db=no", option);
     ovnha_words_add(&args, "--db-%s-create-insecure-remote=no", option);
+    /* The file may have writes that were never confirmed, so no client may read it yet. */
+    if (needs_private_socket(context, i)) {
+        ovnha_words_add(&args, "--db-%s-sock=%s", option,
+                        strchr(context->paths.private_socket[i], '/'));
+    }
     if (params->settings.db[i].protocol == OVNHA_SSL) {
         ovnha_words_add(&args, "--ovn-%s-db-ssl-key=%s", option, params->tls[i].privkey);
         ovnha_words_add(&args, "--ovn-%s-db-ssl-cert=%s", option, params->tls[i].cert);
@@ -235,7 +237,7 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
                         params->tls[i].cacert);
     }
     ovnha_words_add(&args, "%s", database->start_verb);
-    add_server_options(context, i, &args);
+    add_server_options(context, &args);
     ovnha_service_prepare_start(context->invocation->resource, deadline);
     const struct ovnha_service server = ovnha_server_service(context, i);
     struct ovnha_spawn_result ran;

@@ -114,6 +114,7 @@ static void keep_servers(struct resident *r)
     ovnha_feeders_supervise(r);
     ovnha_resident_keep_load_order(r);
     ovnha_resident_keep_link(r);
+    ovnha_local_clients_supervise(r);
 }
 
 /* The record's rules ask who is there, and who may have a copy. */

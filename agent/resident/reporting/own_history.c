@@ -93,7 +93,7 @@ static void add_counts(const struct resident *r, size_t i, json_t *history)
     if (!ovnha_instance_facts(r)->server[i].answered) {
         return;
     }
-    if (ovnha_ask_database(r->context->paths.socket[i], database->schema,
+    if (ovnha_ask_database(ovnha_context_socket(r->context, i), database->schema,
                            json_pack("[o,o]", select_all("Logical_Switch"),
                                      select_all("Logical_Router")),
                            &results, ovnha_deadline_after(ovnha_now(), COUNT_MS),

@@ -84,7 +84,11 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
         break;
     case GATE_TASK_STOP:
         result = ovnha_gate_stop(context, task->i, deadline, &err);
-        ovnha_local_sockets_restore_default(context, task->i, deadline);
+        break;
+    case GATE_TASK_LOCAL:
+        result = ovnha_local_sockets_update(context, task->i, deadline)
+                     ? OVNHA_OK
+                     : OVNHA_ERR_SYSTEM;
         break;
     case GATE_TASK_AUDIT:
         result = ovnha_gate_audit(context, task->i, &report, deadline, &err);
@@ -160,7 +164,8 @@ void ovnha_gate_task_abandon(struct gate_task *task)
     if (!task) {
         return;
     }
-    if (task->kind == GATE_TASK_RESTART || task->kind == GATE_TASK_STOP) {
+    if (task->kind == GATE_TASK_RESTART || task->kind == GATE_TASK_STOP ||
+        task->kind == GATE_TASK_LOCAL) {
         (void)ovnha_task_wait(&task->task, TASK_MS);
     }
     ovnha_task_abandon(&task->task);

@@ -11,6 +11,7 @@ struct gate_task;
 enum gate_task_kind {
     GATE_TASK_RESTART,
     GATE_TASK_STOP,
+    GATE_TASK_LOCAL, /* ovnha_local_sockets_update() */
     GATE_TASK_AUDIT,
     GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
     GATE_TASK_PROBE, /* ovnha_ordering_probe(); may report "violation" or "skipped" */
@@ -25,7 +26,7 @@ struct gate_task *ovnha_gate_task_start(const struct resident *r,
                                         enum gate_task_kind kind, size_t i,
                                         gate_task_callback *callback, void *aux);
 
-/* Frees the task without a callback.  Waits for a restart or a stop to end, which is
+/* Frees the task without a callback.  Waits for one that changes listeners, which is
  * bounded.  `task` may be NULL. */
 void ovnha_gate_task_abandon(struct gate_task *task);
 

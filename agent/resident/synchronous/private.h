@@ -75,6 +75,13 @@ struct resident_replica_gate {
     struct ovnha_err trouble;
 };
 
+/* The default socket of a database.  Written in local_clients.c. */
+struct resident_local_clients {
+    struct resident *r;
+    struct gate_task *task;
+    ovnha_msec retry_at;
+};
+
 /* The flush before the last replica leaves.  Written in flush.c. */
 struct resident_flush {
     ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
@@ -96,8 +103,9 @@ struct resident_synchronous {
     unsigned databases; /* those with a gate, as bits by their index */
     size_t n_gates;     /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
-    struct resident_replica_gate replica_gate[OVNHA_DB_MAX]; /* by database */
-    struct ovnha_replica_coverage replica[OVNHA_NODES_MAX];  /* written in replicas.c */
+    struct resident_replica_gate replica_gate[OVNHA_DB_MAX];   /* by database */
+    struct resident_local_clients local_clients[OVNHA_DB_MAX]; /* likewise */
+    struct ovnha_replica_coverage replica[OVNHA_NODES_MAX];    /* written in replicas.c */
     struct ovnha_awaited awaited;
     struct resident_flush flush;
     struct resident_probe probe;

@@ -25,7 +25,8 @@ bool ovnha_synchronous_is_busy(const struct resident *r)
         }
     }
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        if (r->synchronous->replica_gate[i].task) {
+        if (r->synchronous->replica_gate[i].task ||
+            r->synchronous->local_clients[i].task) {
             return true;
         }
     }
@@ -85,6 +86,8 @@ void ovnha_synchronous_yield(struct resident *r)
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         ovnha_gate_task_abandon(r->synchronous->replica_gate[i].task);
         r->synchronous->replica_gate[i].task = NULL;
+        ovnha_gate_task_abandon(r->synchronous->local_clients[i].task);
+        r->synchronous->local_clients[i].task = NULL;
     }
 }
 

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_FORWARD_H
+#define OVNHA_GATE_FORWARD_H
+
+#include "listener.h"
+
+/* The sessions of --forward, which relay both directions and hold nothing. */
+
+extern const struct gate_service gate_forward_service;
+
+#endif

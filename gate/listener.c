@@ -7,6 +7,7 @@
 
 #include <qb/qblist.h>
 
+#include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
 #include "loop.h"
 #include "socket_file.h"
@@ -102,11 +103,23 @@ static void on_ready(struct gate_socket *socket, uint32_t events)
     }
 }
 
+/* Returns -1 with errno set on failure. */
+static int open_socket(const struct gate_listener_config *config)
+{
+    if (!config->path) {
+        return gate_tcp_listen(&config->address, config->dscp);
+    }
+    if (config->is_optional && ovnha_socket_is_bound(config->name)) {
+        errno = EADDRINUSE;
+        return -1;
+    }
+    return gate_socket_file_listen(config->path, config->model);
+}
+
 static void try_listen(struct listener *listener)
 {
     const struct gate_listener_config *config = listener->config;
-    const int fd = config->path ? gate_socket_file_listen(config->path, config->model)
-                                : gate_tcp_listen(&config->address, config->dscp);
+    const int fd = open_socket(config);
     const int error = fd < 0 ? errno : 0;
 
     if (error && !config->is_optional) {

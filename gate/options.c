@@ -19,6 +19,7 @@ static const char usage[] =
     "         [--user USER[:GROUP]] [--detach] [--no-watch] [--durable STATE]\n"
     "         [--require-only ADDR:] [--dscp N] --client ADDR:PORT=BACKEND ...\n"
     "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
+    "         [--optional-client LISTENER=BACKEND ...]\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
@@ -97,6 +98,11 @@ static void add_client_listener(void *aux, const char *text)
     listener->is_optional =
         !listener->path && options->required &&
         strncmp(text, options->required, strlen(options->required)) != 0;
+}
+
+static void add_optional_listener(void *options, const char *text)
+{
+    add_pair(options, text, &gate_client_service)->is_optional = true;
 }
 
 static void add_forward_listener(void *aux, const char *text)
@@ -212,6 +218,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"access-like", .text = &options->model},
         {"require-only", .text = &options->required},
         {"client", .parse = add_client_listener},
+        {"optional-client", .parse = add_optional_listener},
         {"forward", .parse = add_forward_listener},
         {"replica", .parse = add_replica_listener},
         {"replica-backend", .parse = set_replica_backend},

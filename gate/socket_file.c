@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <string.h>
+#include <sys/fsuid.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -45,6 +46,20 @@ static bool bind_with_mode(int fd, const char *path, mode_t mode)
     return is_bound;
 }
 
+/* The path may come from a Connection row, so it gets no more rights than the server. */
+static bool bind_as_owner(int fd, const char *path, const struct stat *access)
+{
+    const gid_t own_group = (gid_t)setfsgid(access->st_gid);
+    const uid_t own_user = (uid_t)setfsuid(access->st_uid);
+    const bool is_bound = bind_with_mode(fd, path, access->st_mode);
+    const int error = errno;
+
+    setfsuid(own_user);
+    setfsgid(own_group);
+    errno = error;
+    return is_bound;
+}
+
 int gate_socket_file_listen(const char *path, const char *model)
 {
     const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -56,12 +71,7 @@ int gate_socket_file_listen(const char *path, const char *model)
     if (!model || lstat(model, &access) != 0 || S_ISLNK(access.st_mode)) {
         access = (struct stat){.st_uid = geteuid(), .st_gid = getegid(), .st_mode = 0600};
     }
-    const int file = bind_with_mode(fd, path, access.st_mode)
-                         ? gate_socket_file_give(path, access.st_uid, access.st_gid)
-                         : -1;
-
-    ovnha_close(file);
-    if (file < 0 || listen(fd, INT_MAX) != 0) {
+    if (!bind_as_owner(fd, path, &access) || listen(fd, INT_MAX) != 0) {
         ovnha_close(fd);
         return -1;
     }

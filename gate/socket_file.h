@@ -11,8 +11,9 @@
 int gate_socket_file_give(const char *path, uid_t user, gid_t group);
 
 /* Listens on the absolute `path`, in place of any socket there.  The file gets the owner
- * and mode of the socket `model`.  If that is NULL or missing, only the caller can
- * connect. Returns a non-blocking socket, or -1 with errno set. */
+ * and mode of the file `model`, and is created with the rights of that owner.  If `model`
+ * is NULL or missing, only the caller can connect.  Returns a non-blocking socket, or -1
+ * with errno set. */
 int gate_socket_file_listen(const char *path, const char *model);
 
 #endif

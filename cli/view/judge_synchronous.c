@@ -407,7 +407,7 @@ static void judge_listeners(struct ovnha_findings *f,
         set_db(f, db);
         ovnha_advise(
             f,
-            "move its clients to the client port, then remove the row, whose UUID '%s list connection' shows: %s "
+            "move its clients to a listener that is served, then remove the row, whose UUID '%s list connection' shows: %s "
             "remove %s . %s UUID",
             database->client_tool, database->client_tool, database->root_table,
             database->connections);

@@ -34,18 +34,7 @@ static json_t *rows_of(json_t *results, size_t i)
     return json_object_get(json_array_get(results, i), "rows");
 }
 
-/* The gate of a synchronous database opens only the ports that the parameters name. */
-static bool is_served(const struct ovnha_connection *row,
-                      const struct ovnha_params *params, size_t i)
-{
-    return row->is_listener &&
-           (!ovnha_params_is_synchronous(params, i) ||
-            row->port == params->settings.db[i].port ||
-            row->port == ovnha_params_of_db(params, i)->privileged_port);
-}
-
-static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows,
-                           const struct ovnha_params *params, size_t db)
+static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows)
 {
     listeners->listener = calloc(json_array_size(rows) + 1, sizeof *listeners->listener);
     if (!listeners->listener) {
@@ -60,7 +49,7 @@ static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows,
         ovnha_connection_parse(row, &listener->row);
         listener->uuid = uuid ? uuid : "UUID";
         listener->is_ours = listener->row.owner[0] != '\0';
-        listeners->n += is_served(&listener->row, params, db);
+        listeners->n += listener->row.is_listener;
     }
 }
 
@@ -99,7 +88,7 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
         listeners->results = results;
         listeners->root = json_array_get(rows_of(results, 1), 0);
         listeners->roles = rows_of(results, ssl_at + 1);
-        take_listeners(listeners, rows_of(results, 0), params, i);
+        take_listeners(listeners, rows_of(results, 0));
         if (ssl) {
             listeners->ssl_row =
                 (struct ovnha_tls_files){ovnha_json_string_or_empty(ssl, "private_key"),

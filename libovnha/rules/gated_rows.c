@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/base/text_match.h"
+
 #define DEFAULT_PROBE_MS 5000
 #define DEFAULT_DSCP     48
 #define MAX_DSCP         63
@@ -35,14 +37,24 @@ static bool outranks(const struct ovnha_connection *a, const struct ovnha_connec
     return rank(a) != rank(b) ? rank(a) > rank(b) : strcmp(a->target, b->target) < 0;
 }
 
-bool ovnha_gated_row_is_served(json_t *rows, size_t i, uint16_t port,
-                               uint16_t privileged_port)
+/* In the gate's arguments, an equals sign ends the listener. */
+const char *ovnha_gated_row_path(const struct ovnha_connection *row)
+{
+    if (!ovnha_skip_prefix(row->target, "punix:/") || strchr(row->target, '=')) {
+        return nullptr;
+    }
+    return strchr(row->target, '/');
+}
+
+bool ovnha_gated_row_is_served(json_t *rows, size_t i)
 {
     struct ovnha_connection row, other;
 
     ovnha_connection_parse(json_array_get(rows, i), &row);
-    if (!row.is_listener || row.port == 0 ||
-        (row.port != port && row.port != privileged_port)) {
+    if (ovnha_gated_row_path(&row)) {
+        return true;
+    }
+    if (!row.is_listener || row.port == 0) {
         return false;
     }
     for (size_t k = 0; k < json_array_size(rows); k++) {

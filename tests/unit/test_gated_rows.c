@@ -17,22 +17,22 @@ static void assert_served(const char *a, const char *b, const char *expected)
                                  json_loads(first ? a : b, 0, NULL));
 
         assert_non_null(rows);
-        assert_int_equal(ovnha_gated_row_is_served(rows, first, 6642, 0),
-                         expected[0] == 'y');
-        assert_int_equal(ovnha_gated_row_is_served(rows, 1 - first, 6642, 0),
-                         expected[1] == 'y');
+        assert_int_equal(ovnha_gated_row_is_served(rows, first), expected[0] == 'y');
+        assert_int_equal(ovnha_gated_row_is_served(rows, 1 - first), expected[1] == 'y');
         json_decref(rows);
     }
 }
 
 #define ROW(TARGET, MORE) "{\"target\":\"" TARGET "\"" MORE "}"
 
-static void only_listeners_on_client_ports_are_served(void **state)
+static void only_listeners_are_served(void **state)
 {
     (void)state;
     assert_served(ROW("ptcp:6642:192.0.2.1", ""), ROW("ptcp:6642:[::1]", ""), "yy");
-    assert_served(ROW("ptcp:6640", ""), ROW("ptcp:0", ""), "nn");
-    assert_served(ROW("tcp:192.0.2.1:6642", ""), ROW("punix:/6642", ""), "nn");
+    assert_served(ROW("ptcp:6640", ""), ROW("ptcp:0", ""), "yn");
+    assert_served(ROW("tcp:192.0.2.1:6642", ""), ROW("punix:/6642", ""), "ny");
+    assert_served(ROW("punix:relative", ""), ROW("punix:/a=unix:b", ""), "nn");
+    assert_served(ROW("unix:/outgoing", ""), ROW("pssl:16642", ""), "ny");
 }
 
 static void the_stricter_of_two_rows_is_served(void **state)
@@ -67,7 +67,7 @@ static void settings_default_as_in_the_server(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_listeners_on_client_ports_are_served),
+        cmocka_unit_test(only_listeners_are_served),
         cmocka_unit_test(the_stricter_of_two_rows_is_served),
         cmocka_unit_test(settings_default_as_in_the_server),
     };

@@ -63,7 +63,6 @@ static enum ovnha_result add_unserved(const struct ovnha_context *context, size_
                                       json_t *unserved, ovnha_msec deadline,
                                       struct ovnha_err *err)
 {
-    const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
     json_t *rows;
     const enum ovnha_result result =
         read_rows(context, i, context->params.settings.db[i].database->schema, &rows,
@@ -73,8 +72,7 @@ static enum ovnha_result add_unserved(const struct ovnha_context *context, size_
         struct ovnha_connection row;
 
         ovnha_connection_parse(json_array_get(rows, k), &row);
-        if (!row.owner[0] &&
-            !ovnha_gated_row_is_served(rows, k, db->port, db->privileged_port)) {
+        if (!row.owner[0] && !ovnha_gate_serves_row(&context->params, i, rows, k)) {
             json_array_append_new(unserved, json_string(row.target));
         }
     }

@@ -30,18 +30,60 @@ static json_t *endpoint(const char *addr, uint16_t port)
  * Clients.
  */
 
+static bool is_client_port(const struct ovnha_db_params *db, uint16_t port)
+{
+    return port != 0 && (port == db->port || port == db->privileged_port);
+}
+
+/* Whether a gate of this resource needs the port in order to start. */
+static bool is_reserved(const struct ovnha_params *params, uint16_t port)
+{
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+        if (is_client_port(db, port) || port == db->replication_port) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
+                           size_t k)
+{
+    struct ovnha_connection row;
+
+    if (!ovnha_gated_row_is_served(rows, k)) {
+        return false;
+    }
+    ovnha_connection_parse(json_array_get(rows, k), &row);
+    if (!row.is_listener || is_client_port(ovnha_params_of_db(params, i), row.port)) {
+        return true;
+    }
+    /* The virtual IP must not replace a host name, which may be "localhost". */
+    return row.addr[0] && !is_reserved(params, row.port);
+}
+
+/* The gate's name for the listener of a row, as a new reference. */
+static json_t *listener_of(const struct ovnha_connection *row,
+                           const struct ovnha_settings *settings)
+{
+    return row->is_listener ? endpoint(ovnha_gate_address(row->addr, settings), row->port)
+                            : json_sprintf("unix:%s", ovnha_gated_row_path(row));
+}
+
 static void add_client(struct ovnha_gate_config *config, json_t *json,
-                       const struct ovnha_settings *settings)
+                       const struct ovnha_params *params, size_t i)
 {
     struct ovnha_connection row;
     size_t at = 0;
 
     ovnha_connection_parse(json, &row);
-    json_t *client =
-        json_pack("{s:o,s:b,s:s,s:b,s:i}", "listen",
-                  endpoint(ovnha_gate_address(row.addr, settings), row.port), "tls",
-                  row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
-                  "dscp", ovnha_gated_row_dscp(json));
+    json_t *client = json_pack(
+        "{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, &params->settings),
+        "tls", row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
+        "dscp", ovnha_gated_row_dscp(json), "optional",
+        !is_client_port(ovnha_params_of_db(params, i), row.port));
 
     while (
         at < json_array_size(config->clients) &&
@@ -204,9 +246,9 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
                                          .probes = json_array(),
                                          .replicas = json_array()};
     for (size_t k = 0; k < json_array_size(rows); k++) {
-        if (ovnha_gated_row_is_served(rows, k, db->port, db->privileged_port)) {
+        if (ovnha_gate_serves_row(&context->params, i, rows, k)) {
             json_array_append(config->rows, json_array_get(rows, k));
-            add_client(config, json_array_get(rows, k), &facts->settings);
+            add_client(config, json_array_get(rows, k), &context->params, i);
         }
     }
     add_local_socket(config, context, i);
@@ -242,11 +284,13 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
     for (size_t k = 0; k < json_array_size(config->clients); k++) {
         const json_t *client = json_array_get(config->clients, k);
         const int dscp = (int)json_integer_value(json_object_get(client, "dscp"));
+        const bool is_optional = json_is_true(json_object_get(client, "optional"));
         json_t *to = backend(context, i, config, k, false);
 
         json_array_append_new(arguments, json_sprintf("--dscp=%d", dscp));
         json_array_append_new(arguments,
-                              json_sprintf("--client=%s=%s",
+                              json_sprintf("--%s=%s=%s",
+                                           is_optional ? "optional-client" : "client",
                                            ovnha_json_string_or_empty(client, "listen"),
                                            to ? json_string_value(to) : ""));
         json_decref(to);

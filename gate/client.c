@@ -10,6 +10,7 @@
 #include "hold.h"
 #include "log.h"
 #include "session.h"
+#include "tls.h"
 
 /* A drain gives up on a client that accepts nothing for this long. */
 #define STUCK_MS 200
@@ -85,17 +86,28 @@ static bool make_room(void)
     return n_clients < max_clients;
 }
 
-static void open_client(int peer, int server)
+static void open_client(int peer, int server, SSL *tls)
 {
     static const struct gate_session_class class = {from_client, from_server, destroy};
     struct client *client = gate_alloc(sizeof *client);
 
     qb_list_add_tail(&client->node, &clients);
     n_clients++;
-    gate_session_open(&client->session, &class, peer, server, NULL);
+    gate_session_open(&client->session, &class, peer, server, tls);
 }
 
-const struct gate_service gate_client_service = {make_room, open_client};
+static void open_opaque(int peer, int server)
+{
+    open_client(peer, server, nullptr);
+}
+
+static void open_tls(int peer, int server)
+{
+    open_client(peer, server, gate_tls_accept(peer));
+}
+
+const struct gate_service gate_client_service = {make_room, open_opaque};
+const struct gate_service gate_tls_client_service = {make_room, open_tls};
 
 void gate_clients_set_limit(size_t limit)
 {

@@ -14,6 +14,7 @@
 #define GATE_MAX_CLIENTS 16384
 
 extern const struct gate_service gate_client_service;
+extern const struct gate_service gate_tls_client_service; /* TLS ends in the gate */
 
 struct gate_client_totals {
     size_t n, limit;

@@ -8,16 +8,18 @@
 #include "command_line.h"
 #include "control.h"
 #include "forward.h"
+#include "libovnha/base/text_match.h"
 #include "log.h"
 #include "replica.h"
 #include "tcp.h"
 
 #define UNIX_PREFIX "unix:"
+#define TLS_PREFIX  "ssl:"
 
 static const char usage[] =
     "Usage: ovnha-gate {--database FILE | --replicas-only} --control SOCKET --pidfile FILE\n"
     "         [--user USER[:GROUP]] [--detach] [--no-watch] [--durable STATE]\n"
-    "         [--require-only ADDR:] [--dscp N] --client ADDR:PORT=BACKEND ...\n"
+    "         [--require-only ADDR:] [--dscp N] --client [ssl:]ADDR:PORT=BACKEND ...\n"
     "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
     "         [--optional-client LISTENER=BACKEND ...]\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
@@ -90,19 +92,27 @@ static struct gate_listener_config *add_pair(struct gate_options *options,
     return listener;
 }
 
+static struct gate_listener_config *add_clients(struct gate_options *options,
+                                                const char *text)
+{
+    const char *rest = ovnha_skip_prefix(text, TLS_PREFIX);
+
+    return rest ? add_pair(options, rest, &gate_tls_client_service)
+                : add_pair(options, text, &gate_client_service);
+}
+
 static void add_client_listener(void *aux, const char *text)
 {
     struct gate_options *options = aux;
-    struct gate_listener_config *listener = add_pair(options, text, &gate_client_service);
+    struct gate_listener_config *listener = add_clients(options, text);
 
-    listener->is_optional =
-        !listener->path && options->required &&
-        strncmp(text, options->required, strlen(options->required)) != 0;
+    listener->is_optional = !listener->path && options->required &&
+                            !ovnha_starts_with(listener->name, options->required);
 }
 
 static void add_optional_listener(void *options, const char *text)
 {
-    add_pair(options, text, &gate_client_service)->is_optional = true;
+    add_clients(options, text)->is_optional = true;
 }
 
 static void add_forward_listener(void *aux, const char *text)
@@ -154,7 +164,7 @@ static void apply_replicas_only(struct gate_options *options)
         gate_fatal("--durable cannot be combined with --replicas-only; remove one");
     }
     for (size_t i = 0; i < options->n_listeners; i++) {
-        if (options->listeners[i].service == &gate_client_service) {
+        if (options->listeners[i].service != &gate_replica_service) {
             gate_fatal("--client cannot be combined with --replicas-only; remove one");
         }
         options->listeners[i].is_optional = true;
@@ -193,6 +203,9 @@ static void check(const struct gate_options *options)
     }
     for (size_t i = 0; i < options->n_listeners; i++) {
         gate_require(options->listeners[i].backend->name, "--replica-backend");
+        if (options->listeners[i].service == &gate_tls_client_service) {
+            gate_require(tls->key, "--private-key");
+        }
     }
     if (options->check_tls || tls->key || tls->certificate || tls->ca) {
         gate_require(tls->key, "--private-key");

@@ -151,12 +151,11 @@ void gate_tls_log_failure(const SSL *tls)
     const long verified = SSL_get_verify_result(tls);
 
     if (!peer_disconnected()) {
-        gate_warn(
-            "TLS with %s on the replication port failed: %s; check the certificates "
-            "and TLS settings of both sides",
-            server_name ? server_name : gate_address_peer(SSL_get_fd(tls)).host,
-            verified == X509_V_OK ? gate_tls_reason()
-                                  : X509_verify_cert_error_string(verified));
+        gate_warn("TLS with %s failed: %s; check the certificates "
+                  "and TLS settings of both sides",
+                  server_name ? server_name : gate_address_peer(SSL_get_fd(tls)).host,
+                  verified == X509_V_OK ? gate_tls_reason()
+                                        : X509_verify_cert_error_string(verified));
     }
 }
 

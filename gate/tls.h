@@ -4,7 +4,7 @@
 
 #include "tls_context.h"
 
-/* The current TLS credentials of the replication port, and their renewal. */
+/* The current TLS credentials, and their renewal. */
 
 /* Turns TLS on, or exits.  `files` holds file names.  Both arguments must remain valid.
  */

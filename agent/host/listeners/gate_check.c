@@ -112,7 +112,7 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
     if (*is_complete && !holds_ports) {
         result = check_ports(context, facts, i, config.rows, first, err);
     }
-    if (result == OVNHA_OK && first[0] && facts->settings.db[i].protocol == OVNHA_SSL) {
+    if (result == OVNHA_OK && facts->settings.db[i].protocol == OVNHA_SSL) {
         result = ovnha_gate_check_tls(context, config.replicas, deadline, err);
     }
     ovnha_gate_config_clear(&config);

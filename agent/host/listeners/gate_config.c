@@ -20,12 +20,6 @@ static int number_at(const json_t *array, size_t k)
     return (int)json_integer_value(json_array_get(array, k));
 }
 
-/* "ADDR:PORT", as a new reference. */
-static json_t *endpoint(const char *addr, uint16_t port)
-{
-    return json_sprintf(strchr(addr, ':') ? "[%s]:%u" : "%s:%u", addr, port);
-}
-
 /*
  * Clients.
  */
@@ -64,26 +58,41 @@ bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *
     return row.addr[0] && !is_reserved(params, row.port);
 }
 
+/* The gate must read a session to hide its backends' database from it.  But the server
+ * must see the certificate to apply a role, and only it follows the SSL table. */
+static bool gate_ends_tls(const struct ovnha_connection *row,
+                          const struct ovnha_db_params *db)
+{
+    return row->protocol == OVNHA_SSL && db->protocol == OVNHA_SSL && !row->role[0];
+}
+
 /* The gate's name for the listener of a row, as a new reference. */
 static json_t *listener_of(const struct ovnha_connection *row,
-                           const struct ovnha_settings *settings)
+                           const struct ovnha_params *params, size_t i)
 {
-    return row->is_listener ? endpoint(ovnha_gate_address(row->addr, settings), row->port)
-                            : json_sprintf("unix:%s", ovnha_gated_row_path(row));
+    if (!row->is_listener) {
+        return json_sprintf("unix:%s", ovnha_gated_row_path(row));
+    }
+    const char *addr = ovnha_gate_address(row->addr, &params->settings);
+    const char *prefix = gate_ends_tls(row, ovnha_params_of_db(params, i)) ? "ssl:" : "";
+
+    return json_sprintf(strchr(addr, ':') ? "%s[%s]:%u" : "%s%s:%u", prefix, addr,
+                        row->port);
 }
 
 static void add_client(struct ovnha_gate_config *config, json_t *json,
                        const struct ovnha_params *params, size_t i)
 {
+    const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
     struct ovnha_connection row;
     size_t at = 0;
 
     ovnha_connection_parse(json, &row);
-    json_t *client = json_pack(
-        "{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, &params->settings),
-        "tls", row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
-        "dscp", ovnha_gated_row_dscp(json), "optional",
-        !is_client_port(ovnha_params_of_db(params, i), row.port));
+    json_t *client =
+        json_pack("{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, params, i),
+                  "tls", row.protocol == OVNHA_SSL && !gate_ends_tls(&row, db), "role",
+                  row.role, "read_only", row.read_only, "dscp",
+                  ovnha_gated_row_dscp(json), "optional", !is_client_port(db, row.port));
 
     while (
         at < json_array_size(config->clients) &&
@@ -254,9 +263,9 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     add_local_socket(config, context, i);
     if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
         add_replicas(config->replicas, context, facts, i, first);
-        if (db->protocol == OVNHA_SSL) {
-            add_tls(config->replicas, &context->params, i, ssl);
-        }
+    }
+    if (db->protocol == OVNHA_SSL) {
+        add_tls(config->replicas, &context->params, i, ssl);
     }
     config->ports = stored_ports(context, i, config->clients);
     json_decref(results);

@@ -10,8 +10,8 @@
  * (backends).  It follows from the parameters and from the Connection and SSL tables.
  *
  * The backends for clients are in a listener database, which is attached for as long as
- * the gate should run.  A backend is a Unix socket, except for TLS, which ovsdb-server
- * offers only over TCP. */
+ * the gate should run.  A backend is a Unix socket, unless TLS passes through the gate:
+ * ovsdb-server offers that only over TCP. */
 
 #define OVNHA_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
 
@@ -21,7 +21,7 @@ struct ovnha_gate_config {
      * socket. The backends must be replaced if this changes. */
     json_t *clients;
     json_t *probes;   /* of each client listener, in milliseconds */
-    json_t *replicas; /* the gate's arguments for replicas */
+    json_t *replicas; /* the gate's arguments for replicas and TLS */
     json_t *ports;    /* of each client listener: its loopback port, or 0 */
 };
 

@@ -9,8 +9,12 @@
  * The server does not listen on these rows.  The gate does, with their restrictions.  It
  * makes no outgoing connection. */
 
-/* The database of the server's listeners for the gate's clients. */
-#define OVNHA_GATE_DB "OVNHA_Gate"
+/* The database of the server's listeners for the gate's clients.  Its name sorts after
+ * OVN's, because "ovn-ctl status_ovnnb" reports on the first database. */
+#define OVNHA_GATE_DB "ovnha_gate"
+
+/* Its name in a server that version 1.4.0 has promoted. */
+#define OVNHA_FORMER_GATE_DB "OVNHA_Gate"
 
 /* The absolute path of a "punix:" row that the gate can serve, or NULL. */
 const char *ovnha_gated_row_path(const struct ovnha_connection *row);

@@ -252,12 +252,12 @@ def a_gate_that_cannot_change_its_user_runs_without_capabilities(lab):
 def ovsdb_client_finds_the_default_database_beside_that_of_the_backends(lab):
     lab.start(0)
     with open(lab.path("second.schema"), "w") as file:
-        json.dump({**SCHEMA, "name": "OVNHA_Gate"}, file)
+        json.dump({**SCHEMA, "name": "ovnha_gate"}, file)
     run("ovsdb-tool", "create", lab.path("second"), lab.path("second.schema"))
     lab.active.ctl("ovsdb-server/add-db", lab.path("second"))
     for port in (CLIENT_PORT, REPLICA_PORT):
         same(json.loads(run("ovsdb-client", "get-schema", "tcp:%s:%d" % (HOST, port)))["name"], DB)
-    same(lab.client().call("echo", "OVNHA_Gate"), ["OVNHA_Gate"])
+    same(lab.client().call("echo", "ovnha_gate"), ["ovnha_gate"])
 
 
 main()

@@ -277,11 +277,11 @@ monitor
 is "[data-loss] a monitor removes them" "$(audit nb) $(listeners_of ovsdb-server)" \
 	'{"bypassing":[],"unserved":[]} 127.0.0.1:* 127.0.0.1:*'
 ovsdb-client transact "$(socket 1 nb)" \
-	'["OVNHA_Gate",{"op":"update","table":"Connection","where":[],"row":{"target":"ptcp:7645"}}]' >reply
+	'["ovnha_gate",{"op":"update","table":"Connection","where":[],"row":{"target":"ptcp:7645"}}]' >reply
 ok "[data-loss] no client can move a backend" grep -q 'constraint violation' reply
 plan reload-agent 0 OCF_RESKEY_inactive_probe_interval=7000
 ok "a probe interval reaches the backend" \
-	grep -qx 7000 <(ovsdb-client --data=bare dump unix:/run/ovn/ovnnb_db.priv OVNHA_Gate Connection inactivity_probe | tr -d ' ')
+	grep -qx 7000 <(ovsdb-client --data=bare dump unix:/run/ovn/ovnnb_db.priv ovnha_gate Connection inactivity_probe | tr -d ' ')
 is "none of this has restarted the gate" "$(gate_pid 1 nb)" "$pid"
 ok "ovsdb-client needs no database name" has_default_database "$(socket 1 nb)"
 is "the replication port still works" "$(write nb tcp:127.0.0.1:6643)" read-only

@@ -33,6 +33,8 @@ enum ovnha_result ovnha_gate_remotes_read(const struct ovnha_context *context, s
     for (const char *line = strsep(&rest, "\n"); line; line = strsep(&rest, "\n")) {
         if (strcmp(line, OVNHA_GATE_REMOTE) == 0) {
             remotes->has_clients = true;
+        } else if (strcmp(line, OVNHA_FORMER_GATE_REMOTE) == 0) {
+            continue; /* the next monitor replaces these backends */
         } else if (ovnha_replica_listeners_use(context, i, line)) {
             remotes->has_replicas = true;
         } else if (line[0] && !is_remote(line, "p", context->paths.private_socket[i])) {

@@ -13,7 +13,8 @@
  * the gate should run.  A backend is a Unix socket, unless TLS passes through the gate:
  * ovsdb-server offers that only over TCP. */
 
-#define OVNHA_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
+#define OVNHA_GATE_REMOTE        OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
+#define OVNHA_FORMER_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_FORMER_GATE_DB)
 
 struct ovnha_gate_config {
     json_t *rows; /* the Connection rows that are served */

@@ -43,15 +43,16 @@ enum ovnha_result ovnha_execute_close_replicas(const struct execution *x,
                : OVNHA_OK;
 }
 
-enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
-                                       const char *database, struct ovnha_err *err)
+enum ovnha_result ovnha_execute_detach(const struct execution *x, struct ovnha_err *err)
 {
-    const struct ovnha_unixctl_command commands[] = {
-        {REMOVE_REMOTE, {remote}},
-        {"ovsdb-server/remove-db", {database}},
+    static const struct ovnha_unixctl_command commands[] = {
+        {REMOVE_REMOTE, {OVNHA_GATE_REMOTE}},
+        {REMOVE_REMOTE, {OVNHA_FORMER_GATE_REMOTE}},
+        {"ovsdb-server/remove-db", {OVNHA_GATE_DB}},
+        {"ovsdb-server/remove-db", {OVNHA_FORMER_GATE_DB}},
     };
 
-    return ovnha_execute_send(x, commands, 2, NULL, err);
+    return ovnha_execute_send(x, commands, 4, NULL, err);
 }
 
 /* A server must never replicate with a listener database attached.  One is still there if
@@ -61,7 +62,5 @@ enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
 {
     const enum ovnha_result result = ovnha_execute_close_replicas(x, err);
 
-    return result == OVNHA_OK
-               ? ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err)
-               : result;
+    return result == OVNHA_OK ? ovnha_execute_detach(x, err) : result;
 }

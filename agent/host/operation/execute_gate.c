@@ -109,7 +109,7 @@ static enum ovnha_result replace_backends(struct execution *x,
     enum ovnha_result result = ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+        result = ovnha_execute_detach(x, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.clients = OVNHA_NO}, err);
@@ -168,7 +168,7 @@ enum ovnha_result ovnha_substep_open_backends(struct step_run *s, struct ovnha_e
 
 enum ovnha_result ovnha_substep_close_backends(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_execute_detach(s->x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+    return ovnha_execute_detach(s->x, err);
 }
 
 /*

@@ -6,7 +6,6 @@
 
 #include "agent/base/log.h"
 #include "agent/host/listeners/client_listeners.h"
-#include "agent/host/listeners/gate_config.h"
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_gate.h"
@@ -159,16 +158,15 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
                                      struct ovnha_err *err)
 {
     char remote[OVNHA_METHOD_SIZE];
-    const struct ovnha_unixctl_command commands[] = {
-        {open == OVNHA_YES ? ADD_REMOTE : REMOVE_REMOTE, {remote}},
-        {REMOVE_REMOTE, {OVNHA_GATE_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_GATE_DB}},
-    };
+    const struct ovnha_unixctl_command change = {
+        open == OVNHA_YES ? ADD_REMOTE : REMOVE_REMOTE, {remote}};
 
     ovnha_client_listeners_remote(ovnha_execute_database(x), remote);
-    enum ovnha_result result =
-        ovnha_execute_send(x, commands, open == OVNHA_YES ? 1 : 3, NULL, err);
+    enum ovnha_result result = ovnha_execute_send(x, &change, 1, NULL, err);
 
+    if (result == OVNHA_OK && open == OVNHA_NO) {
+        result = ovnha_execute_detach(x, err);
+    }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.clients = open}, err);
     }

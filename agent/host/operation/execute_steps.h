@@ -80,9 +80,8 @@ enum ovnha_result ovnha_execute_attach(struct execution *x, const char *path,
                                        const char *remote,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Removes a remote and a database.  Neither needs to be there. */
-enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
-                                       const char *database,
+/* Removes the gate's backends for clients and their database, if they are there. */
+enum ovnha_result ovnha_execute_detach(const struct execution *x,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
                                            struct ovnha_err *err) OVNHA_MUST_USE;

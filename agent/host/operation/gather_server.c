@@ -11,17 +11,23 @@
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/gate_process.h"
 
+static bool names_backends(const char *remotes)
+{
+    return strstr(remotes, OVNHA_GATE_REMOTE) ||
+           strstr(remotes, OVNHA_FORMER_GATE_REMOTE);
+}
+
 /* A bare TCP remote accepts writes.  No plan asks for one, so a monitor replaces it.
  * Beside a gate, it is removed on its own (gate_audit.h), which ends no session. */
 static void read_remotes(const struct ovnha_context *context, size_t i, char *list,
                          struct ovnha_server_facts *server)
 {
     char clients[OVNHA_METHOD_SIZE], *rest = list;
-    const bool has_gate = strstr(list, OVNHA_GATE_REMOTE) != NULL;
+    const bool has_gate = names_backends(list);
 
     ovnha_client_listeners_remote(context->params.settings.db[i].database, clients);
     for (char *remote = strsep(&rest, "\n"); remote; remote = strsep(&rest, "\n")) {
-        if (strcmp(remote, clients) == 0 || strcmp(remote, OVNHA_GATE_REMOTE) == 0) {
+        if (strcmp(remote, clients) == 0 || names_backends(remote)) {
             server->clients_open = true;
         } else if (!has_gate && (strncmp(remote, "ptcp:", 5) == 0 ||
                                  strncmp(remote, "pssl:", 5) == 0)) {

@@ -56,7 +56,7 @@ static bool request(struct jsonrpc_socket *sock, int id, const char *method,
 }
 
 /* Without set_db_change_aware, the server ends the session when it adds or removes a
- * database, such as OVNHA_Gate. */
+ * database, such as ovnha_gate. */
 void ovnha_northd_lock_steal(const struct ovnha_context *context,
                              struct ovnha_northd_lock *lock)
 {

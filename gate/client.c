@@ -10,10 +10,13 @@
 #include "hold.h"
 #include "log.h"
 #include "session.h"
+#include "tcp.h"
 #include "tls.h"
 
 /* A drain gives up on a client that accepts nothing for this long. */
 #define STUCK_MS 200
+
+#define SWEEP_MS 2000
 
 struct client {
     struct gate_session session;
@@ -34,6 +37,7 @@ static size_t n_clients, max_clients;
 static bool has_unstamped;
 static uint64_t released;
 static struct gate_batch batch;
+static struct ovnha_loop_timer *sweep_timer;
 
 static struct client *client_of(struct gate_session *session)
 {
@@ -86,13 +90,34 @@ static bool make_room(void)
     return n_clients < max_clients;
 }
 
+/* The server's probes are held like any output, so their interval is long.  Until a
+ * session ends, its client keeps its OVSDB locks. */
+static void reset_dead_clients(void *aux)
+{
+    struct client *client, *next;
+
+    (void)aux;
+    qb_list_for_each_entry_safe(client, next, &clients, node)
+    {
+        if (gate_tcp_is_unanswered(client->session.peer.socket.fd)) {
+            gate_session_reset(&client->session);
+        }
+    }
+    if (n_clients > 0) {
+        ovnha_loop_timer_set(sweep_timer, SWEEP_MS);
+    }
+}
+
 static void open_client(int peer, int server, SSL *tls)
 {
     static const struct gate_session_class class = {from_client, from_server, destroy};
     struct client *client = gate_alloc(sizeof *client);
 
     qb_list_add_tail(&client->node, &clients);
-    n_clients++;
+    if (n_clients++ == 0) {
+        ovnha_loop_timer_set(sweep_timer, SWEEP_MS);
+    }
+    gate_tcp_keep_alive(peer);
     gate_session_open(&client->session, &class, peer, server, tls);
 }
 
@@ -109,8 +134,9 @@ static void open_tls(int peer, int server)
 const struct gate_service gate_client_service = {make_room, open_opaque};
 const struct gate_service gate_tls_client_service = {make_room, open_tls};
 
-void gate_clients_set_limit(size_t limit)
+void gate_clients_init(size_t limit)
 {
+    sweep_timer = gate_timer_new(reset_dead_clients, nullptr);
     max_clients = limit;
 }
 

@@ -23,7 +23,7 @@ struct gate_client_totals {
     uint64_t released; /* the highest epoch of any output that was released */
 };
 
-void gate_clients_set_limit(size_t limit);
+void gate_clients_init(size_t limit);
 
 /* Assigns an epoch to the output that was read since the last call. */
 void gate_clients_stamp(void);

@@ -42,7 +42,7 @@ static void exit_without_server(void *aux)
     }
 }
 
-static void set_client_limit(void)
+static size_t find_client_limit(void)
 {
     const size_t files = gate_raise_file_limit();
     const size_t reserved = RESERVED_FILES(options.n_listeners);
@@ -54,7 +54,7 @@ static void set_client_limit(void)
     }
     const size_t limit = (files - reserved) / 2;
 
-    gate_clients_set_limit(limit < GATE_MAX_CLIENTS ? limit : GATE_MAX_CLIENTS);
+    return limit < GATE_MAX_CLIENTS ? limit : GATE_MAX_CLIENTS;
 }
 
 static void open_listeners(uid_t user)
@@ -79,7 +79,7 @@ static void start_gate(void)
     const struct gate_user user = find_user();
 
     gate_lock_pidfile(options.pidfile);
-    set_client_limit();
+    const size_t max_clients = find_client_limit();
     const char *database = options.database ? gate_database_name(options.database) : "";
 
     if (options.tls_files.key) {
@@ -94,6 +94,7 @@ static void start_gate(void)
     }
     gate_barrier_init();
     gate_sessions_init();
+    gate_clients_init(max_clients);
     gate_replicas_init(database, options.replicas_only ? GATE_MAX_REPLICAS_ONLY
                                                        : GATE_MAX_REPLICAS);
     gate_replicas_set_probe(options.probe_ms);

@@ -6,6 +6,8 @@
 #include <linux/tcp.h>
 #include <unistd.h>
 
+#define DEAD_MS 10000 /* as with the keepalive settings */
+
 static bool set(int fd, int level, int option, int value)
 {
     return setsockopt(fd, level, option, &value, sizeof value) == 0;
@@ -54,6 +56,16 @@ void gate_tcp_keep_alive(int fd)
     set(fd, IPPROTO_TCP, TCP_KEEPIDLE, 4);
     set(fd, IPPROTO_TCP, TCP_KEEPINTVL, 2);
     set(fd, IPPROTO_TCP, TCP_KEEPCNT, 3);
+}
+
+/* A peer whose window is closed causes no retransmission. */
+bool gate_tcp_is_unanswered(int fd)
+{
+    struct tcp_info info = {0};
+    socklen_t size = sizeof info;
+
+    (void)getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info.tcpi_retransmits > 1 && info.tcpi_last_ack_recv >= DEAD_MS;
 }
 
 void gate_tcp_limit_retries(int fd, int ms)

@@ -22,6 +22,9 @@ void gate_tcp_no_delay(int fd);
 /* Makes the kernel notice within 10 s that an idle peer has vanished. */
 void gate_tcp_keep_alive(int fd);
 
+/* Whether sent data has waited that long for the peer's host.  Keepalive is off then. */
+bool gate_tcp_is_unanswered(int fd);
+
 /* Makes the connection fail when the peer's host has not acknowledged data for `ms`. */
 void gate_tcp_limit_retries(int fd, int ms);
 

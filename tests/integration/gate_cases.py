@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The gate between real ovsdb-servers: what it holds, and when it releases it."""
 
+import ctypes
 import json
 import os
 import socket
+import struct
 import subprocess
 import threading
 
@@ -60,6 +62,33 @@ def clients_of_a_unix_socket_are_held(lab):
     replica.resume()
     client.reply()
     assert_written(replica, "row")
+
+
+def lose_host(session):
+    """Drops every packet for the session, with a filter that consists of "ret 0"."""
+    program = ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0))
+    so_attach_filter = 26
+    session.socket.setsockopt(socket.SOL_SOCKET, so_attach_filter,
+                              struct.pack("HP", 1, ctypes.addressof(program)))
+
+
+@case
+def clients_of_a_lost_host_lose_their_locks_but_a_busy_one_stays(lab):
+    lab.start_active()
+    gate = lab.start_gate("--client=%s:21644=unix:%s" % (HOST, lab.active.replication))
+    gate.ctl("gate/await")
+    idle, monitoring, busy = (Session((HOST, 21644)) for _ in range(3))
+    for name, client in ("idle", idle), ("monitoring", monitoring):
+        same(client.call("lock", name), {"locked": True})
+    for client in monitoring, busy:
+        client.call("monitor", DB, None, {"Item": {}})
+    lose_host(idle)
+    lose_host(monitoring)
+    lab.active.transact(insert("large", 16 << 20))
+    wait_for(lambda: gate.status()["clients"] == 1)
+    for name in "idle", "monitoring":
+        wait_for(lambda: Session(lab.active.unix).call("lock", name)["locked"])
+    same(busy.call("echo"), [])
 
 
 @case

@@ -87,22 +87,36 @@ pid = struct.unpack("3i", s.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12
 print(open("/proc/%d/comm" % pid).read().strip())' "$1" 2>/dev/null || echo none
 }
 
-owners() { # of the default sockets of Northbound and Southbound
-	echo "$(owner_of /run/ovn/ovnnb_db.sock) $(owner_of /run/ovn/ovnsb_db.sock)"
+owners() { # of the sockets to which the forwarders connect local clients
+	echo "$(owner_of "$state/nb-gate/local") $(owner_of "$state/sb-gate/local")"
 }
 
-# COMMAND gets no reply until the gate releases it, and then succeeds.
-is_held() { # COMMAND...
-	local pid held=0
+mounted_write() { write nb "unix:$work/mounted.sock"; }
+
+# The private socket leaves the server with a row that no gate has released.
+add_unconfirmed() { # SWITCH
 	gate nb gate/await --hold >/dev/null
-	"$@" >/dev/null &
+	ovn-nbctl --timeout=30 --db=unix:/run/ovn/ovnnb_db.priv ls-add "$1"
+}
+
+retry() { ovn-nbctl --timeout=30 --may-exist ls-add "$1"; } # SWITCH
+
+# COMMAND gets no reply until the gate releases it, and then succeeds.
+is_held_by() { # DB COMMAND...
+	local pid held=0
+	gate "$1" gate/await --hold >/dev/null
+	"${@:2}" >/dev/null &
 	pid=$!
-	wait_for 30 is_held_or_done "$pid" && alive "$pid" || held=1
+	wait_for 30 is_held_or_done "$1" "$pid" && alive "$pid" || held=1
 	release
 	wait "$pid" && return "$held"
 }
 
-is_held_or_done() { is_holding nb || gone "$1"; } # PID
+is_held() { is_held_by nb "$@"; } # COMMAND...
+
+is_held_or_done() { is_holding "$1" || gone "$2"; } # DB PID
+
+ovn_ctl_status() { "$ovn_ctl" status_ovnnb; }
 
 add_switch() { ovn-nbctl --timeout=60 ls-add "$1"; } # NAME: as an operator types it
 
@@ -138,6 +152,7 @@ is "nothing listens" "$(listening)" ""
 expecting="asynchronous mode"
 config+=(OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)
 expect 1 promote 0
+asynchronous_status=$(ovn_ctl_status)
 add_row nb ptcp:6641:127.0.0.9
 expect 1 demote 0
 
@@ -190,7 +205,8 @@ mkdir "$state/nb.listener"
 plan promote 1 nb.listener
 rmdir "$state/nb.listener"
 is "[data-loss] the writable server has no local listener" \
-	"$(state 1 nb) $(owners) $(owner_of "$work/extra.sock")" "active none none none"
+	"$(state 1 nb) $(owners) $(write nb "$(socket 1 nb)") $(owner_of "$work/extra.sock")" \
+	"active none none unreachable none"
 plan demote 0
 
 expecting="a promotion after asynchronous mode"
@@ -198,8 +214,7 @@ plan promote 0
 is "[data-loss] the gates have the default sockets" "$(owners)" "ovnha-gate ovnha-gate"
 is "the gates have all ports" "$(listeners_of ovnha-gate)" \
 	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"
-is "[data-loss] the servers listen only for the gate's TLS clients" "$(listeners_of ovsdb-server)" \
-	"127.0.0.1:* 127.0.0.1:*"
+is "[data-loss] the servers listen only for the gate's RBAC clients" "$(listeners_of ovsdb-server)" "127.0.0.1:*"
 write nb "tcp:$vip:6641" >reply &
 ok_within 30 "[data-loss] a new gate holds the reply" is_holding nb
 release
@@ -207,6 +222,15 @@ wait $!
 is "until it is released" "$(<reply)" written
 is "the client port has RBAC" "$(write sb "ssl:$vip:6642")" denied
 is "the privileged port does not" "$(write sb "ssl:$vip:16642")" written
+ok "ovsdb-client needs no database name over TLS" has_default_database "ssl:$vip:16642" "${tls[@]}"
+is "it lists only OVN's database" "$(ovsdb-client "${tls[@]}" list-dbs "ssl:$vip:16642" | paste -sd' ')" \
+	"OVN_Southbound _Server"
+refused "that port rejects another CA's certificate" ovsdb-client --private-key="$work/other.key" \
+	--certificate="$work/other.pem" --ca-cert="$work/chassis1.pem" list-dbs "ssl:$vip:16642"
+is "and plain TCP" "$(write sb "tcp:$vip:16642")" unreachable
+ok "[data-loss] the gate holds its clients" is_held_by sb ovn-sbctl --timeout=60 "${tls[@]}" --db="ssl:$vip:16642" show
+is "the server lists OVN's database first" "$(ctl 1 nb ovsdb-server/list-dbs | head -n 1)" OVN_Northbound
+is "so ovn-ctl reports what it does without the gate" "$(ovn_ctl_status)" "$asynchronous_status"
 is "[split-brain] the replication ports take no write" \
 	"$(write nb tcp:127.0.0.1:6643) $(write sb ssl:127.0.0.1:6644)" "read-only read-only"
 is "nor plain TCP instead of TLS" "$(write sb tcp:127.0.0.1:6644)" unreachable
@@ -233,11 +257,22 @@ ctl 1 nb ovsdb-server/add-remote punix:/run/ovn/ovnnb_db.sock
 is "it is reported if the server takes it" "$(audit nb)" \
 	'{"bypassing":["punix:/run/ovn/ovnnb_db.sock"],"unserved":[]}'
 monitor
-is "[data-loss] a monitor returns it to the gate" "$(owners)" "ovnha-gate ovnha-gate"
+ok "[data-loss] a monitor returns it to the gate" is_held ovn-nbctl --timeout=60 show
 rm /run/ovn/ovnnb_db.sock /run/ovn/ovnsb_db.priv
 monitor
 is "a monitor replaces deleted sockets" "$(owners) $(owner_of /run/ovn/ovnsb_db.priv)" \
 	"ovnha-gate ovnha-gate ovsdb-server"
+ok "[data-loss] and the new default socket is held" is_held add_switch replaced
+nbctl 1 ls-del replaced
+pid=$(<"$state/nb-forwarder.pid")
+kill -9 "$pid"
+wait_for 30 gone "$pid"
+pid=$(gate_pid 1 nb)
+plan update-sockets 0
+is "a dead forwarder is replaced, and the gate stays" "$(write nb "$(socket 1 nb)") $(gate_pid 1 nb)" "written $pid"
+touch "$work/mounted.sock"
+mount --bind /run/ovn/ovnnb_db.sock "$work/mounted.sock"
+chmod 777 /run/ovn/ovnnb_db.sock
 
 expecting="a replica"
 expect 2 start 0
@@ -259,14 +294,10 @@ done
 
 expecting="listeners beside the gate"
 pid=$(gate_pid 1 nb)
-add_row nb ptcp:7641
 add_row nb tcp:127.0.0.1:7642
 ctl 1 nb ovsdb-server/add-remote ptcp:7643:127.0.0.1
-is "a remote is reported, and so are rows" "$(audit nb | sed 's/"tcp:127.0.0.1:7642"\|"ptcp:7641"/ROW/g')" \
-	'{"bypassing":["ptcp:7643:127.0.0.1"],"unserved":[ROW,ROW]}'
-is "[data-loss] a row on another port is not served" "$(write nb tcp:127.0.0.1:7641)" unreachable
-add_row nb "punix:$work/row.sock"
-is "[data-loss] nor is a row for a Unix socket" "$(write nb "unix:$work/row.sock")" unreachable
+is "a remote is reported, and so is an outgoing row" "$(audit nb)" \
+	'{"bypassing":["ptcp:7643:127.0.0.1"],"unserved":["tcp:127.0.0.1:7642"]}'
 nbctl 1 del-connection
 ctl 1 nb ovsdb-server/add-remote tcp:127.0.0.1:7642
 ctl 1 nb ovsdb-server/add-remote "punix:$work/socket:7645"
@@ -275,7 +306,7 @@ is "every kind is reported" "$(audit nb | grep -o ':764[2345]\|NB_Global' | sort
 	":7642 :7643 :7645 NB_Global"
 monitor
 is "[data-loss] a monitor removes them" "$(audit nb) $(listeners_of ovsdb-server)" \
-	'{"bypassing":[],"unserved":[]} 127.0.0.1:* 127.0.0.1:*'
+	'{"bypassing":[],"unserved":[]} 127.0.0.1:*'
 ovsdb-client transact "$(socket 1 nb)" \
 	'["ovnha_gate",{"op":"update","table":"Connection","where":[],"row":{"target":"ptcp:7645"}}]' >reply
 ok "[data-loss] no client can move a backend" grep -q 'constraint violation' reply
@@ -285,6 +316,45 @@ ok "a probe interval reaches the backend" \
 is "none of this has restarted the gate" "$(gate_pid 1 nb)" "$pid"
 ok "ovsdb-client needs no database name" has_default_database "$(socket 1 nb)"
 is "the replication port still works" "$(write nb tcp:127.0.0.1:6643)" read-only
+
+expecting="rows beside the client ports"
+add_row nb ptcp:7641
+add_row nb "punix:$work/row.sock"
+add_row sb pssl:7652:127.0.0.9 role=ovn-controller
+add_row sb "pssl:7653:$vip" inactivity_probe=7001
+add_row sb ptcp:7654 read_only=true
+monitor
+is "they are served" "$(write nb tcp:127.0.0.1:7641) $(write nb "unix:$work/row.sock") $(write sb "ssl:$vip:7653")" \
+	"written written written"
+is "with their restrictions" "$(write sb ssl:127.0.0.9:7652) $(write sb tcp:127.0.0.1:7654) $(write sb "tcp:$vip:7653")" \
+	"denied read-only unreachable"
+ok "and probe intervals" answers '*7001*' ovsdb-client dump unix:/run/ovn/ovnsb_db.priv ovnha_gate Connection
+ok "[data-loss] the gate holds another port" is_held ovn-nbctl --timeout=60 --db=tcp:127.0.0.1:7641 show
+ok "[data-loss] and a Unix socket" is_held ovn-nbctl --timeout=60 --db="unix:$work/row.sock" show
+is "nothing is reported" "$(audit 'nb sb')" '{"bypassing":[],"unserved":[]}{"bypassing":[],"unserved":[]}'
+nbctl 1 del-connection
+sbctl 1 del-connection
+monitor
+is "deleted rows are closed" "$(write nb tcp:127.0.0.1:7641) $(write nb "unix:$work/row.sock")" "unreachable unreachable"
+
+expecting="rows that would harm the resource"
+occupy "$vip" 7655
+for target in ptcp:6642 ptcp:6644 "ptcp:7655:$vip" ptcp:7656:localhost punix:/run/ovn/ovnnb_db.priv \
+	punix:/missing/directory "punix:$work/a=unix:b" "punix:$work/probe"; do
+	add_row nb "$target"
+done
+monitor
+plan restart-gate 0
+release
+is "[outage] both databases are served" "$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:16642")" "written written"
+is "the server keeps its private socket" "$(owner_of /run/ovn/ovnnb_db.priv)" ovsdb-server
+ok "a file is not replaced" test -f "$work/probe"
+is "a host name does not become the virtual IP" "$(write nb "tcp:$vip:7656")" unreachable
+is "all are reported" "$({ audit nb && gate nb gate/status; } | python3 -c 'import sys, json
+audit, end = json.JSONDecoder().raw_decode(text := sys.stdin.read())
+print(len(audit["unserved"]), len(json.loads(text[end:])["unbound"]))')" "4 4"
+vacate
+nbctl 1 del-connection
 
 expecting="a user's rows cannot be bound"
 occupy 127.0.0.9 6641
@@ -344,6 +414,7 @@ is "[data-loss] the default socket does not fall back to the server" "$(write nb
 plan restart-gate 0
 release
 ok "[data-loss] a new gate holds the default socket" is_held add_switch restarted
+is "a bind mount of it still works" "$(mounted_write)" written
 is "the daemon can start it again" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
 pid=$(gate_pid 1 sb)
 kill -9 "$pid"
@@ -373,18 +444,61 @@ expecting="the mode changes without a restart"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
 	"127.0.0.1:6643 127.0.0.1:6644/written denied"
-is "off: also on the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
+is "off: also for local clients" "$(owners) $(mounted_write)" "ovsdb-server ovsdb-server written"
 is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
 expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "${both[@]}"
 monitor
 is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
-	"127.0.0.1:* 127.0.0.1:*/written"
+	"127.0.0.1:*/written"
 is "[data-loss] on: also on the default sockets" "$(owners)" "ovnha-gate ovnha-gate"
 
-expecting="a demotion"
+expecting="a demotion with an unconfirmed write"
+add_unconfirmed lost
 plan demote 0
-ok "plain ovn-nbctl reads the replica" grep -qw restarted <(ovn-nbctl --timeout=30 show)
-is "and cannot write to it" "$(write nb "$(socket 1 nb)")" read-only
+plan update-sockets 0
+refused "[data-loss] a retry does not find the row" retry lost
+
+expecting="the successor lacks that write"
+expect 2 start 0
+expect 2 promote 0 OCF_RESKEY_master_ip=127.0.0.101
+plan notify 0 OCF_RESKEY_CRM_meta_notify_type=post OCF_RESKEY_CRM_meta_notify_operation=promote \
+	OCF_RESKEY_CRM_meta_notify_promote_uname=node2 OCF_RESKEY_synchronous_durable=no
+ok_within 30 "the former active node resyncs" follows 1 nb tcp:127.0.0.2:6643
+plan update-sockets 0
+is "plain ovn-nbctl reads the replica" "$(switches 1)" sw0
+is "so does the bind mount, which cannot write" "$(mounted_write)" read-only
+expect 2 stop 0
+promote
+is "the bind mount works after both switchovers" "$(mounted_write)" written
+is "and chmod has lasted" "$(stat -c %a /run/ovn/ovnnb_db.sock)" 777
+umount "$work/mounted.sock"
+
+expecting="a restart with an unconfirmed write"
+add_unconfirmed lost
+expect 1 stop 0 "${both[@]}"
+expect 1 start 0 "${both[@]}"
+is "the forwarder listens" "$(owner_of /run/ovn/ovnnb_db.sock)" ovnha-forwarder
+refused "[data-loss] a retry does not find the row" retry lost
+promote
+
+expecting="version 1.4.0 has attached the backends"
+attach_former_backends() {
+	ctl 1 nb ovsdb-server/remove-remote db:ovnha_gate,Config,connections
+	ovsdb-client get-schema unix:/run/ovn/ovnnb_db.priv ovnha_gate | sed s/ovnha_gate/OVNHA_Gate/ >former.schema
+	ctl 1 nb ovsdb-server/remove-db ovnha_gate
+	rm -f former.db
+	ovsdb-tool create former.db former.schema
+	ctl 1 nb ovsdb-server/add-db "$PWD/former.db"
+	ctl 1 nb ovsdb-server/add-remote db:OVNHA_Gate,Config,connections
+}
+attach_former_backends
+is "they are no bypass" "$(audit nb)" '{"bypassing":[],"unserved":[]}'
+monitor
+is "a monitor replaces them" "$(ctl 1 nb ovsdb-server/list-dbs | paste -sd' ') $(write nb "tcp:$vip:6641")" \
+	"OVN_Northbound _Server ovnha_gate written"
+attach_former_backends
+plan demote 0
+is "a demotion removes them" "$(ctl 1 nb ovsdb-server/list-dbs | paste -sd' ')" "OVN_Northbound _Server"
 promote
 
 expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
@@ -404,6 +518,7 @@ expect 1 demote 0 "${both[@]}"
 is "a demotion ends the gate of a dead server" "$(listening)" ""
 expect 1 stop 0 "${both[@]}"
 refused "a stop leaves no default socket" compgen -G '/run/ovn/ovn?b_db.sock'
+refused "and no forwarder" pgrep -f -- "--forward=.*$state/"
 
 expecting="ovn-northd"
 expect 1 start 0
@@ -424,7 +539,6 @@ vacate
 expecting="unprivileged servers"
 chown root /run/ovn # as ovn-ctl does when it starts another daemon
 plan demote 0
-is "they get the default sockets back" "$(owners)" "ovsdb-server ovsdb-server"
 promote
 as_user() { setpriv --reuid="$1" --regid="$(id -g "$1")" --clear-groups "${@:2}"; } # USER COMMAND...
 ok "[data-loss] the gate holds their user's ovn-nbctl" is_held as_user daemon ovn-nbctl --timeout=60 ls-add user
@@ -432,6 +546,15 @@ for name in sock priv; do
 	refused "another user cannot connect to ovnnb_db.$name" \
 		as_user nobody ovsdb-client list-dbs "unix:/run/ovn/ovnnb_db.$name"
 done
+install -d -m 755 "$work/closed"
+install -d -o daemon "$work/open"
+add_row nb "punix:$work/closed/row.sock"
+add_row nb "punix:$work/open/row.sock"
+monitor
+is "a row's socket needs the rights of their user" "$(write nb "unix:$work/closed/row.sock") $(stat -c %U "$work/open/row.sock")" \
+	"unreachable daemon"
+nbctl 1 del-connection
+monitor
 is "clients and replicas are served" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
 
 expecting="a second resource, with an interconnection database"

@@ -184,9 +184,9 @@ sbctl() { # NODE COMMAND...
 	ovn-sbctl --timeout=30 --no-leader-only --db="$db" "$@"
 }
 
-has_default_database() { # SERVER
-	ovsdb-client backup "$1" >"$work/backup" && ovsdb-client restore "$1" <"$work/backup" &&
-		answers '*_Global table*' ovsdb-client dump "$1" && answers '*"OVN_*' ovsdb-client get-schema "$1"
+has_default_database() { # SERVER [OPTION...]
+	ovsdb-client backup "$@" >"$work/backup" && ovsdb-client restore "$@" <"$work/backup" &&
+		answers '*_Global table*' ovsdb-client dump "$@" && answers '*"OVN_*' ovsdb-client get-schema "$@"
 }
 
 gate_pid() { cat "$(state_dir "$1")/ovndb/$2-gate.pid"; } # NODE nb|sb

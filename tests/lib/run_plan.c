@@ -3,8 +3,9 @@
  *
  * The agent refuses synchronous mode without a cluster.  This program lets a test open
  * the listeners of a synchronous database on one host, and take the daemon's place.  The
- * actions "audit", "check-gate" and "restart-gate" call what the daemon calls, for all
- * databases.  "mark" and "reconnect" do so for the first database of a replica. */
+ * actions "audit", "check-gate", "restart-gate" and "update-sockets" call what the daemon
+ * calls, for all databases.  "mark" and "reconnect" do so for the first database of a
+ * replica. */
 
 #include <stdio.h>
 #include <string.h>

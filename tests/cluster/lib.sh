@@ -583,7 +583,7 @@ all_pids() { # of the servers on all hosts that are on, as one text
 # The socket that no gate holds: the private one if the server has it.
 direct_socket() { # HOST nb|sb
 	local kind=sock
-	if on "$1" test -S "/run/ovn/ovn$2_db.priv"; then kind=priv; fi
+	if in_instance "$1" test -S "/run/ovn/ovn$2_db.priv"; then kind=priv; fi
 	echo "unix:/run/ovn/ovn$2_db.$kind"
 }
 
@@ -592,7 +592,7 @@ local_nbctl() { # HOST ARGUMENTS...: without the network
 }
 
 has_switch() { # HOST NAME
-	local_nbctl "$1" get Logical_Switch "$2" name >/dev/null
+	local_nbctl "$1" --db="$(direct_socket "$1" nb)" get Logical_Switch "$2" name >/dev/null
 }
 
 peer_of() { # HOST
@@ -756,7 +756,7 @@ pad_database() { # [ADDRESS]: of the active server; by default the virtual IP
 }
 
 names_on() { # HOST: the rows of the writer
-	in_instance "$1" ovsdb-client -f csv --no-headings -d bare dump unix:/run/ovn/ovnnb_db.sock \
+	in_instance "$1" ovsdb-client -f csv --no-headings -d bare dump "$(direct_socket "$1" nb)" \
 		OVN_Northbound Address_Set name || return "$UNANSWERED"
 }
 
@@ -777,7 +777,7 @@ write_names() { # HOST FILE
 data_of() { # HOST nb|sb [SOCKET]: the same text for the same data
 	local schema=OVN_Northbound text
 	[[ $2 == nb ]] || schema=OVN_Southbound
-	text=$(in_instance "$1" ovsdb-client -f csv dump "${3:-unix:/run/ovn/ovn$2_db.sock}" "$schema") || return "$UNANSWERED"
+	text=$(in_instance "$1" ovsdb-client -f csv dump "${3:-$(direct_socket "$1" "$2")}" "$schema") || return "$UNANSWERED"
 	sort <<<"$text" | md5sum
 }
 
@@ -874,7 +874,7 @@ event_between() { # BEGAN ENDED WITHIN-MS WHAT...
 lacks_the_last() { # HOST
 	local row rows
 	row=$(tail -n 1 "${all_acks[0]}" | cut -d' ' -f2)
-	rows=$(on "$1" ovsdb-client transact unix:/run/ovn/ovnnb_db.sock \
+	rows=$(on "$1" ovsdb-client transact "$(direct_socket "$1" nb)" \
 		'["OVN_Northbound",{"op":"select","table":"Address_Set","where":[["name","==","'"$row"'"]],
 		"columns":["name"]}]') || return "$UNANSWERED"
 	[[ $row && $rows == '[{"rows":[]}]' ]]

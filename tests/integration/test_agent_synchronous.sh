@@ -476,7 +476,7 @@ umount "$work/mounted.sock"
 expecting="a restart with an unconfirmed write"
 add_unconfirmed lost
 expect 1 stop 0 "${both[@]}"
-expect 1 start 0 "${both[@]}"
+expect 1 start 1 "^synchronous requires a guarded instance" "${both[@]}" # after the servers have started
 is "the forwarder listens" "$(owner_of /run/ovn/ovnnb_db.sock)" ovnha-forwarder
 refused "[data-loss] a retry does not find the row" retry lost
 promote

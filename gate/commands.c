@@ -69,6 +69,16 @@ static void run_track(struct ovnha_request *request, const json_t *args)
     }
 }
 
+static void run_exempt(struct ovnha_request *request, const json_t *args)
+{
+    struct gate_ids ids = {0};
+
+    if (parse_ids(request, args, &ids, NULL)) {
+        gate_replicas_exempt(&ids);
+        run_status(request, args);
+    }
+}
+
 static void run_release(struct ovnha_request *request, const json_t *args)
 {
     const char *text = gate_argument(args, 0);
@@ -124,6 +134,7 @@ static const struct gate_command commands[] = {
     {"gate/status", "usage: gate/status", 0, 0, run_status},
     {"gate/await", "usage: gate/await [--hold] [ID...]", 0, SIZE_MAX, run_await},
     {"gate/track", "usage: gate/track [ID...]", 0, SIZE_MAX, run_track},
+    {"gate/exempt", "usage: gate/exempt ID...", 1, SIZE_MAX, run_exempt},
     {"gate/release", "usage: gate/release EPOCH", 1, 1, run_release},
     {"gate/drain", "usage: gate/drain [MS]", 0, 1, run_drain},
     {"gate/load-tls", "usage: gate/load-tls KEY CERT CA", 3, 3, run_load_tls},
@@ -135,8 +146,8 @@ void gate_commands_open(const char *path, const char *database)
 {
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
-        "unknown command: use gate/status, gate/await, gate/track, gate/release, "
-        "gate/drain, gate/load-tls, gate/set-probe or exit"};
+        "unknown command: use gate/status, gate/await, gate/track, gate/exempt, "
+        "gate/release, gate/drain, gate/load-tls, gate/set-probe or exit"};
 
     database_name = database;
     gate_drain_init();

@@ -32,6 +32,7 @@ struct replica {
     struct gate_read_filter filter;
     struct gate_round round;
     bool awaited, tracked;
+    bool is_exempt;   /* from flushing */
     bool was_refused; /* a request, so the gate has replied itself */
 
     struct gate_inactivity inactivity;
@@ -194,11 +195,14 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
 }
 
 /* For a durable database, only an answer that has waited for a flush confirms a write. */
+static bool owes_flush(const struct replica *replica)
+{
+    return gate_flusher_is_open() && !replica->round.flushes && !replica->is_exempt;
+}
+
 static bool has_rounds(const struct replica *replica)
 {
-    const bool can_confirm = replica->round.flushes || !gate_flusher_is_open();
-
-    return can_confirm && (replica->awaited || replica->tracked);
+    return !owes_flush(replica) && (replica->awaited || replica->tracked);
 }
 
 /* Small updates wait for the echo that follows them, so that the replica wakes up once in
@@ -294,6 +298,16 @@ void gate_replicas_track(const struct gate_ids *ids)
     qb_list_for_each_entry(replica, &replicas, node)
     {
         replica->tracked = gate_ids_contain(ids, replica->id);
+    }
+}
+
+void gate_replicas_exempt(const struct gate_ids *ids)
+{
+    struct replica *replica;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        replica->is_exempt |= gate_ids_contain(ids, replica->id);
     }
 }
 
@@ -432,8 +446,8 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
     const uint64_t confirmed = replica->round.confirmed;
 
     /* clang-format off */
-    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:b, s:I, s:b, s:I, s:I,"
-                     " s:I, s:I}",
+    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:b, s:b, s:I, s:b, s:I,"
+                     " s:I, s:I, s:I}",
                      "id", (json_int_t)replica->id,
                      "peer_address", replica->peer.host,
                      "peer_port", (int)replica->peer.port,
@@ -441,6 +455,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
                      "local_port", (int)replica->local.port,
                      "backlogged", is_backlogged(replica),
                      "monitoring", replica->round.monitoring,
+                     "owes_flush", owes_flush(replica),
                      "tracked", replica->tracked,
                      "awaited", replica->awaited,
                      "confirmed", (json_int_t)confirmed,

@@ -34,6 +34,9 @@ void gate_replicas_forward(void);
 void gate_replicas_await(const struct gate_ids *ids);
 void gate_replicas_track(const struct gate_ids *ids);
 
+/* Lets the listed sessions confirm without a flush, for as long as they last. */
+void gate_replicas_exempt(const struct gate_ids *ids);
+
 /* Starts a round in each awaited or tracked session that is behind `epoch`.  With
  * `postpone`, starts none, and returns true if it must be called again with `postpone`
  * false. */

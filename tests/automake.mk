@@ -86,7 +86,6 @@ unit_tests = \
 	tests/unit/test_owned_file \
 	tests/unit/test_overview_fold \
 	tests/unit/test_overview_histories \
-	tests/unit/test_waiting \
 	tests/unit/test_overview_judge \
 	tests/unit/test_overview_print \
 	tests/unit/test_overview_read \
@@ -212,8 +211,6 @@ tests_unit_test_temporary_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_http_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_fold_SOURCES = tests/unit/test_overview_fold.c tests/unit/overview_text.h
 tests_unit_test_overview_fold_LDADD = $(cli_libs) $(LDADD)
-tests_unit_test_waiting_SOURCES = tests/unit/test_waiting.c tests/unit/pacemaker_data.h
-tests_unit_test_waiting_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_histories_SOURCES = tests/unit/test_overview_histories.c tests/unit/overview_text.h
 tests_unit_test_overview_histories_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_judge_SOURCES = tests/unit/test_overview_judge.c tests/unit/overview_text.h

@@ -17,6 +17,7 @@
 #include "agent/host/checks/program_check.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/log_levels.h"
+#include "agent/host/service/start_mode.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/tls_monitor.h"
 #include "agent/host/checks/units.h"
@@ -165,6 +166,7 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     struct ovnha_err err;
 
     ovnha_start_settings_keep_directories(invocation);
+    ovnha_start_mode_keep(invocation);
     ovnha_context_init_for_helper(&context, invocation);
     if (!ovnha_operation_init(&operation, invocation, context.deadline)) {
         return OVNHA_OCF_SUCCESS;

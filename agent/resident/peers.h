@@ -42,6 +42,7 @@ struct resident_peer_beat {
     bool ineligible;   /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     int64_t failure;      /* its last ovnha_sync_failure() since a node served, or 0 */
+    unsigned durable;     /* its durable databases, by their index in the settings */
     bool gated;           /* no lag behind it forbids a promotion */
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */

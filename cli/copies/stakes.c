@@ -70,8 +70,10 @@ static void print_risk(FILE *out, const struct ovnha_overview *o,
         fputs("This node is in sync within its own history.\n", out);
     } else if (self->synchronous.durable) {
         fputs("No acknowledged write to", out);
-        for (size_t i = 0; i < o->n_synchronous; i++) {
-            fprintf(out, "%s %s", i ? " or" : "", o->synchronous[i]);
+        for (size_t i = 0, n = 0; i < self->n_dbs; i++) {
+            if (self->db[i].gate.configured) {
+                fprintf(out, "%s %s", n++ ? " or" : "", self->db[i].name);
+            }
         }
         fputs(" can be lost, unless another node served\n"
               "without this one. This node cannot know whether one did.\n",

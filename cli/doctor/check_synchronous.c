@@ -7,9 +7,9 @@
 
 #include <ovnha/progress.h>
 
-#include "cli/view/bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/pending_restart.h"
 #include "cli/view/quorum_promotion.h"
 #include "cli/view/vip.h"
 
@@ -66,10 +66,9 @@ void ovnha_check_synchronous_maintenance(const struct ovnha_doctor_facts *facts,
                   "node leaves the gate without the ovnha daemon, and a replica that "
                   "fails then blocks all clients",
                   cluster->db->id);
-        ovnha_advise(
-            findings,
-            "keep the cluster running on all nodes; or manage the resource again, and "
-            "turn synchronous mode off before the maintenance (doc/synchronous.md)");
+        ovnha_advise(findings,
+                     "keep the cluster running on all nodes; to stop it on one, "
+                     "manage the resource and put that node in standby");
     }
 }
 
@@ -177,9 +176,9 @@ void ovnha_check_synchronous(const struct ovnha_doctor_facts *facts,
                              struct ovnha_findings *findings)
 {
     ovnha_find_synchronous_mistakes(findings, facts->all);
+    ovnha_find_pending_restarts(findings, facts->all);
 }
 
-/* The check of the parameters reports guard=no. */
 void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
                                    struct ovnha_findings *findings)
 {
@@ -191,14 +190,5 @@ void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
                   "synchronous_strict has no effect, because no database is "
                   "synchronous");
         ovnha_advise(findings, "turn synchronous mode on, or remove synchronous_strict");
-    }
-    if (is_synchronous(facts) && ovnha_cli_wants_guard(cluster) &&
-        !ovnha_cli_is_guarded(cluster)) {
-        ovnha_say(findings, OVNHA_CRITICAL,
-                  "synchronous is set, but bundle %s is unguarded: the resource cannot "
-                  "be started",
-                  cluster->bundle.id);
-        ovnha_advise(findings, "convert the bundle (doc/migration.md), or remove the "
-                               "parameter synchronous");
     }
 }

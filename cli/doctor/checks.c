@@ -165,17 +165,15 @@ const struct ovnha_check ovnha_checks[] = {
      "promoted-max of the bundle is not 1, or a guarded bundle has replicas-per-host "
      "above 1.",
      CLUSTER, ovnha_check_bundle_replicas},
-    {"synchronous-guard",
-     "synchronous is set in an unguarded bundle, or synchronous_strict is set without "
-     "it.",
+    {"synchronous-guard", "synchronous_strict is set, but no database is synchronous.",
      CLUSTER, ovnha_check_synchronous_guard},
     {"synchronous-fencing",
-     "synchronous is set on two nodes that have neither fencing nor a quorum device.",
+     "Synchronous mode runs on two nodes that have neither fencing nor a quorum device.",
      CLUSTER, ovnha_check_synchronous_fencing},
-    {"synchronous-durable", "synchronous is set without synchronous_durable (info).",
-     CLUSTER, ovnha_check_synchronous_durable},
+    {"synchronous-durable", "synchronous_durable is off (info).", CLUSTER,
+     ovnha_check_synchronous_durable},
     {"synchronous-maintenance",
-     "synchronous is set while Pacemaker does not manage the resource, so stopping "
+     "Pacemaker does not manage a synchronous resource, so stopping "
      "the cluster on the active node would leave the gate without its daemon.",
      CLUSTER, ovnha_check_synchronous_maintenance},
     {"synchronous-probes",

@@ -26,6 +26,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include "cli/view/pending_restart.h"
 #include "cli/view/rollout.h"
 #include "advice.h"
 #include "histories.h"
@@ -672,6 +673,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
     ovnha_find_unfinished_rollout(f, &o->cluster);
+    ovnha_find_pending_restarts(f, o);
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
     ovnha_find_unfinished_commands(f, &o->cluster);

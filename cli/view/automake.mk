@@ -6,8 +6,6 @@ cli_libcli_a_SOURCES += \
 	cli/view/address_probe.h \
 	cli/view/bundle.c \
 	cli/view/bundle.h \
-	cli/view/cib_archive.c \
-	cli/view/cib_archive.h \
 	cli/view/cluster.c \
 	cli/view/cluster.h \
 	cli/view/cluster_bundle.c \
@@ -83,6 +81,8 @@ cli_libcli_a_SOURCES += \
 	cli/view/relay.h \
 	cli/view/restore_mark.c \
 	cli/view/restore_mark.h \
+	cli/view/pending_restart.c \
+	cli/view/pending_restart.h \
 	cli/view/rollout.c \
 	cli/view/rollout.h \
 	cli/view/takeover.c \

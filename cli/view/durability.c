@@ -9,11 +9,6 @@
 /* A flush normally takes milliseconds. */
 #define STALLED_MS 1500
 
-static bool runs_without(const struct ovnha_overview_node *node)
-{
-    return node->heard == OVNHA_HEARD_ALL && !node->synchronous.durable;
-}
-
 bool ovnha_overview_is_durable(const struct ovnha_overview *o)
 {
     bool is_reported = false;
@@ -29,22 +24,6 @@ bool ovnha_overview_is_durable(const struct ovnha_overview *o)
         is_reported |= must_report;
     }
     return o->synchronous_durable && is_reported;
-}
-
-void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overview *o,
-                            const struct ovnha_overview_node *node)
-{
-    if (!o->synchronous_durable || !runs_without(node)) {
-        return;
-    }
-    ovnha_findings_add(
-        f, OVNHA_WARNING, OVNHA_FINDING_NOT_DURABLE, node->name,
-        "writes are not durable: synchronous_durable is not in effect on %s (ovnha %s)",
-        node->name, node->version);
-    ovnha_advise(
-        f,
-        "the parameter takes effect when Pacemaker restarts the resource, which must be managed; otherwise");
-    ovnha_run(f, OVNHA_RESTART_IN_TURN);
 }
 
 static bool is_awaited(const struct ovnha_overview *o,

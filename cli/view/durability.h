@@ -7,10 +7,6 @@
 /* Whether the parameters ask for the mode, and the daemons confirm it. */
 bool ovnha_overview_is_durable(const struct ovnha_overview *o);
 
-/* Reports a node that runs without the mode although the parameters ask for it. */
-void ovnha_find_not_durable(struct ovnha_findings *f, const struct ovnha_overview *o,
-                            const struct ovnha_overview_node *node);
-
 /* Reports the disks for which the clients of `active` wait.  Returns false if there are
  * none. */
 bool ovnha_find_awaited_disks(struct ovnha_findings *f, const struct ovnha_overview *o,

@@ -122,9 +122,10 @@ enum ovnha_finding_trait {
     X(GATE_TLS, "gate-tls", 0, "WARNING. `ovnha-gate` has rejected changed TLS files, and uses the previous ones.") \
     X(CONNECTION_NOT_SERVED, "connection-not-served", 0, "WARNING. A user's `Connection` row is not opened, because it would bypass the gate or its address cannot be bound.") \
     X(SYNCHRONOUS_UNTESTED, "synchronous-untested", OVNHA_ONCE_PER_CLUSTER, "WARNING. A node's ovsdb-server failed the probe for synchronous mode.") \
-    X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0, "WARNING. A database was removed from `synchronous`, but Pacemaker has not restarted the resource on a node yet. Its gate keeps working.") \
-    X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0, "CRITICAL on the active node, otherwise WARNING. `synchronous` is set but not in effect on a node, because Pacemaker has not restarted the resource yet, or because the node awaits its upgrade.") \
-    X(NOT_DURABLE, "not-durable", 0, "WARNING. `synchronous_durable` is set, but a node has not been restarted for it.") \
+    X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0, "WARNING. A node runs a database in a stricter mode than the configured one, until `ovnha restart`.") \
+    X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0, "WARNING. A node runs a database asynchronously that is configured to be synchronous, until `ovnha restart`.") \
+    X(NOT_DURABLE, "not-durable", 0, "WARNING. A node runs without the configured durable mode, until `ovnha restart`.") \
+    X(SETTING_NOT_APPLIED, "setting-not-applied", 0, "WARNING. Another program has started a server, so a parameter such as its TLS files is not in effect, until `ovnha restart`.") \
     X(GATE_NOT_READY, "gate-not-ready", 0, "CRITICAL without an active node, otherwise WARNING. A replica cannot be promoted, because its gate would be unable to use a port or the TLS files.") \
     X(UNFINISHED_RESTORE, "unfinished-restore", OVNHA_ONCE_PER_CLUSTER, "WARNING. `ovnha restore` is running or was interrupted, so it may have covered only one database.") \
     X(UNFINISHED_COMMAND, "unfinished-command", 0, "OK, or WARNING for a constraint that never expires. The CIB has a temporary constraint or a request of an `ovnha` command that is running or was interrupted.") \

@@ -414,44 +414,7 @@ static void judge_listeners(struct ovnha_findings *f,
     }
 }
 
-/* A database that is synchronous on `node` but not by the parameters, or NULL. */
-static const char *find_unnamed_gate(const struct ovnha_overview *o,
-                                     const struct ovnha_overview_node *node)
-{
-    for (size_t i = 0; i < node->n_dbs; i++) {
-        bool is_named = false;
-
-        for (size_t k = 0; k < o->n_synchronous; k++) {
-            is_named = is_named || strcmp(o->synchronous[k], node->db[i].name) == 0;
-        }
-        if (node->db[i].gate.configured && !is_named) {
-            return node->db[i].name;
-        }
-    }
-    return NULL;
-}
-
-/* Neither waiting nor a standby restarts an instance that Pacemaker does not manage. */
-static void advise_on_restart(struct ovnha_findings *f, const struct ovnha_overview *o,
-                              const struct ovnha_overview_node *node)
-{
-    const struct ovnha_cli_node *seen = node->seen;
-    const bool is_left_alone = seen->online && !seen->managed && !seen->blocked;
-
-    if (o->cluster.maintenance_mode || seen->maintenance || is_left_alone) {
-        ovnha_by_managing(f, &o->cluster, seen);
-        ovnha_advise(f, "Pacemaker restarts the instance in that mode only when it "
-                        "manages it again");
-        return;
-    }
-    ovnha_by_waiting_since(f, &o->cluster, node->awaits_mode_since, OVNHA_WAIT_S,
-                           "the restart of the resource", "restart the instance");
-    ovnha_run(f, OVNHA_BEGIN_STANDBY, node->name);
-    ovnha_run(f, OVNHA_END_STANDBY, node->name);
-}
-
-static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
-                           const struct ovnha_overview_node *node)
+static void judge_probe(struct ovnha_findings *f, const struct ovnha_overview_node *node)
 {
     if (node->synchronous.probe[0]) {
         ovnha_findings_add(
@@ -461,26 +424,6 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
             node->name, node->synchronous.probe);
         ovnha_advise(f, "install another Open vSwitch version on that node, or upgrade "
                         "ovnha (doc/synchronous.md)");
-    }
-    const char *unnamed = find_unnamed_gate(o, node);
-
-    if (o->cluster_known && unnamed && !node->seen->pending_op[0]) {
-        ovnha_findings_add(
-            f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON, node->name,
-            "the parameter synchronous does not name %s, but %s still runs "
-            "it in synchronous mode",
-            unnamed, node->name);
-        ovnha_advise(f, "the change takes effect when Pacemaker restarts the resource, "
-                        "which requires that it is managed and the value is valid");
-    }
-    if (o->n_synchronous > 0 && node->heard == OVNHA_HEARD_ALL &&
-        !node->synchronous.state[0] && !node->seen->pending_op[0]) {
-        ovnha_findings_add(f, node->serving ? OVNHA_CRITICAL : OVNHA_WARNING,
-                           OVNHA_FINDING_SYNCHRONOUS_IGNORED, node->name,
-                           "the parameter synchronous is not in effect on %s (ovnha %s): "
-                           "acknowledged writes can be lost while that node is active",
-                           node->name, node->version);
-        advise_on_restart(f, o, node);
     }
 }
 
@@ -516,7 +459,6 @@ void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
             judge_listeners(f, node, &node->db[d]);
         }
         judge_readiness(f, o, node);
-        judge_versions(f, o, node);
-        ovnha_find_not_durable(f, o, node);
+        judge_probe(f, node);
     }
 }

@@ -140,7 +140,7 @@ struct ovnha_overview_node {
     bool has_lost_path;  /* to the clients: it reaches no port at all */
     bool in_container;
     /* Since when it has waited without progress, in s since 1970; 0: unknown. */
-    int64_t awaits_promotion_since, awaits_resync_since, awaits_mode_since;
+    int64_t awaits_promotion_since, awaits_resync_since;
     struct ovnha_overview_decision decision;
     struct ovnha_node_history history;
     struct ovnha_overview_synchronous synchronous;

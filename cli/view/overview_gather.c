@@ -22,7 +22,6 @@
 #include "hold_search.h"
 #include "lockout.h"
 #include "survival.h"
-#include "cib_archive.h"
 #include "waiting.h"
 
 #define CLUSTER_MS 15000
@@ -284,7 +283,6 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         }
     }
     ovnha_overview_complete(overview);
-    ovnha_date_waits(overview, OVNHA_CIB_DIRECTORY);
     ovnha_read_lockout(overview);
     look_for_claimants(overview);
     ovnha_overview_read_listeners(overview, ROWS_MS);

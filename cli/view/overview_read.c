@@ -416,20 +416,26 @@ static void take_confirming(struct ovnha_overview *o, json_t *answer)
     }
 }
 
-/* Without Pacemaker, the parameters are known only from a daemon. */
+/* The mode in effect is that of the active node, which can differ from the parameters.
+ * Without Pacemaker, any daemon shows it. */
 static void take_reported_mode(struct ovnha_overview *o,
                                const struct ovnha_overview_node *node)
 {
-    if (o->cluster_known || o->n_synchronous > 0) {
+    const bool is_known = o->cluster_known || o->n_synchronous > 0;
+
+    if (node->heard != OVNHA_HEARD_ALL || (is_known && !node->serving)) {
         return;
     }
+    o->n_synchronous = 0;
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (node->db[i].gate.configured) {
             COPY(o->synchronous[o->n_synchronous], node->db[i].name);
             o->n_synchronous++;
         }
     }
-    o->synchronous_strict = node->synchronous.strict;
+    if (!o->cluster_known) {
+        o->synchronous_strict = node->synchronous.strict;
+    }
     o->synchronous_durable = node->synchronous.durable;
 }
 

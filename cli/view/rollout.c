@@ -527,9 +527,7 @@ bool ovnha_cli_param_must_agree(const char *name)
                                            "*_replication_port",
                                            "node_addresses",
                                            "databases",
-                                           "guard",
-                                           "synchronous",
-                                           "synchronous_durable"};
+                                           "guard"};
 
     for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
         if (fnmatch(patterns[i], name, 0) == 0) {

@@ -9,7 +9,6 @@
 
 #include <ovnha/text.h>
 
-#include "cib_archive.h"
 #include "cluster_parts.h"
 
 /* No interface has the time of a change of the membership.  These files are written then,
@@ -74,43 +73,6 @@ void ovnha_cli_read_progress(struct ovnha_cli_cluster *cluster)
     cluster->progress_at = last_written(
         MEMBERSHIP_FILES, unless_future(cluster, last_own_operation(cluster)));
 }
-
-/*
- * Waits that no daemon times.
- */
-
-static void describe_mode(const struct ovnha_config *config, const void *aux,
-                          char text[OVNHA_CIB_ASPECT_SIZE])
-{
-    const char *resource = aux;
-    const struct ovnha_query query = {
-        .scope = OVNHA_SCOPE_PARAMETERS,
-        .resource = ovnha_resource_find(config->resources, resource)};
-    const char *value =
-        query.resource ? ovnha_config_value(config, &query, "synchronous").text : NULL;
-
-    ovnha_text_copy(text, OVNHA_CIB_ASPECT_SIZE, value ? value : "");
-}
-
-void ovnha_date_waits(struct ovnha_overview *o, const char *cib_directory)
-{
-    if (!o->cluster_known || o->n_synchronous == 0) {
-        return;
-    }
-    for (size_t i = 0; i < o->n_nodes; i++) {
-        struct ovnha_overview_node *node = &o->node[i];
-
-        if (node->heard == OVNHA_HEARD_ALL && !node->synchronous.state[0]) {
-            node->awaits_mode_since = ovnha_cib_unchanged_since(
-                cib_directory, o->cluster.now / 1000 - OVNHA_WAIT_S, describe_mode,
-                o->cluster.db->id);
-        }
-    }
-}
-
-/*
- * Waits that the daemons time.
- */
 
 static int64_t take_start(const struct ovnha_cli_cluster *cluster, const json_t *age_ms)
 {

@@ -23,10 +23,6 @@ int64_t ovnha_cli_last_operation(const xmlNode *element);
 void ovnha_take_waits(const struct ovnha_cli_cluster *cluster,
                       struct ovnha_overview_node *node, const json_t *waits);
 
-/* Finds the start of the wait for synchronous mode, which no daemon times.  `o` must be
- * complete. */
-void ovnha_date_waits(struct ovnha_overview *o, const char *cib_directory);
-
 /* The last progress towards a promotion. */
 int64_t ovnha_promotion_progress_at(const struct ovnha_overview *o);
 

@@ -86,6 +86,19 @@ def a_replica_that_does_not_flush_confirms_nothing(lab):
 
 
 @case
+def an_exempt_replica_confirms_without_a_flush(lab):
+    gate = start_alone(lab)
+    await_feeder(lab)
+    client = lab.write("exempt")
+    gate.holds(client)
+    (session,) = gate.status()["replicas"]
+    assert session["owes_flush"]
+    gate.ctl("gate/exempt", session["id"])
+    client.reply()
+    assert_write_waits_for(lab, gate, "local")
+
+
+@case
 def flushes_follow_a_compaction(lab):
     gate = start_alone(lab)
     lab.active.ctl("ovsdb-server/compact")

@@ -86,8 +86,9 @@ static void all_is_well(struct ovnha_overview *o)
 {
     static struct ovnha_cli_pair properties[] = {{"stonith-watchdog-timeout", "10"},
                                                  {"no-quorum-policy", "ignore"}};
+    static struct ovnha_cli_pair mode = {"synchronous", "none"};
     static const struct ovnha_cli_resource db = {
-        .id = "ovndb", .top = "ovndb-clone", .managed = true};
+        .id = "ovndb", .top = "ovndb-clone", .managed = true, .params = {1, &mode}};
 
     memset(o, 0, sizeof *o);
     COPY(o->resource, "ovndb");

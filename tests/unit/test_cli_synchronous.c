@@ -14,9 +14,10 @@
 #include "tests/unit/pacemaker_data.h"
 
 #define PARAMETER(NAME, VALUE) "<nvpair name=\"" NAME "\" value=\"" VALUE "\"/>"
-#define SYNCHRONOUS            PARAMETER("synchronous", "nb")
+#define NONE                   PARAMETER("synchronous", "none")
+#define DURABLE                PARAMETER("synchronous", "nb")
+#define SYNCHRONOUS            DURABLE PARAMETER("synchronous_durable", "no")
 #define STRICT                 SYNCHRONOUS PARAMETER("synchronous_strict", "yes")
-#define DURABLE                SYNCHRONOUS PARAMETER("synchronous_durable", "yes")
 
 /* The "synchronous" object of a daemon's answer.  node3 is the active node. */
 #define MODE(MEMBERS, GATE) "{" MEMBERS ",\"databases\":[{\"name\":\"nb\"" GATE "}]}"
@@ -53,6 +54,7 @@ static void configure(const char *parameters)
     (void)tear_down(NULL);
     all = calloc(1, sizeof *all);
     assert_non_null(all);
+    *strstr(plain, "synchronous\" value=\"none\"") = '_'; /* leaves the default */
     snprintf(cib, sizeof cib, "%.*s%s%s", (int)(rest - plain), plain, parameters, rest);
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, &cluster, NULL), OVNHA_OK);
     ovnha_overview_take_cluster(all, &cluster);
@@ -163,7 +165,7 @@ static void test_findings(void **state)
         {HEALTHY, MODE(STATE("inactive") ",\"obstacle\":\"in use\"", ""),
          "warning gate-not-ready node1; "},
         {HEALTHY, NULL, "warning synchronous-ignored node1; "},
-        {NULL, REPLICA, "critical synchronous-ignored node3; "},
+        {NULL, REPLICA, "warning synchronous-ignored node3; "},
     };
 
     (void)state;
@@ -175,10 +177,7 @@ static void test_findings(void **state)
             const struct ovnha_finding *one = &findings.finding[n];
 
             if (strcmp(one->code, "synchronous-ignored") == 0) {
-                const struct ovnha_next next = ovnha_finding_next(one);
-
-                assert_ptr_equal(strstr(next.text, "wait up to 60 s for the restart"),
-                                 next.text);
+                assert_non_null(strstr(ovnha_finding_next(one).text, "ovnha restart"));
             }
         }
     }
@@ -200,12 +199,14 @@ static void test_an_unmanaged_instance_awaits_no_restart(void **state)
         active->maintenance = i == 1;
         all->cluster.maintenance_mode = i == 2;
         report(NULL, REPLICA, 2);
-        assert_string_equal(found(), "critical synchronous-ignored node3; ");
+        assert_string_equal(found(), "warning synchronous-ignored node3; ");
         while (findings.finding[n].kind != OVNHA_FINDING_SYNCHRONOUS_IGNORED) {
             n++;
         }
-        assert_string_equal(ovnha_remedy_render(&findings.finding[n].remedy).pcs,
-                            commands[i]);
+        const struct ovnha_remedy_text remedy =
+            ovnha_remedy_render(&findings.finding[n].remedy);
+
+        assert_ptr_equal(strstr(remedy.pcs, commands[i]), remedy.pcs);
     }
 }
 
@@ -356,7 +357,7 @@ static void test_held_writes_without_a_daemon(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        configure("");
+        configure(NONE);
         snprintf(all->self, sizeof all->self, "node3");
         ovnha_overview_take_local_gate(all, "nb", cases[i].status);
         ovnha_overview_judge(all, &findings);
@@ -391,18 +392,34 @@ static void test_held_writes_on_another_node(void **state)
 static void test_a_mode_that_is_still_on(void **state)
 {
     (void)state;
-    configure("");
+    configure(NONE);
     report(HEALTHY, REPLICA, 2);
     assert_non_null(strstr(found(), "warning synchronous-still-on node3; "));
     configure(PARAMETER("synchronous", "sb"));
     report(HEALTHY, REPLICA, 2);
     assert_non_null(strstr(found(), "warning synchronous-still-on node3; "));
+    configure(SYNCHRONOUS);
+    report(MODE(AWAITING ",\"durable\":true", RUNNING), REPLICA, 2);
+    assert_string_equal(found(), "warning synchronous-still-on node3; ");
+}
+
+/* As after an upgrade from 1.4.0. */
+static void test_the_default_mode_is_not_in_effect(void **state)
+{
+    (void)state;
+    configure("");
+    report(NULL, NULL, 2);
+    print_all();
+    assert_printed("WARNING: ovndb is active on node3");
+    assert_printed("node3 still runs nb asynchronously");
+    assert_printed("with one switchover: ovnha restart");
+    assert_printed("\novnha_synchronous_databases{resource=\"ovndb\"} 0\n");
 }
 
 static void test_output_with_the_mode_off(void **state)
 {
     (void)state;
-    configure("");
+    configure(NONE);
     report(NULL, NULL, 2);
     print_all();
     assert_string_equal(found(), "");
@@ -452,11 +469,12 @@ static void test_doctor(void **state)
         DURABLE PARAMETER("inactive_probe_interval", "20000");
 
     (void)state;
-    assert_string_equal(examine("", 2, 3000), "");
+    assert_string_equal(examine(NONE, 2, 3000), "");
+    assert_string_equal(examine("", 3, 3000), "info synchronous-probes; ");
     assert_non_null(strstr(examine(SYNCHRONOUS, 3, 3000), "info synchronous-durable;"));
-    assert_string_equal(examine(PARAMETER("synchronous_strict", "yes"), 3, 3000),
+    assert_string_equal(examine(NONE PARAMETER("synchronous_strict", "yes"), 3, 3000),
                         "warning synchronous-guard; ");
-    assert_string_equal(examine(DURABLE, 3, 3000),
+    assert_string_equal(examine(PARAMETER("inactive_probe_interval", "5000"), 3, 3000),
                         "warning synchronous-probes; info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 10000),
@@ -531,7 +549,7 @@ static void test_one_node_without_the_mode_ends_the_promise(void **state)
     report_durable();
     assert_string_equal(found(), "warning not-durable node2; ");
     print_all();
-    assert_printed("which must be managed; otherwise: ovnha restart");
+    assert_printed("with one switchover: ovnha restart");
     assert_null(strstr(printed, "(durable)"));
 
     node_named("node2")->synchronous.durable = true;
@@ -603,6 +621,7 @@ int main(void)
         cmocka_unit_test_teardown(test_held_writes_without_a_daemon, tear_down),
         cmocka_unit_test_teardown(test_held_writes_on_another_node, tear_down),
         cmocka_unit_test_teardown(test_a_mode_that_is_still_on, tear_down),
+        cmocka_unit_test_teardown(test_the_default_mode_is_not_in_effect, tear_down),
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),

@@ -337,7 +337,7 @@ static void test_what_the_resources_require(void **state)
          "meta vip requires=quorum"},
         {{NOTIFIES}, "warning notify; ", "meta clone notify=false"},
         {{UNGUARDED, WAITS_FOR_FENCING},
-         "warning notify; info requires; critical parameters; info synchronous-durable; ",
+         "warning notify; info requires; critical parameters; ",
          NULL},
         {{DB_REQUIRES("quorum"), DB_REQUIRES("nothing")}, "critical requires; ", NULL},
         {{"value='nb'", "value='sb'"},
@@ -565,7 +565,7 @@ static void test_a_former_active_node_that_awaits_fencing(void **state)
     assert_false(can_fail_over());
 
     /* In each of these, it may still acknowledge writes. */
-    assert_true(is_split_brain(&(struct site){.edits = {REPLACED, "'nb'", "''"}}));
+    assert_true(is_split_brain(&(struct site){.edits = {REPLACED, "'nb'", "'none'"}}));
     assert_true(is_split_brain(
         &(struct site){.edits = {REPLACED, "managed='true'", "managed='false'"}}));
     assert_true(is_split_brain(&(struct site){

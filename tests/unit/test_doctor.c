@@ -365,6 +365,11 @@ static void expect(const char *name, const char *expected)
     for (size_t i = 0; i < findings.n; i++) {
         const size_t used = strlen(text);
 
+        /* Every synchronous site gets this note, which test_cli_synchronous.c covers. */
+        if (findings.finding[i].severity == OVNHA_FINE &&
+            strcmp(findings.finding[i].code, "synchronous-probes") == 0) {
+            continue;
+        }
         snprintf(text + used, sizeof text - used, "%s %s; ",
                  ovnha_severities[findings.finding[i].severity].doctor,
                  findings.finding[i].code);

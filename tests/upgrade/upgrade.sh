@@ -18,13 +18,14 @@
 # --- questions --------------------------------------------------------------------------------
 
 # The number of the version that HOST has, then what that says: how the cluster is, who is active,
-# who is in sync, and of which version each node's helper is.
+# who is in sync, and of which version each node's helper is.  The findings in $mode_findings count as OK.
 told_on() { # HOST
 	ovnha "$1" --version | awk '{ printf "%s ", $2 }'
-	ovnha "$1" status --json | python3 -c 'import json, sys
+	{ ovnha "$1" status --json || true; } | python3 -c 'import json, sys
 told = json.load(sys.stdin)
-print(told["status"], told["record"]["active"], *sorted(told["record"]["in_sync"]),
-      *(node["name"] + "=" + str(node["version"]) for node in told["nodes"]))'
+codes = {one["code"] for one in told["findings"] if one["severity"] != "OK"} - set(sys.argv[1:])
+print(",".join(sorted(codes)) or "OK", told["record"]["active"], *sorted(told["record"]["in_sync"]),
+      *(node["name"] + "=" + str(node["version"]) for node in told["nodes"]))' "${mode_findings[@]}"
 }
 
 # Each host says the same, and each helper is of the version that its host has.  All are asked at once.
@@ -261,6 +262,24 @@ upgrade() {
 	switches_over "up: all nodes are upgraded, and the role returns" "$active"
 }
 
+# One instance still runs as 1.4.0 has started it.
+converts() {
+	local active
+	ok "the status names the restart" status_exits node1 1 "still runs nb asynchronously" "ovnha restart"
+	begin "conversion"
+	ok "conversion: all nodes restart" ovnha node1 restart
+	ok_within "$LIMIT" "conversion: the status is OK, and durable" status_exits node1 0 "nb sb (durable)"
+	is_well "conversion"
+	active=$(the_promoted)
+	ok "conversion: $active is lost" lose_host "$active"
+	ok_within "$LIMIT" "[outage] conversion: another node is promoted" is_promoted not "$active"
+	ok "conversion: it boots" sandbox boot "$active"
+	ok "conversion: all are online" sandbox wait-online node1 node2 node3
+	ok_within "$LIMIT" "conversion: all nodes are in sync" is_settled
+	ok_within "$LIMIT" "conversion: all hosts agree" all_agree_after_review
+	is_well "after the failover"
+}
+
 replication_is_read_only() { # HOST
 	answers '*read only mode*' on "$1" ovsdb-client transact "tcp:$(address "$1"):6643" \
 		'["OVN_Northbound",{"op":"delete","table":"Meter","where":[]}]'
@@ -302,12 +321,15 @@ upgrade_with_relays() {
 		ok "ovnha is replaced on $host" install_version "$host" present
 		ok_within "$LIMIT" "all hosts agree" all_tell_the_same
 	done
-	ok_within "$LIMIT" "the status notes ovnha's old processes" status_exits node1 0 \
+	ok_within "$LIMIT" "the status notes ovnha's old processes, and their mode" status_exits node1 1 \
+		"still runs without durable mode" \
 		"ovn-relay $all ovnha-feeder, the watcher" "programs: ovnha-gate"
 	for host in $(hosts); do ok "OVN is replaced on $host" replace_ovn_programs "$host"; done
 	ok_within "$LIMIT" "the status warns of OVN's" status_exits node1 1 "ovn-relay $all ovsdb-server" \
 		"ovsdb-server, ovnha-gate, ovn-northd" "ovnha restart"
 	ok "all nodes restart" ovnha node1 restart
+	mode_findings=()
+	ok "the Northbound database is durable" status_says node1 "synchronous  nb (durable)"
 	ok "no process runs a replaced program" runs_no_replaced_program
 	ok_within "$LIMIT" "the status is OK, and names none" names_nothing_replaced
 	add_port "after the restart"
@@ -324,7 +346,7 @@ upgrade_with_relays() {
 
 with_released_packages cluster_up 3 ${DURABLE:+--lose-unsynced "$BUILDDIR/tests/lib"}
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
-declare -a parameters=(resync=incremental)
+declare -a parameters=(resync=incremental) mode_findings=()
 if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 	set_up_tls
 	PROTOCOL=tcp SB_PROTOCOL=ssl
@@ -333,7 +355,13 @@ if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 fi
 # A stalled replica stays in sync for as long as a slow machine needs to check the gate.
 if [[ ${DURABLE-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes synchronous_durable=yes max_lag=2min); fi
-if [[ ${RELAYS-} ]]; then parameters+=(synchronous=nb); fi # for a gate
+# The versions have different defaults, so the mode of an instance can differ from the configured one.
+if [[ ${RELAYS-} ]]; then
+	parameters+=(synchronous=nb) # for a gate
+	mode_findings=(not-durable)
+elif [[ ! ${DURABLE-} ]]; then
+	mode_findings=(synchronous-ignored synchronous-still-on)
+fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
@@ -344,6 +372,7 @@ if [[ ${RELAYS-} ]]; then
 	finish
 fi
 upgrade
+[[ ${DURABLE-} ]] || converts
 for command in status verify history kept doctor; do
 	ok "after the upgrade, $command prints valid JSON" prints_valid_json node1 "$command" "$command"
 done

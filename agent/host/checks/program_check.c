@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the processes that still run a program that was replaced. */
+/* Finds the processes that need a restart: their program was replaced, or they lack a
+ * parameter. */
 #include "program_check.h"
 
 #include <dirent.h>
@@ -11,6 +12,7 @@
 #include "agent/base/helper_lock.h"
 #include "agent/base/helper_supervisor.h"
 #include "agent/host/database/ask.h"
+#include "agent/host/service/start_settings.h"
 #include "agent/state/record_file.h"
 #include "condition.h"
 
@@ -91,6 +93,27 @@ void ovnha_replaced_report(const struct ovnha_replaced *replaced,
     ovnha_condition_report(invocation, prefix, "replaced", replaced->names, deadline);
 }
 
+static void report_unapplied(const struct ovnha_context *context, ovnha_msec deadline)
+{
+    const struct ovnha_params *params = &context->params;
+    const char *name = NULL;
+    char pidfile[OVNHA_PATH_SIZE];
+
+    for (size_t i = 0; i < params->settings.n_dbs && !name; i++) {
+        const struct ovnha_database *database = params->settings.db[i].database;
+
+        snprintf(pidfile, sizeof pidfile, "%s/%s.pid", params->ovn_rundir,
+                 database->basename);
+        const struct ovnha_daemon server = ovnha_pidfile_look(pidfile);
+
+        if (server.presence == OVNHA_PRESENCE_RUNNING) {
+            name = ovnha_start_settings_unapplied(context, database, server.pid);
+        }
+    }
+    ovnha_condition_report(context->invocation, context->paths.state_dir, "unapplied",
+                           name ? name : "", deadline);
+}
+
 /* The supervisor and the daemon's children have the daemon's executable. */
 void ovnha_replaced_report_databases(const struct ovnha_invocation *invocation,
                                      ovnha_msec deadline)
@@ -124,4 +147,5 @@ void ovnha_replaced_report_databases(const struct ovnha_invocation *invocation,
         close(pidfd);
     }
     ovnha_replaced_report(&replaced, invocation, server, deadline);
+    report_unapplied(&context, deadline);
 }

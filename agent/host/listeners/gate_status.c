@@ -20,6 +20,7 @@ struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t i
                 .awaited = ovnha_gate_status_flag(session, "awaited"),
                 .caught_up = ovnha_gate_status_flag(session, "caught_up"),
                 .backlogged = ovnha_gate_status_flag(session, "backlogged"),
+                .owes_flush = ovnha_gate_status_flag(session, "owes_flush"),
                 .confirmed = ovnha_gate_status_number(session, "confirmed"),
                 .late_ms = ovnha_gate_status_number(session, "late_ms"),
                 .rounds = ovnha_gate_status_number(session, "rounds"),

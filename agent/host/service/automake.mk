@@ -40,6 +40,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/service/service.h \
 	agent/host/service/start_failure.c \
 	agent/host/service/start_failure.h \
+	agent/host/service/start_mode.c \
+	agent/host/service/start_mode.h \
 	agent/host/service/start_settings.c \
 	agent/host/service/start_settings.h \
 	agent/host/service/tls_versions.c \

@@ -102,7 +102,7 @@ void ovnha_start_settings_store(const struct ovnha_context *context,
     }
 }
 
-/* The log levels are recorded for log_levels.h. */
+/* The log levels are recorded for log_levels.h, and the mode for start_mode.h. */
 void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
@@ -117,8 +117,10 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
         }
     }
     json_auto_t *record =
-        json_pack("{s:i,s:i,s:o,s:o,s:o*}", "format", FORMAT, "pid",
-                  (int)ovnha_start_settings_pid(context, i), "parameters", values,
+        json_pack("{s:i,s:i,s:b,s:b,s:o,s:o,s:o*}", "format", FORMAT, "pid",
+                  (int)ovnha_start_settings_pid(context, i), "synchronous",
+                  ovnha_params_is_synchronous(&context->params, i), "durable",
+                  context->params.synchronous_durable, "parameters", values,
                   "directories", given_directories(), "state-directory",
                   ovnha_start_record_state_directory(context));
 
@@ -140,6 +142,31 @@ static const char *find_change(const json_t *record,
 
         json_decref(current);
         if (changed) {
+            return param->name;
+        }
+    }
+    return NULL;
+}
+
+/* The server was found through the directories, so it has those. */
+const char *ovnha_start_settings_unapplied(const struct ovnha_context *context,
+                                           const struct ovnha_database *database,
+                                           pid_t pid)
+{
+    json_auto_t *record = ovnha_start_settings_load(context, database);
+
+    if (ovnha_start_settings_recorded_pid(record) == pid) {
+        return NULL;
+    }
+    for (size_t k = 0; k < ovnha_n_params; k++) {
+        const struct ovnha_param *param = &ovnha_params_table[k];
+
+        if (!applies_at_start(param, database) || is_directory(param)) {
+            continue;
+        }
+        json_auto_t *value = current_value(param);
+
+        if (!value || strcmp(json_string_value(value), param->fallback) != 0) {
             return param->name;
         }
     }
@@ -181,7 +208,7 @@ static bool export_directories(const json_t *values)
     return has_changed;
 }
 
-static pid_t recorded_pid(const json_t *record)
+pid_t ovnha_start_settings_recorded_pid(const json_t *record)
 {
     return (pid_t)json_integer_value(json_object_get(record, "pid"));
 }
@@ -197,7 +224,7 @@ static bool keep_directories_of(const struct ovnha_context *context,
     bool is_kept = export_directories(json_object_get(record, "directories"));
 
     if (is_kept && strcmp(invocation->action, "start") == 0 &&
-        !still_runs(invocation, database, recorded_pid(record))) {
+        !still_runs(invocation, database, ovnha_start_settings_recorded_pid(record))) {
         is_kept = !export_directories(configured);
     }
     return is_kept;
@@ -229,7 +256,7 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
         json_t *record = ovnha_start_settings_load(&context, &ovnha_databases[i]);
 
         changed[i] = find_change(record, &ovnha_databases[i]);
-        pid[i] = recorded_pid(record);
+        pid[i] = ovnha_start_settings_recorded_pid(record);
         json_decref(record);
     }
     ovnha_start_settings_keep_directories(invocation);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Composes the heartbeat. */
+#include "agent/host/database/durable.h"
 #include "agent/resident/messages.h"
 
 #include "agent/resident/instance.h"
@@ -33,6 +34,18 @@ static json_t *describe_witness(const struct resident *r)
     return json_pack("{s:I,s:b}", "session", (json_int_t)session, "follows", follows);
 }
 
+static unsigned durable_databases(const struct resident *r)
+{
+    unsigned databases = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_is_durable(r->context, i)) {
+            databases |= 1U << i;
+        }
+    }
+    return databases;
+}
+
 /* The members of a heartbeat that cannot wait for the next one. */
 static json_t *make_urgent(const struct resident *r)
 {
@@ -60,6 +73,7 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"busy", json_boolean(ovnha_roles_is_catching_up(r))},
         {"failure", ovnha_sync_failure(r)},
         {"storing", json_boolean(ovnha_sync_is_storing(r))},
+        {"durable", json_integer(durable_databases(r))},
         {"flushed", json_boolean(ovnha_storage_is_flushed(r))},
         {"reach", ovnha_reachability_to_json(r)},
         {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},

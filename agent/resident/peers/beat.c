@@ -11,6 +11,7 @@
 
 #include "private.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -373,6 +374,25 @@ void ovnha_resident_beat(struct resident *r)
     ovnha_resident_turn_by(r, r->peers->beat.due);
 }
 
+/* Version 1.4.0 shows durable mode only by reporting a flush. */
+static void take_durability(struct resident *r, size_t p, const json_t *beat)
+{
+    struct resident_peer_beat *known = &r->peers->peer[p].beat;
+    const json_t *durable = json_object_get(beat, "durable");
+    const bool is_flushed = json_is_true(json_object_get(beat, "flushed"));
+
+    if (is_flushed) {
+        ovnha_peers_note_flushed(r, p);
+    }
+    if (durable) {
+        known->durable = (unsigned)json_integer_value(durable);
+    } else if (is_flushed) {
+        known->durable = UINT_MAX;
+    } else if (known->durable != UINT_MAX) {
+        known->durable = 0;
+    }
+}
+
 /* Returns true if a connection has changed. */
 static bool take_streams(struct resident_peer *peer, json_t *streams)
 {
@@ -484,9 +504,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
             ovnha_peers_take_missing(r, peer, beat);
-            if (json_is_true(json_object_get(beat, "flushed"))) {
-                ovnha_peers_note_flushed(r, i);
-            }
+            take_durability(r, i, beat);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             if (json_is_integer(failure)) {

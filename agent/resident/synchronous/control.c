@@ -142,6 +142,8 @@ static void send_orders(struct resident_gate *gate)
     } else if (!same_sessions(&orders.tracked, &sent->tracked)) {
         sent->tracked = orders.tracked;
         send_sessions(gate, "gate/track", false, &orders.tracked);
+    } else if (!same_sessions(&orders.exempt, &(struct gate_sessions){})) {
+        send_sessions(gate, "gate/exempt", false, &orders.exempt);
     } else {
         send_release(gate);
     }

@@ -19,9 +19,9 @@ struct gate_sessions {
     json_int_t id[OVNHA_NODES_MAX];
 };
 
-/* The arguments of gate/await and gate/track. */
+/* The arguments of gate/await, gate/track and gate/exempt. */
 struct gate_orders {
-    struct gate_sessions awaited, tracked;
+    struct gate_sessions awaited, tracked, exempt;
     bool hold;
 };
 

@@ -246,6 +246,15 @@ static bool joins(const struct resident_gate *gate, size_t p)
         ovnha_peers_at(gate->r, p)->impediments & OVNHA_IS_UNWRITABLE, ovnha_now());
 }
 
+/* While the mode changes, a replica can run without durable mode.  Its copy in memory is
+ * better than none, and the status says that writes are not durable. */
+static bool needs_exemption(const struct resident_gate *gate, size_t p)
+{
+    const bool is_durable = ovnha_peers_at(gate->r, p)->beat.durable & 1U << gate->i;
+
+    return !is_durable && session_of(gate, p).owes_flush;
+}
+
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,
                               struct gate_orders *orders)
 {
@@ -262,6 +271,7 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
     }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (bound->id[p]) {
+            orders->exempt.id[p] = needs_exemption(gate, p) ? bound->id[p] : 0;
             peer[n] = p;
             replicas[n++] = (struct ovnha_gate_replica){
                 .node = ovnha_peers_at(r, p)->state.node, .joins = joins(gate, p)};

@@ -25,6 +25,7 @@
           <instance_attributes id="ovndb-instance_attributes">
             <nvpair id="ovndb-instance_attributes-manage_northd" name="manage_northd" value="yes"/>
             <nvpair id="ovndb-instance_attributes-master_ip" name="master_ip" value="10.77.0.100"/>
+            <nvpair id="ovndb-instance_attributes-synchronous" name="synchronous" value="none"/>
           </instance_attributes>
           <operations>
             <op name="demote" interval="0s" timeout="50s" id="ovndb-demote-interval-0s"/>

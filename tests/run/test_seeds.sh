@@ -44,7 +44,7 @@ new_with_known() { # LINE
 	echo "$1" >list
 	OVNHA_TEST_KEPT_SEEDS=list seeds new 600 8 2
 }
-for test in test_any_b test_any_durable_b; do
+for test in test_any_b test_any_nondurable_b; do
 	is "a new seed shows a known fault of $test" "$(new_with_known "$test 3 TODO nobody serves")" \
 		"ok 1 - test_any_a 8|not ok 2 - test_any_b 8 # TODO nobody serves|1..2, exit code 0"
 done

@@ -211,14 +211,14 @@ static void a_loss_is_accepted_when_no_node_has_a_record(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(the_same_node_is_promoted_after_the_stack_restarts),
-    STORY(a_node_does_not_serve_before_its_generation_counts),
-    STORY(a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
-    STORY(a_promotion_is_abandoned_when_most_voters_are_off),
-    STORY(a_standby_that_ends_restores_the_majority),
-    STORY(a_loss_is_accepted_when_no_node_has_a_record),
-    STORY(an_abandoned_attempt_leaves_the_record),
-    STORY(an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),
+    STORY_IN(ASYNC, the_same_node_is_promoted_after_the_stack_restarts),
+    STORY_IN(ASYNC, a_node_does_not_serve_before_its_generation_counts),
+    STORY_IN(ASYNC, a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
+    STORY_IN(ASYNC, a_promotion_is_abandoned_when_most_voters_are_off),
+    STORY_IN(ASYNC, a_standby_that_ends_restores_the_majority),
+    STORY_IN(ASYNC, a_loss_is_accepted_when_no_node_has_a_record),
+    STORY_IN(ASYNC, an_abandoned_attempt_leaves_the_record),
+    STORY_IN(ASYNC, an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),
 };
 
 const struct stories attempt_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -153,7 +153,7 @@ static void a_request_that_blocks_the_marker_is_ended(void **state)
 static void a_large_killed_server_is_restarted_in_place(void **state)
 {
     (void)state;
-    start_in(SYNCHRONOUS);
+    start_in(ASYNCHRONOUS);
     database_bytes = 20000000;
     silence_server(active, SB, true, REQUEST_MS);
     kill_server(active, NB);
@@ -226,9 +226,9 @@ static void a_gate_is_restarted_beside_a_busy_server(void **state)
 
     silence_server(active, SB, true, 30000);
     await_monitor(active);
-    kill_gate(active);
+    kill_gates(active);
     pass(2000);
-    assert_int_not_equal(active->gate.pid, 0);
+    assert_int_not_equal(active->gate[0].pid, 0);
     assert_role_has_stayed();
     assert_int_equal(active->pid[SB], busy);
 }
@@ -239,7 +239,7 @@ static void an_interrupted_monitor_still_awaits_a_recovery(void **state)
     start_in(SYNCHRONOUS);
     silence_server(active, SB, true, REQUEST_MS);
     await_monitor(active);
-    kill_gate(active);
+    kill_gates(active);
     pass(2000);
     kill_server(active, SB);
     assert_role_has_stayed();

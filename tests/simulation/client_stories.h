@@ -7,8 +7,9 @@
 
 /* What client_stories.c shares with move_stories.c. */
 
-#define CLIENT_STORY(name)                                                               \
-    cmocka_unit_test_setup_teardown(name, set_up, tear_down_clients)
+#define CLIENT_STORY(name) VARIED_STORY(name, 0, tear_down_clients)
+#define CLIENT_STORY_IN(variations, name)                                                \
+    VARIED_STORY(name, variations, tear_down_clients)
 
 /* Whether the active node reports a port as not served. */
 bool is_critical(void);

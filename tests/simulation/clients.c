@@ -294,7 +294,10 @@ bool has_accepted(const struct host *host, unsigned port, ovnha_msec since)
 /* The gate of a durable database holds its clients while the disk is hung. */
 static unsigned held_ports(const struct host *host)
 {
-    return is_durable && host->write_ms ? NB : 0;
+    if (!is_durable || !host->write_ms) {
+        return 0;
+    }
+    return is_synchronous(1) ? BOTH | PRIVILEGED : NB;
 }
 
 static bool does_its_work(const struct host *host, unsigned port)

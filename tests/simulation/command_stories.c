@@ -204,10 +204,10 @@ void run_any_commands(unsigned seed, unsigned variations)
     const bool has_fault = variations & WITH_A_FAULT;
 
     begin(2 + seed % 2, seed);
-    set_durable(variations & DURABLE);
-    set_synchronous_mode(is_durable ? SYNCHRONOUS + seed / 2 % 2 : seed / 2 % 3);
+    set_varied_mode(variations & NOT_DURABLE ? seed / 2 % 3 : SYNCHRONOUS + seed / 2 % 2,
+                    variations);
     has_fencing = has_fault;
-    active = start(others);
+    active = start_within(SETTLE_MS, others);
     active->managed.rests_on_monitor = any_of(2);
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].view.delay_ms = any_of(2) * any_of(250);
@@ -825,40 +825,40 @@ static void role_stays_with_two_promoted_instances(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(silent_holder_keeps_the_role_until_it_is_fenced),
-    STORY(earlier_silence_does_not_count_after_the_holder_rejoins),
-    STORY(replica_serves_after_a_reboot_in_maintenance),
-    STORY(promote_without_votes_costs_nothing),
-    STORY(promote_without_the_cib_costs_nothing),
-    STORY(slow_cib_still_records_a_lost_replica),
-    STORY(replica_that_left_first_does_not_win_by_its_power),
-    STORY(role_stays_with_two_promoted_instances),
-    STORY(failed_read_keeps_the_bans_and_backs_off),
-    STORY(daemon_answers_while_the_cib_does_not),
-    STORY(dropped_score_returns),
-    STORY(active_node_hands_over_to_a_claim),
-    STORY(probe_beside_a_promotion_fails_nothing),
-    STORY(promotion_waits_for_an_active_node_without_daemon),
-    STORY(node_in_maintenance_keeps_the_role),
-    STORY(node_without_a_cluster_keeps_the_role),
-    STORY(stopped_replicas_do_not_replace_an_untracked_node),
-    STORY(disconnected_replicas_do_not_replace_a_busy_untracked_node),
-    STORY(hung_node_without_a_cluster_keeps_the_role),
-    STORY(maintenance_window_reaches_the_replicas),
-    STORY(node_in_maintenance_fails_over_when_lost),
-    STORY(node_in_maintenance_is_read_only_without_quorum),
-    STORY(promotion_beside_a_return_of_quorum_fails_nothing),
-    STORY(removal_that_waited_for_pacemaker_does_not_end_the_service),
-    STORY(promote_on_an_outdated_score_does_not_fail),
-    STORY(unpromoted_monitor_demotes_only_a_managed_instance),
-    STORY(replicas_follow_without_a_notification),
-    STORY(stop_does_not_repeat_a_failed_demote),
-    STORY(repeated_score_stays_offered),
-    STORY(vote_outlasts_a_reload_of_the_successor),
-    STORY(demote_does_not_wait_for_a_stopped_voter),
-    STORY(refused_score_is_repeated_with_pauses),
-    STORY(last_node_serves_after_two_standbys),
-    STORY(stopped_daemon_ends_without_a_promotion),
+    STORY_IN(ASYNC, silent_holder_keeps_the_role_until_it_is_fenced),
+    STORY_IN(ASYNC, earlier_silence_does_not_count_after_the_holder_rejoins),
+    STORY_IN(ASYNC, replica_serves_after_a_reboot_in_maintenance),
+    STORY_IN(ASYNC, promote_without_votes_costs_nothing),
+    STORY_IN(ASYNC, promote_without_the_cib_costs_nothing),
+    STORY_IN(ASYNC, slow_cib_still_records_a_lost_replica),
+    STORY_IN(ASYNC, replica_that_left_first_does_not_win_by_its_power),
+    STORY_IN(ASYNC, role_stays_with_two_promoted_instances),
+    STORY_IN(ASYNC, failed_read_keeps_the_bans_and_backs_off),
+    STORY_IN(ASYNC, daemon_answers_while_the_cib_does_not),
+    STORY_IN(ASYNC, dropped_score_returns),
+    STORY_IN(ASYNC, active_node_hands_over_to_a_claim),
+    STORY_IN(ASYNC, probe_beside_a_promotion_fails_nothing),
+    STORY_IN(ASYNC, promotion_waits_for_an_active_node_without_daemon),
+    STORY_IN(ASYNC, node_in_maintenance_keeps_the_role),
+    STORY_IN(ASYNC, node_without_a_cluster_keeps_the_role),
+    STORY_IN(ASYNC, stopped_replicas_do_not_replace_an_untracked_node),
+    STORY_IN(ASYNC, disconnected_replicas_do_not_replace_a_busy_untracked_node),
+    STORY_IN(ASYNC, hung_node_without_a_cluster_keeps_the_role),
+    STORY_IN(ASYNC, maintenance_window_reaches_the_replicas),
+    STORY_IN(ASYNC, node_in_maintenance_fails_over_when_lost),
+    STORY_IN(ASYNC, node_in_maintenance_is_read_only_without_quorum),
+    STORY_IN(ASYNC, promotion_beside_a_return_of_quorum_fails_nothing),
+    STORY_IN(ASYNC, removal_that_waited_for_pacemaker_does_not_end_the_service),
+    STORY_IN(ASYNC, promote_on_an_outdated_score_does_not_fail),
+    STORY_IN(ASYNC, unpromoted_monitor_demotes_only_a_managed_instance),
+    STORY_IN(ASYNC, replicas_follow_without_a_notification),
+    STORY_IN(ASYNC, stop_does_not_repeat_a_failed_demote),
+    STORY_IN(ASYNC, repeated_score_stays_offered),
+    STORY_IN(ASYNC, vote_outlasts_a_reload_of_the_successor),
+    STORY_IN(ASYNC, demote_does_not_wait_for_a_stopped_voter),
+    STORY_IN(ASYNC, refused_score_is_repeated_with_pauses),
+    STORY_IN(ASYNC, last_node_serves_after_two_standbys),
+    STORY_IN(ASYNC, stopped_daemon_ends_without_a_promotion),
 };
 
 const struct stories command_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -11,10 +11,6 @@
  * from the state directory.  In the other modes it drops nothing, and lose_power() drops
  * the last second of the databases. */
 
-/* gates.c.  Call it before any host is on.  It needs a synchronous mode. */
-extern bool is_durable;
-void set_durable(bool durable);
-
 /* Linux writes a dirty page after this time, even if nobody flushes it. */
 #define WRITEBACK_MS 30000
 
@@ -64,19 +60,20 @@ bool can_store_state(const struct host *host);
 #define RUNTIME_STALL_MAX_S 25
 
 /*
- * feeders.c: in durable mode, each replica of the first database has a feeder.
+ * feeders.c: in durable mode, each replica of a synchronous database has a feeder.
  */
 
 struct ovnha_control_link;
 struct ovnha_unixctl_command;
 
-bool has_feeder(const struct host *host);
-void run_feeder(struct host *host);
+bool has_feeder(const struct host *host, size_t i);
+void run_feeder(struct host *host, size_t i);
 void execute_feeder_step(const struct ovnha_step *step);
-/* The daemon's connection to the feeder of `here`. */
+/* The daemon's connection to a feeder of `here`. */
 bool is_feeder_link(const struct ovnha_control_link *link);
-enum ovnha_result open_feeder_link(struct ovnha_control_link *link);
-void close_feeder_link(void);
-void send_to_feeder(const struct ovnha_unixctl_command *command);
+enum ovnha_result open_feeder_link(struct ovnha_control_link *link, size_t i);
+void close_feeder_link(struct ovnha_control_link *link);
+void send_to_feeder(const struct ovnha_control_link *link,
+                    const struct ovnha_unixctl_command *command);
 
 #endif

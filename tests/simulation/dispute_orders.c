@@ -217,8 +217,9 @@ void run_any_disputes(unsigned seed, unsigned variations)
     static const int pauses[] = {10, 100, 1000, 5000, STEP_MS};
 
     begin(2 + seed % 2, seed);
-    set_durable(variations & DURABLE);
-    set_synchronous_mode(is_durable || seed / 2 % 2 ? SYNCHRONOUS : ASYNCHRONOUS);
+    set_varied_mode(variations & NOT_DURABLE && seed / 2 % 2 == 0 ? ASYNCHRONOUS
+                                                                  : SYNCHRONOUS,
+                    variations);
     write_every_ms = 500;
     foreign = run_test_cluster(any_of(4), seed / 4 % 2 ? REPLICAS_FIRST : ALL_AT_ONCE);
     has_fencing = n_hosts == 2 || any_of(3) > 0;

@@ -15,8 +15,6 @@ static void start_durable(size_t n)
 {
     end_hosts();
     begin(n, 1);
-    set_synchronous_mode(SYNCHRONOUS);
-    set_durable(true);
     active = start(others);
 }
 
@@ -52,7 +50,7 @@ static void a_power_loss_of_all_takes_back_only_unseen_writes(void **state)
             hosts[i].database_flush_ms = SLOW_FLUSH_MS;
         }
         assert_true(acknowledges_within(3000));
-        const int unseen = active->gate.n_held;
+        const int unseen = active->gate[0].n_held;
         const int newest = count_acknowledged() + unseen - 1;
 
         assert_true(unseen > 0 && active->copy[0].write[newest]);
@@ -108,9 +106,9 @@ static void a_replica_without_a_feeder_gets_one(void **state)
 {
     (void)state;
     start_durable(2);
-    others[0]->feeder.is_wanted = false;
+    others[0]->feeder[0].is_wanted = false;
     assert_all_is_well();
-    assert_true(has_feeder(others[0]));
+    assert_true(has_feeder(others[0], 0));
     assert_true(acknowledges_within(300));
 }
 
@@ -211,11 +209,11 @@ static void a_feeder_returns_as_soon_as_the_new_gate_waits_for_it(void **state)
 {
     (void)state;
     start_durable(2);
-    const pid_t gate = active->gate.pid;
+    const pid_t gate = active->gate[0].pid;
 
-    others[0]->feeder.backs_off = true;
+    others[0]->feeder[0].backs_off = true;
     kill_server(active, 0);
-    for (int ms = 0; active->gate.pid == gate || !active->gate.pid; ms++) {
+    for (int ms = 0; active->gate[0].pid == gate || !active->gate[0].pid; ms++) {
         assert_in_range(ms, 0, SETTLE_MS);
         pass(1);
     }
@@ -224,8 +222,8 @@ static void a_feeder_returns_as_soon_as_the_new_gate_waits_for_it(void **state)
 
 static const struct CMUnitTest stories[] = {
     STORY(a_power_loss_of_all_takes_back_only_unseen_writes),
-    STORY(a_successor_shows_no_write_that_a_replica_has_not_flushed),
-    STORY(a_power_loss_takes_back_no_revision),
+    STORY_IN(NORTHBOUND_ONLY, a_successor_shows_no_write_that_a_replica_has_not_flushed),
+    STORY_IN(NORTHBOUND_ONLY, a_power_loss_takes_back_no_revision),
     STORY(a_replica_without_a_feeder_gets_one),
     STORY(a_replica_whose_state_directory_fails_is_passed_over),
     STORY(a_replica_whose_state_directory_stalls_is_passed_over),

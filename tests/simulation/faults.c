@@ -138,11 +138,8 @@ struct sequence draw_sequence(unsigned seed, unsigned variations)
     struct sequence sequence = {.seed = seed, .n_hosts = 2 + seed % 2, .ports = BOTH};
 
     random_state = seed;
-    sequence.mode = draw(4) ? ASYNCHRONOUS : SYNCHRONOUS;
-    sequence.is_durable = variations & DURABLE;
-    if (sequence.is_durable) {
-        sequence.mode = SYNCHRONOUS;
-    }
+    sequence.variations = variations;
+    sequence.mode = draw(4) && variations & NOT_DURABLE ? ASYNCHRONOUS : SYNCHRONOUS;
     sequence.ports |= draw(3) ? 0 : PRIVILEGED;
     sequence.ports |= draw(2) ? 0 : RELAY;
     sequence.staying =
@@ -189,7 +186,8 @@ void print_sequence(const struct sequence *sequence)
 
     printf("# %zu hosts, %ssynchronous, route %d ms", sequence->n_hosts,
            sequence->mode ? "" : "a", sequence->route_ms);
-    printf("%s", sequence->is_durable ? ", durable" : "");
+    printf("%s", sequence->variations & NORTHBOUND_ONLY ? ", Northbound only" : "");
+    printf("%s", sequence->variations & NOT_DURABLE ? ", not durable" : "");
     printf(", %d MB", (int)(sequence->database_bytes / 1000000));
     print_set("; ports:", sequence->ports, ports, N_PORTS);
     print_set("; clients stay on:", sequence->staying, ports, N_PORTS);
@@ -284,8 +282,8 @@ static void apply_to_host(struct host *host, const bool has[])
     host->managed.is_banned = has[BAN];
     host->cannot_start_gate = has[FAILING_GATE];
     host->obstacle = has[FAILING_GATE] ? "the gate cannot start" : NULL;
-    if (has[FAILING_GATE] && host->gate.pid) {
-        kill_gate(host);
+    if (has[FAILING_GATE] && host->gate[0].pid) {
+        kill_gates(host);
     }
 }
 

@@ -55,7 +55,7 @@ struct sequence {
     unsigned seed;
     size_t n_hosts;
     enum synchronous_mode mode;
-    bool is_durable;
+    unsigned variations; /* stories.h */
     unsigned ports, staying, arriving;
     int route_ms;
     uint64_t database_bytes;

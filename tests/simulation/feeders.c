@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The feeder of a durable replica, and the daemon's access to it.  It always reloads,
- * because the simulator sets resync=full.  gates.c has its confirmations. */
+/* The feeders of a durable replica, and the daemon's access to them.  They always reload,
+ * because the simulator sets resync=full.  gates.c has their confirmations. */
 #include "disks.h"
 
 #include <stdlib.h>
@@ -14,41 +14,44 @@
 
 #define REPLY_MS 1
 
-bool has_feeder(const struct host *host)
+bool has_feeder(const struct host *host, size_t i)
 {
-    const struct model_server *server = &host->world.server[0];
+    const struct model_server *server = &host->world.server[i];
 
-    return host->feeder.is_wanted && server->process != GONE && !server->active;
+    return host->feeder[i].is_wanted && server->process != GONE && !server->active;
+}
+
+static bool needs_feeder(size_t i)
+{
+    return is_durable && is_synchronous(i);
 }
 
 /* A feeder connects to TCP sources only: the other one holds a server. */
 void execute_feeder_step(const struct ovnha_step *step)
 {
-    if (!is_durable || step->db > 0) {
+    if (!needs_feeder(step->db)) {
         return;
     }
     if (step->kind == OVNHA_STEP_FOLLOW || step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) {
-        here->feeder.is_wanted = strncmp(step->text, "tcp:", 4) == 0;
+        here->feeder[step->db].is_wanted = strncmp(step->text, "tcp:", 4) == 0;
     } else if (step->kind == OVNHA_STEP_START_SERVER ||
                step->kind == OVNHA_STEP_STOP_SERVER ||
                step->kind == OVNHA_STEP_MAKE_WRITABLE) {
-        here->feeder.is_wanted = false;
+        here->feeder[step->db].is_wanted = false;
     }
 }
 
 MOCK(bool, ovnha_feeder_is_wanted, const struct ovnha_context *context, size_t i)
 {
     (void)context;
-    return i == 0 && has_feeder(here);
+    return has_feeder(here, i);
 }
 
 MOCK(enum ovnha_result, ovnha_feeder_stop, const struct ovnha_context *context, size_t i,
      ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)context, (void)deadline, (void)err;
-    if (i == 0) {
-        here->feeder.is_wanted = false;
-    }
+    here->feeder[i].is_wanted = false;
     return OVNHA_OK;
 }
 
@@ -58,14 +61,14 @@ MOCK(bool, ovnha_instance_reconnect, const struct resident *r, size_t i,
 {
     struct model_server *server = &here->world.server[i];
 
-    if (!is_durable || i > 0) {
+    if (!needs_feeder(i)) {
         return real_ovnha_instance_reconnect(r, i, source, excluded);
     }
     if (server->process != UP) {
         return false;
     }
-    if (here->feeder.backs_off) {
-        here->is_refused[0] = false;
+    if (here->feeder[i].backs_off) {
+        here->is_refused[i] = false;
         return true;
     }
     ovnha_text_copy(server->source, sizeof server->source, source);
@@ -78,95 +81,112 @@ MOCK(bool, ovnha_instance_reconnect, const struct resident *r, size_t i,
  */
 
 /* It changes whenever a session begins or ends. */
-static unsigned find_serial(const struct host *host)
+static unsigned find_serial(const struct host *host, size_t i)
 {
-    return 2 * host->session[0] + !host->world.server[0].linked;
+    return 2 * host->session[i] + !host->world.server[i].linked;
 }
 
-static char *format_status(void)
+static char *format_status(size_t i)
 {
-    const struct model_server *server = &here->world.server[0];
-    const char *unlinked = here->feeder.backs_off ? "idle" : "connecting";
+    const struct model_server *server = &here->world.server[i];
+    const char *unlinked = here->feeder[i].backs_off ? "idle" : "connecting";
     char stream[OVNHA_STREAM_SIZE];
 
-    (void)!ovnha_stream_find(here->pid[0], 0, stream, NULL);
-    json_t *status = json_pack("{s:s,s:s,s:b,s:i,s:i,s:s,s:i}", "state",
-                               server->linked ? "replicating" : unlinked, "active",
-                               server->source, "durable", true, "serial",
-                               (int)find_serial(here), "session", (int)here->session[0],
-                               "stream", stream, "read", (int)here->copy[0].version);
+    (void)!ovnha_stream_find(here->pid[i], 0, stream, NULL);
+    json_t *status = json_pack(
+        "{s:s,s:s,s:b,s:i,s:i,s:s,s:i}", "state",
+        server->linked ? "replicating" : unlinked, "active", server->source, "durable",
+        true, "serial", (int)find_serial(here, i), "session", (int)here->session[i],
+        "stream", stream, "read", (int)here->copy[i].version);
     char *text = json_dumps(status, JSON_COMPACT);
 
     json_decref(status);
     return text;
 }
 
+/* `aux` has the number of the request and the database. */
 static void deliver(void *aux)
 {
-    struct modelled_feeder *feeder = &here->feeder;
+    const size_t i = (uintptr_t)aux % DATABASES;
+    struct modelled_feeder *feeder = &here->feeder[i];
     const struct ovnha_control_link *link = feeder->link;
 
-    if (!link || feeder->n_requests != (uintptr_t)aux) {
+    if (!link || feeder->n_requests != (uintptr_t)aux / DATABASES) {
         return;
     }
-    char *status = has_feeder(here) ? format_status() : NULL;
+    char *status = has_feeder(here, i) ? format_status(i) : NULL;
 
     feeder->n_requests++;
     feeder->is_waiting = false;
-    feeder->told_serial = find_serial(here);
+    feeder->told_serial = find_serial(here, i);
     link->callback(status ? OVNHA_OK : OVNHA_ERR_LOST, status ? status : "", link->aux);
     free(status);
 }
 
-static void deliver_after(struct host *host, int ms)
+static void deliver_after(struct host *host, size_t i, int ms)
 {
     // NOLINTNEXTLINE(performance-no-int-to-ptr): the link may be closed by then
-    later(host, ms, deliver, (void *)host->feeder.n_requests);
+    later(host, ms, deliver, (void *)(host->feeder[i].n_requests * DATABASES + i));
 }
 
-void run_feeder(struct host *host)
+void run_feeder(struct host *host, size_t i)
 {
-    struct modelled_feeder *feeder = &host->feeder;
+    struct modelled_feeder *feeder = &host->feeder[i];
 
     if (feeder->backs_off) {
-        host->is_refused[0] = !host->world.server[0].linked;
+        host->is_refused[i] = !host->world.server[i].linked;
     }
     if (!feeder->is_waiting) {
         return;
     }
-    if (!has_feeder(host) || feeder->told_serial != find_serial(host)) {
+    if (!has_feeder(host, i) || feeder->told_serial != find_serial(host, i)) {
         feeder->is_waiting = false;
-        deliver_after(host, REPLY_MS);
+        deliver_after(host, i, REPLY_MS);
     }
+}
+
+/* DATABASES if the link leads to no feeder. */
+static size_t find_database(const struct ovnha_control_link *link)
+{
+    size_t i = 0;
+
+    while (i < DATABASES && here->feeder[i].link != link) {
+        i++;
+    }
+    return i;
 }
 
 bool is_feeder_link(const struct ovnha_control_link *link)
 {
-    return here->feeder.link == link;
+    return find_database(link) < DATABASES;
 }
 
-enum ovnha_result open_feeder_link(struct ovnha_control_link *link)
+enum ovnha_result open_feeder_link(struct ovnha_control_link *link, size_t i)
 {
-    if (!has_feeder(here)) {
+    if (!has_feeder(here, i)) {
         return OVNHA_ERR_UNAVAILABLE;
     }
-    here->feeder.link = link;
+    here->feeder[i].link = link;
     link->ctl = (struct ovnha_unixctl *)link; /* only compared with NULL */
     return OVNHA_OK;
 }
 
-void close_feeder_link(void)
+void close_feeder_link(struct ovnha_control_link *link)
 {
-    here->feeder.link->ctl = NULL;
-    here->feeder.link = NULL;
-    here->feeder.is_waiting = false;
-    here->feeder.n_requests++;
+    struct modelled_feeder *feeder = &here->feeder[find_database(link)];
+
+    link->ctl = NULL;
+    feeder->link = NULL;
+    feeder->is_waiting = false;
+    feeder->n_requests++;
 }
 
-void send_to_feeder(const struct ovnha_unixctl_command *command)
+void send_to_feeder(const struct ovnha_control_link *link,
+                    const struct ovnha_unixctl_command *command)
 {
+    const size_t i = find_database(link);
     const bool waits = strcmp(command->method, "feeder/wait") == 0;
 
-    here->feeder.is_waiting = waits;
-    deliver_after(here, waits ? (int)strtol(command->args[1], NULL, 10) : REPLY_MS);
+    here->feeder[i].is_waiting = waits;
+    deliver_after(here, i, waits ? (int)strtol(command->args[1], NULL, 10) : REPLY_MS);
 }

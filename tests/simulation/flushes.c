@@ -224,8 +224,16 @@ MOCK(ovnha_msec, ovnha_flush_state_stalled_ms, const struct ovnha_flush_state *s
     if (!state || !here) {
         return 0;
     }
-    const struct file *file = file_of(here, 0);
-    const bool has_flusher = here->gate.pid || has_feeder(here);
+    ovnha_msec longest = 0;
 
-    return has_flusher && is_flushing(file) ? ovnha_now() - file->begun_at : 0;
+    /* The databases share a disk, so the state of either one shows its stall. */
+    for (size_t i = 0; i < DATABASES; i++) {
+        const struct file *file = file_of(here, i);
+        const bool has_flusher = here->gate[i].pid || has_feeder(here, i);
+        const ovnha_msec stalled_ms =
+            has_flusher && is_flushing(file) ? ovnha_now() - file->begun_at : 0;
+
+        longest = stalled_ms > longest ? stalled_ms : longest;
+    }
+    return longest;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The gate of each host, as gate/README.md describes it, and the daemon's access to it.
+/* The gates of each host, as gate/README.md describes them, and the daemon's access to
+ * them.
  */
 #include "hosts.h"
 
@@ -16,32 +17,63 @@
 #define TASK_MS  15
 
 enum synchronous_mode synchronous_mode;
-bool is_durable, is_acknowledged[WRITES_MAX];
+bool is_durable, is_acknowledged[DATABASES][WRITES_MAX];
 
+static bool is_northbound_only, wants_durable;
 static json_int_t last_id;
+
+/*
+ * The mode.
+ */
+
+/* NULL leaves the parameter to the product's default. */
+static void set_parameter(const char *variable, const char *value)
+{
+    if (value) {
+        setenv(variable, value, 1);
+    } else {
+        unsetenv(variable);
+    }
+}
+
+static void apply_mode(void)
+{
+    const char *databases = is_northbound_only ? "nb" : NULL;
+
+    is_durable = wants_durable && synchronous_mode != ASYNCHRONOUS;
+    set_parameter("OCF_RESKEY_synchronous",
+                  synchronous_mode == ASYNCHRONOUS ? "none" : databases);
+    set_parameter("OCF_RESKEY_synchronous_strict",
+                  synchronous_mode == STRICTLY_SYNCHRONOUS ? "yes" : NULL);
+    set_parameter("OCF_RESKEY_synchronous_durable", wants_durable ? NULL : "no");
+}
 
 void set_synchronous_mode(enum synchronous_mode mode)
 {
     synchronous_mode = mode;
-    setenv("OCF_RESKEY_synchronous", mode ? "nb" : "none", 1);
-    setenv("OCF_RESKEY_synchronous_strict", mode == STRICTLY_SYNCHRONOUS ? "yes" : "no",
-           1);
+    apply_mode();
 }
 
-void set_durable(bool durable)
+void set_varied_mode(enum synchronous_mode mode, unsigned variations)
 {
-    is_durable = durable;
-    setenv("OCF_RESKEY_synchronous_durable", durable ? "yes" : "no", 1);
+    is_northbound_only = variations & NORTHBOUND_ONLY;
+    wants_durable = !(variations & NOT_DURABLE);
+    set_synchronous_mode(mode);
+}
+
+bool is_synchronous(size_t i)
+{
+    return synchronous_mode != ASYNCHRONOUS && (i == 0 || !is_northbound_only);
 }
 
 bool gate_listens(const struct host *host, size_t i)
 {
-    return !synchronous_mode || i > 0 || host->gate.pid;
+    return !is_synchronous(i) || host->gate[i].pid;
 }
 
 bool gate_forwards(const struct host *host, size_t i)
 {
-    return gate_listens(host, i) && (i > 0 || !host->gate.is_hung);
+    return gate_listens(host, i) && !host->gate[i].is_hung;
 }
 
 /*
@@ -58,39 +90,49 @@ static bool is_listed(const json_int_t ids[HOSTS_MAX], json_int_t id)
     return false;
 }
 
+static bool is_stuck(const struct host *replica, size_t i)
+{
+    return replica->is_stuck || (i == 1 && replica->has_stuck_southbound);
+}
+
 /* A durable gate takes confirmations only from a feeder, which flushes first. */
-static void pass_confirmation(struct host *replica, struct modelled_session *session)
+static void pass_confirmation(struct host *replica, size_t i,
+                              struct modelled_session *session)
 {
     if (!is_durable) {
         session->confirmed = session->written;
-    } else if (has_feeder(replica) && !replica->is_stuck) {
+    } else if (has_feeder(replica, i) && !is_stuck(replica, i)) {
         session->confirmed =
-            follow_flushes(replica, 0, &session->flush, session->written);
+            follow_flushes(replica, i, &session->flush, session->written);
     }
 }
 
-static void run_session(struct host *host, size_t h)
+static void run_session(struct host *host, size_t i, size_t h)
 {
     struct host *replica = &hosts[h];
-    struct modelled_session *session = &host->gate.session[h];
-    const unsigned epoch = host->copy[0].version;
+    struct modelled_gate *gate = &host->gate[i];
+    struct modelled_session *session = &gate->session[h];
+    const unsigned epoch = host->copy[i].version;
     const bool is_responsive =
-        !replica->is_stuck && replica->world.server[0].process == UP;
+        !is_stuck(replica, i) && replica->world.server[i].process == UP;
 
-    if (!replica->world.server[0].linked || replica->source[0] != host->pid[0] ||
-        host->world.server[0].process == GONE) {
+    if (!replica->world.server[i].linked || replica->source[i] != host->pid[i] ||
+        host->world.server[i].process == GONE) {
         session->id = 0;
-    } else if ((!session->id || replica->session[0] != session->number) &&
+    } else if ((!session->id || replica->session[i] != session->number) &&
                is_responsive) {
         *session =
-            (struct modelled_session){.id = ++last_id, .number = replica->session[0]};
+            (struct modelled_session){.id = ++last_id, .number = replica->session[i]};
     }
-    if (host->world.server[0].process != UP ||
-        !(is_listed(host->gate.awaited, session->id) ||
-          is_listed(host->gate.tracked, session->id))) {
+    if (!is_listed(gate->awaited, session->id) &&
+        !is_listed(gate->tracked, session->id)) {
         return;
     }
-    if (replica->copy[0].version == epoch && is_responsive &&
+    /* A replica may still be flushing what a silent server has sent. */
+    if (host->world.server[i].process != UP && session->confirmed == session->written) {
+        return;
+    }
+    if (replica->copy[i].version == epoch && is_responsive &&
         (!replica->confirm_ms ||
          (session->owed_since &&
           ovnha_now() >= session->owed_since + replica->confirm_ms))) {
@@ -98,7 +140,7 @@ static void run_session(struct host *host, size_t h)
     }
     const unsigned before = session->confirmed;
 
-    pass_confirmation(replica, session);
+    pass_confirmation(replica, i, session);
     if (session->confirmed != before) {
         session->owed_since = 0;
     }
@@ -129,14 +171,17 @@ static unsigned find_safe(const struct modelled_gate *gate, unsigned epoch)
     return epoch;
 }
 
-static void release(struct modelled_gate *gate, unsigned epoch)
+/* Later writes have later epochs. */
+static void release(struct modelled_gate *gate, size_t i, unsigned epoch)
 {
     gate->released = epoch > gate->released ? epoch : gate->released;
-    for (int n = 0; n < WRITES_MAX && gate->n_held > 0; n++) {
-        if (gate->held[n] && gate->held[n] <= epoch) {
+    while (gate->n_held > 0 && gate->held[gate->first_held] <= epoch) {
+        const int n = gate->first_held++;
+
+        if (gate->held[n]) {
             gate->held[n] = 0;
             gate->n_held--;
-            is_acknowledged[n] = true;
+            is_acknowledged[i][n] = true;
         }
     }
 }
@@ -150,50 +195,56 @@ static void close_clients(struct modelled_gate *gate)
 }
 
 /* The newest epoch that the gate's own disk lets it release. */
-static unsigned find_flushed(struct host *host)
+static unsigned find_flushed(struct host *host, size_t i)
 {
-    const unsigned epoch = host->copy[0].version;
+    const unsigned epoch = host->copy[i].version;
 
-    return is_durable ? follow_flushes(host, 0, &host->gate.flush, epoch) : epoch;
+    return is_durable ? follow_flushes(host, i, &host->gate[i].flush, epoch) : epoch;
 }
 
 /* Clients read all the time, so they also see writes that were never acknowledged. */
-static void serve_reads(struct host *host)
+static void serve_reads(struct host *host, size_t i)
 {
-    if (host->gate.shown != host->gate.released) {
-        host->gate.shown = host->gate.released;
-        note_read(host, host->gate.shown);
+    struct modelled_gate *gate = &host->gate[i];
+
+    if (gate->shown != gate->released) {
+        gate->shown = gate->released;
+        note_read(host, i, gate->shown);
     }
 }
 
-void run_gate(struct host *host)
+void run_gate(struct host *host, size_t i)
 {
-    if (!host->gate.pid || host->gate.is_hung) {
+    struct modelled_gate *gate = &host->gate[i];
+
+    if (!gate->pid || gate->is_hung) {
         return;
     }
     for (size_t h = 0; h < n_hosts; h++) {
-        run_session(host, h);
+        run_session(host, i, h);
     }
-    if (!host->world.server[0].clients) {
-        close_clients(&host->gate);
+    if (!host->world.server[i].clients) {
+        close_clients(gate);
     }
-    const unsigned flushed = find_flushed(host);
-    const unsigned exempt = host->gate.exempt;
+    const unsigned flushed = find_flushed(host, i);
 
-    if (host->gate.is_open) {
-        release(&host->gate, find_safe(&host->gate, flushed));
+    if (gate->is_open) {
+        release(gate, i, find_safe(gate, flushed));
     }
-    release(&host->gate, is_durable && flushed < exempt ? flushed : exempt);
-    if (is_durable && host->world.server[0].clients) {
-        serve_reads(host);
+    release(gate, i, is_durable && flushed < gate->exempt ? flushed : gate->exempt);
+    if (is_durable && host->world.server[i].clients) {
+        serve_reads(host, i);
     }
 }
 
-void hold_reply(struct host *host, int n)
+void hold_reply(struct host *host, size_t i, int n)
 {
-    if (host->gate.pid) {
-        host->gate.held[n] = host->copy[0].version;
-        host->gate.n_held++;
+    struct modelled_gate *gate = &host->gate[i];
+
+    if (gate->pid) {
+        gate->first_held = gate->n_held > 0 ? gate->first_held : n;
+        gate->held[n] = host->copy[i].version;
+        gate->n_held++;
     }
 }
 
@@ -203,6 +254,7 @@ void hold_reply(struct host *host, int n)
 
 struct gate_link {
     struct host *host;
+    size_t db;
     unsigned serial;
     gate_link_callback *callback;
     void *aux;
@@ -210,31 +262,31 @@ struct gate_link {
     bool is_lost;
 };
 
-static json_t *session_to_json(const struct modelled_gate *gate, size_t h)
+static json_t *session_to_json(const struct modelled_gate *gate, size_t i, size_t h)
 {
     const struct modelled_session *session = &gate->session[h];
 
     return json_pack(
         "{s:I,s:s,s:i,s:s,s:i,s:b,s:b,s:i,s:I}", "id", session->id, "peer_address",
         hosts[h].addr, "peer_port", (int)session->number, "local_address", "active",
-        "local_port", 0, "awaited", is_listed(gate->awaited, session->id), "caught_up",
-        session->confirmed > 0 && session->confirmed >= gate->released, "confirmed",
-        (int)session->confirmed, "late_ms",
+        "local_port", (int)i, "awaited", is_listed(gate->awaited, session->id),
+        "caught_up", session->confirmed > 0 && session->confirmed >= gate->released,
+        "confirmed", (int)session->confirmed, "late_ms",
         (json_int_t)(session->owed_since ? ovnha_now() - session->owed_since : 0));
 }
 
-static char *format_status(const struct host *host)
+static char *format_status(const struct host *host, size_t i)
 {
-    const struct modelled_gate *gate = &host->gate;
+    const struct modelled_gate *gate = &host->gate[i];
     json_t *sessions = json_array();
 
     for (size_t h = 0; h < n_hosts; h++) {
         if (gate->session[h].id) {
-            json_array_append_new(sessions, session_to_json(gate, h));
+            json_array_append_new(sessions, session_to_json(gate, i, h));
         }
     }
     json_t *status = json_pack("{s:i,s:b,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid,
-                               "durable", is_durable, "epoch", (int)host->copy[0].version,
+                               "durable", is_durable, "epoch", (int)host->copy[i].version,
                                "releases", true, "hold", !gate->is_open, "holding",
                                gate->n_held > 0, "replicas", sessions);
     char *text = json_dumps(status, JSON_COMPACT);
@@ -258,11 +310,23 @@ static void parse_ids(const char *text, json_int_t ids[HOSTS_MAX])
     }
 }
 
+static struct gate_link *find_link(uintptr_t serial)
+{
+    for (size_t i = 0; i < DATABASES; i++) {
+        struct gate_link *link = here->gate[i].link;
+
+        if (link && link->serial == serial) {
+            return link;
+        }
+    }
+    return NULL;
+}
+
 static void deliver(void *aux)
 {
-    struct gate_link *link = here->gate.link;
+    struct gate_link *link = find_link((uintptr_t)aux);
 
-    if (!link || link->serial != (uintptr_t)aux) {
+    if (!link) {
         return;
     }
     char *reply = link->reply;
@@ -284,22 +348,22 @@ struct gate_link *ovnha_gate_link_open(const struct resident *r, size_t i,
                                        gate_link_callback *callback, void *aux)
 {
     static unsigned serial;
+    struct modelled_gate *gate = &here->gate[i];
 
     (void)r;
-    (void)i;
-    if (!here->gate.pid) {
+    if (!gate->pid) {
         return NULL;
     }
-    here->gate.link = malloc(sizeof *here->gate.link);
-    *here->gate.link = (struct gate_link){
-        .host = here, .serial = ++serial, .callback = callback, .aux = aux};
-    return here->gate.link;
+    gate->link = malloc(sizeof *gate->link);
+    *gate->link = (struct gate_link){
+        .host = here, .db = i, .serial = ++serial, .callback = callback, .aux = aux};
+    return gate->link;
 }
 
 void ovnha_gate_link_close(struct gate_link *link)
 {
     if (link) {
-        link->host->gate.link = NULL;
+        link->host->gate[link->db].link = NULL;
         free(link->reply);
         free(link);
     }
@@ -309,7 +373,7 @@ bool ovnha_gate_link_send(struct gate_link *link,
                           const struct ovnha_unixctl_command *command,
                           struct ovnha_err *err)
 {
-    struct modelled_gate *gate = &link->host->gate;
+    struct modelled_gate *gate = &link->host->gate[link->db];
     const bool hold = command->args[0] && strcmp(command->args[0], "--hold") == 0;
 
     if (link->is_lost) {
@@ -327,7 +391,7 @@ bool ovnha_gate_link_send(struct gate_link *link,
     } else if (strcmp(command->method, "gate/release") == 0 && command->args[0]) {
         gate->exempt = (unsigned)strtoul(command->args[0], NULL, 10);
     }
-    link->reply = format_status(link->host);
+    link->reply = format_status(link->host, link->db);
     deliver_later(link);
     return true;
 }
@@ -336,9 +400,9 @@ bool ovnha_gate_link_send(struct gate_link *link,
  * The process.
  */
 
-void kill_gate(struct host *host)
+void kill_gate(struct host *host, size_t i)
 {
-    struct modelled_gate *gate = &host->gate;
+    struct modelled_gate *gate = &host->gate[i];
     const pid_t pid = gate->pid;
 
     *gate = (struct modelled_gate){.is_wanted = gate->is_wanted, .link = gate->link};
@@ -351,31 +415,38 @@ void kill_gate(struct host *host)
     }
 }
 
-static void start_gate(struct host *host)
+void kill_gates(struct host *host)
 {
-    host->gate.pid = host->cannot_start_gate ? 0 : new_pid();
+    for (size_t i = 0; i < DATABASES; i++) {
+        kill_gate(host, i);
+    }
 }
 
-static void stop_gate(struct host *host)
+static void start_gate(struct host *host, size_t i)
 {
-    host->gate.is_wanted = false;
-    kill_gate(host);
+    host->gate[i].pid = host->cannot_start_gate ? 0 : new_pid();
+}
+
+static void stop_gate(struct host *host, size_t i)
+{
+    host->gate[i].is_wanted = false;
+    kill_gate(host, i);
 }
 
 void execute_gate_step(const struct ovnha_step *step)
 {
-    if (!synchronous_mode || step->db > 0) {
+    if (!is_synchronous(step->db)) {
         return;
     }
     if (step->kind == OVNHA_STEP_OPEN_CLIENTS) {
-        here->gate.is_wanted = true;
-        if (!here->gate.pid) {
-            start_gate(here);
+        here->gate[step->db].is_wanted = true;
+        if (!here->gate[step->db].pid) {
+            start_gate(here, step->db);
         }
     } else if (step->kind == OVNHA_STEP_CLOSE_CLIENTS ||
                step->kind == OVNHA_STEP_START_SERVER ||
                step->kind == OVNHA_STEP_STOP_SERVER) {
-        stop_gate(here);
+        stop_gate(here, step->db);
     }
 }
 
@@ -404,7 +475,7 @@ MOCK(enum ovnha_result, ovnha_gate_check, const struct ovnha_context *context,
 MOCK(bool, ovnha_client_gate_is_wanted, const struct ovnha_context *context, size_t i)
 {
     (void)context;
-    return i == 0 && here->gate.is_wanted;
+    return here->gate[i].is_wanted;
 }
 
 /* A replica gate that works has no effect, so only one that hangs is modelled. */
@@ -451,7 +522,7 @@ static void end_task(void *aux)
     json_decref(task.report);
 }
 
-static json_t *run_task(enum gate_task_kind kind)
+static json_t *run_task(enum gate_task_kind kind, size_t i)
 {
     if (kind == GATE_TASK_AUDIT) {
         return json_pack("{s:[s*],s:[]}", "bypassing", here->bypass, "unserved");
@@ -465,16 +536,16 @@ static json_t *run_task(enum gate_task_kind kind)
     }
     if (kind == GATE_TASK_FLUSH) {
         here->flushed_at = ovnha_now();
-        flush_database(here, 0);
+        flush_database(here, i);
         return json_object();
     }
     if (kind == GATE_TASK_STOP) {
-        stop_gate(here);
+        stop_gate(here, i);
         return json_object();
     }
-    kill_gate(here);
-    start_gate(here);
-    return json_pack("{s:s*}", "error", here->gate.pid ? NULL : "the port is in use");
+    kill_gate(here, i);
+    start_gate(here, i);
+    return json_pack("{s:s*}", "error", here->gate[i].pid ? NULL : "the port is in use");
 }
 
 struct gate_task *ovnha_gate_task_start(const struct resident *r,
@@ -483,9 +554,8 @@ struct gate_task *ovnha_gate_task_start(const struct resident *r,
 {
     struct gate_task *task = malloc(sizeof *task);
 
-    (void)i;
     *task =
-        (struct gate_task){.report = run_task(kind), .callback = callback, .aux = aux};
+        (struct gate_task){.report = run_task(kind, i), .callback = callback, .aux = aux};
     (void)!ovnha_loop_timer_open(r->loop, end_task, task, &task->timer, NULL);
     ovnha_loop_timer_set(task->timer, TASK_MS + here->task_ms);
     return task;

@@ -414,8 +414,10 @@ static void clear_memory(struct host *host)
 {
     memset(&host->world, 0, sizeof host->world);
     end_northd(host);
-    kill_gate(host);
-    host->gate.is_wanted = host->feeder.is_wanted = false;
+    kill_gates(host);
+    for (size_t i = 0; i < DATABASES; i++) {
+        host->gate[i].is_wanted = host->feeder[i].is_wanted = false;
+    }
     host->awaits_runtime_directory = false;
 }
 
@@ -662,7 +664,7 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
     static const char *const parameters[][2] = {{"listen_on_master_ip_only", "no"},
                                                 {"manage_northd", "yes"},
                                                 {"northd_standby", "auto"},
-                                                {"resync", "full"}, /* no feeders here */
+                                                {"resync", "full"}, /* see feeders.c */
                                                 {"ovn_rundir", "/none"},
                                                 {"ovn_dbdir", "/none"}};
 
@@ -672,8 +674,6 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
         snprintf(name, sizeof name, "OCF_RESKEY_%s", parameters[i][0]);
         setenv(name, parameters[i][1], 1);
     }
-    set_synchronous_mode(ASYNCHRONOUS);
-    set_durable(false);
     memset(is_acknowledged, 0, sizeof is_acknowledged);
     begin_log();
     make_directory();

@@ -120,7 +120,7 @@ struct modelled_gate {
     unsigned shown;            /* the last epoch that clients have read */
     unsigned exempt;           /* by gate/release */
     unsigned held[WRITES_MAX]; /* the epoch of each write whose reply is held, or 0 */
-    int n_held;
+    int n_held, first_held;    /* no earlier write is held */
     struct gate_link *link;
 };
 
@@ -194,8 +194,8 @@ struct host {
     bool is_refused[DATABASES];  /* it gets no session with any source */
     struct copy copy[DATABASES];
     struct modelled_northd northd;
-    struct modelled_gate gate;  /* of the first database */
-    bool has_hung_replica_gate; /* of the second database; it is never restarted */
+    struct modelled_gate gate[DATABASES];
+    bool has_hung_replica_gate; /* of an asynchronous Southbound; it is never restarted */
     bool cannot_check_gate, cannot_start_gate, cannot_flush;
     const char *probe_violation, *probe_error; /* of the ordering probe, or NULL */
     const char *obstacle; /* what a check before the start of its gate finds */
@@ -208,7 +208,7 @@ struct host {
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */
 
-    struct modelled_feeder feeder;
+    struct modelled_feeder feeder[DATABASES];
     int database_flush_ms; /* added to each flush of a database, in durable mode */
     struct directory_fault state_directory, runtime_directory;
     bool awaits_runtime_directory;
@@ -295,8 +295,8 @@ void restore_files(struct host *host);
 void replicate(void);
 bool accepts_writes(const struct host *host);
 void write_row(struct host *host, int n); /* into each database */
-unsigned version_of_write(int n);         /* in the first database */
-extern bool clients_skip_southbound;      /* the active node sees no write there */
+unsigned version_of_write(size_t i, int n);
+extern bool clients_skip_southbound; /* the active node sees no write there */
 pid_t new_pid(void);
 
 /* northd.c: it dies, or says nothing for so long. */
@@ -305,18 +305,22 @@ void silence_northd(struct host *host, bool is_busy, int ms);
 void begin_northd(struct host *host, enum ovnha_northd_status before);
 void keep_northd_lock(struct host *host);
 
-/* gates.c.  Only the first database is ever synchronous. */
+/* gates.c.  A scenario begins with the product's defaults, unless stories.h says
+ * otherwise: SYNCHRONOUS, for both databases, and durable. */
 enum synchronous_mode { ASYNCHRONOUS, SYNCHRONOUS, STRICTLY_SYNCHRONOUS };
 extern enum synchronous_mode synchronous_mode;
-extern bool is_acknowledged[WRITES_MAX]; /* a gate has released the reply */
+extern bool is_durable; /* never in asynchronous mode */
 /* For daemons and operations that start from now on. */
 void set_synchronous_mode(enum synchronous_mode mode);
-void kill_gate(struct host *host);
+bool is_synchronous(size_t i);
+extern bool is_acknowledged[DATABASES][WRITES_MAX]; /* a gate has released the reply */
+void kill_gate(struct host *host, size_t i);
+void kill_gates(struct host *host);
 /* Whether connections to database `i` can be made, and whether data flows. */
 bool gate_listens(const struct host *host, size_t i);
 bool gate_forwards(const struct host *host, size_t i);
-void hold_reply(struct host *host, int n);
-void run_gate(struct host *host);
+void hold_reply(struct host *host, size_t i, int n);
+void run_gate(struct host *host, size_t i);
 void execute_gate_step(const struct ovnha_step *step);
 
 /* volume_stories.c: a volume was mounted after the servers started; a server starts. */

@@ -162,7 +162,7 @@ enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
     char name[32];
 
     if (strstr(path, "-feeder.ctl")) {
-        return open_feeder_link(link);
+        return open_feeder_link(link, strstr(path, "/sb-feeder.ctl") != NULL);
     }
     snprintf(name, sizeof name, "/ovn-northd.%d.ctl", (int)northd->pid);
     if (!northd->pid || !strstr(path, name)) {
@@ -181,7 +181,7 @@ enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
 void ovnha_control_link_close(struct ovnha_control_link *link)
 {
     if (link->ctl && is_feeder_link(link)) {
-        close_feeder_link();
+        close_feeder_link(link);
     } else if (link->ctl) {
         qb_loop_poll_del(link->loop, QUESTION_FD);
         link->ctl = NULL;
@@ -194,7 +194,7 @@ bool ovnha_control_link_send(struct ovnha_control_link *link,
 {
     (void)err;
     if (is_feeder_link(link)) {
-        send_to_feeder(command);
+        send_to_feeder(link, command);
         return true;
     }
     assert_true(strcmp(command->method, "status") == 0 ||

@@ -21,6 +21,16 @@ static void stall_all_replicas(void)
     }
 }
 
+static size_t any_synchronous(void)
+{
+    return is_synchronous(1) ? (size_t)any_of(DATABASES) : 0;
+}
+
+static void hang_gate(struct modelled_gate *gate)
+{
+    gate->is_hung = gate->pid != 0;
+}
+
 static void do_anything(void)
 {
     struct host *host = &hosts[any_of((int)n_hosts)];
@@ -81,10 +91,10 @@ static void do_anything(void)
         disturb_view(host);
         break;
     case 20:
-        kill_gate(promoted_host() ? promoted_host() : host);
+        kill_gate(promoted_host() ? promoted_host() : host, any_synchronous());
         break;
     case 21:
-        host->gate.is_hung = host->gate.pid != 0;
+        hang_gate(&host->gate[any_synchronous()]);
         break;
     case 22:
         stall_all_replicas();
@@ -98,7 +108,7 @@ static void do_anything(void)
 
 static enum synchronous_mode choose_mode(unsigned seed, unsigned variations)
 {
-    if (!(variations & (WITH_GATE | DURABLE))) {
+    if (variations & WITHOUT_GATES) {
         return ASYNCHRONOUS;
     }
     return seed % 3 == 0 ? STRICTLY_SYNCHRONOUS : SYNCHRONOUS;
@@ -106,7 +116,7 @@ static enum synchronous_mode choose_mode(unsigned seed, unsigned variations)
 
 static void disturb_disks(unsigned variations)
 {
-    if (variations & DURABLE && any_of(4) == 0) {
+    if (is_durable && any_of(4) == 0) {
         disturb_flushes(&hosts[any_of((int)n_hosts)]);
     }
     if (variations & WITH_DIRECTORY_FAULTS && any_of(2) == 0) {
@@ -119,8 +129,7 @@ void run_any_order(unsigned seed, unsigned variations)
     static const int pauses[] = {10, 100, 1000, 5000, 30000};
 
     begin(2 + seed % 2, seed);
-    set_synchronous_mode(choose_mode(seed, variations));
-    set_durable(variations & DURABLE);
+    set_varied_mode(choose_mode(seed, variations), variations);
     has_fencing = n_hosts == 2 || any_of(3) > 0;
     power_on_all();
     pass(SETTLE_MS);

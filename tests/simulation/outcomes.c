@@ -333,15 +333,14 @@ struct host *begin_sequence(const struct sequence *sequence, bool may_move)
     setenv("OCF_RESKEY_move_if_not_served", may_move ? "yes" : "no", 1);
     setenv("OCF_RESKEY_on_crash", may_move ? "auto" : "restart", 1);
     begin_clients(sequence->n_hosts, sequence->seed, sequence->ports);
-    set_synchronous_mode(sequence->mode);
-    set_durable(sequence->is_durable);
+    set_varied_mode(sequence->mode, sequence->variations);
     ignores_negative_scores = !may_move;
     database_bytes = sequence->database_bytes;
     write_every_ms = 5000;
     clients.staying = sequence->staying;
     clients.arriving = sequence->arriving;
     clients.route_ms = sequence->route_ms;
-    return start(others);
+    return start_within(SETTLE_MS, others);
 }
 
 /* A `length` of 0 ends the run when nothing is going to change any more. */

@@ -76,7 +76,7 @@ static struct sequence make_pair(const struct timed_fault *a, const struct timed
     return (struct sequence){.seed = 2,
                              .n_hosts = 2,
                              .mode = SYNCHRONOUS,
-                             .is_durable = true,
+                             .variations = NORTHBOUND_ONLY,
                              .ports = ports,
                              .staying = ports,
                              .arriving = ports,

@@ -17,6 +17,11 @@
 
 #define WRITE_MS 100
 
+/* For the first start, and for the daemons to repeat their scores once after it.  The
+ * default mode takes twice the processor time, so its stories wait no longer than that.
+ */
+#define FIRST_START_MS 20000
+
 /* For a replica that has gone, or reads nothing, to be struck out: its helper may have to
  * be replaced by a monitor before it says so, which takes 10 s, and an active waits as
  * long for a CIB that does not answer. */
@@ -38,9 +43,10 @@ bool clients_rest;
 int write_every_ms;
 const struct host *must_serve;
 
+static unsigned story_variations;
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
-static bool is_seen[WRITES_MAX]; /* in the durable database */
+static bool is_seen[DATABASES][WRITES_MAX]; /* in a durable database */
 static ovnha_msec acknowledged_at[WRITES_MAX];
 static ovnha_msec recorded_at, alone_at, known_at, quorate_at[HOSTS_MAX],
     may_restart_at[HOSTS_MAX];
@@ -120,7 +126,7 @@ static void write_all(void *aux)
 {
     for (size_t i = 0; i < n_hosts && !clients_rest; i++) {
         if (accepts_writes(&hosts[i]) && gate_forwards(&hosts[i], 0) &&
-            n_written < WRITES_MAX) {
+            gate_forwards(&hosts[i], 1) && n_written < WRITES_MAX) {
             /* On a stale quorum, only what a gate acknowledges or reveals must last. */
             is_to_be_kept[n_written] =
                 !is_split() && !was_just_away(&hosts[i]) && is_recorded(&hosts[i]);
@@ -152,7 +158,7 @@ int count_acknowledged(void)
     int n = 0;
 
     for (int i = 0; i < n_written; i++) {
-        n += is_acknowledged[i];
+        n += is_acknowledged[0][i] && (is_acknowledged[1][i] || !is_synchronous(1));
     }
     return n;
 }
@@ -166,6 +172,15 @@ void accept_all_losses(void)
  * Durable mode: no power loss takes back a write that a client has seen.
  */
 
+/* Returns the first write from `first` on that a database lacks, or n_written.  This runs
+ * after every event, and memchr() is much faster than a loop that sanitizers check. */
+static int next_missing_write(const bool *has_write, int first)
+{
+    const bool *missing = memchr(has_write + first, false, (size_t)(n_written - first));
+
+    return missing ? (int)(missing - has_write) : n_written;
+}
+
 /* Whether Pacemaker could promote the host after a power loss of all hosts. */
 static bool may_be_promoted(const struct host *active, const struct host *host)
 {
@@ -176,22 +191,23 @@ static bool may_be_promoted(const struct host *active, const struct host *host)
 }
 
 /* The power may fail at once, so the oracle does not wait until it does. */
-static void assert_is_flushed(const struct host *active, int write)
+static void assert_is_flushed(const struct host *active, size_t db, int write)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        if (!is_on_disk(&hosts[i], 0, write) && may_be_promoted(active, &hosts[i])) {
+        if (!is_on_disk(&hosts[i], db, write) && may_be_promoted(active, &hosts[i])) {
             fail_msg("a client of %s sees write %d, which is not on the disk of %s",
                      active->name, write, hosts[i].name);
         }
     }
 }
 
-void note_read(const struct host *active, unsigned version)
+void note_read(const struct host *active, size_t db, unsigned version)
 {
-    for (int i = 0; i < n_written; i++) {
-        if (!is_seen[i] && active->copy[0].write[i] && version_of_write(i) <= version) {
-            is_seen[i] = true;
-            assert_is_flushed(active, i);
+    for (int i = next_missing_write(is_seen[db], 0); i < n_written;
+         i = next_missing_write(is_seen[db], i + 1)) {
+        if (active->copy[db].write[i] && version_of_write(db, i) <= version) {
+            is_seen[db][i] = true;
+            assert_is_flushed(active, db, i);
         }
     }
 }
@@ -226,15 +242,6 @@ void forgive_dropped_writes(const struct host *host)
  * At every moment.
  */
 
-/* Returns the first write from `first` on that a database lacks, or n_written.  This runs
- * after every event, and memchr() is much faster than a loop that sanitizers check. */
-static int next_missing_write(const bool *has_write, int first)
-{
-    const bool *missing = memchr(has_write + first, false, (size_t)(n_written - first));
-
-    return missing ? (int)(missing - has_write) : n_written;
-}
-
 /* Every write that was acknowledged in the host's lineage. */
 void assert_keeps_all(const struct host *host)
 {
@@ -246,13 +253,13 @@ void assert_keeps_all(const struct host *host)
             if (!includes_write(lineage_of(host), i)) {
                 continue;
             }
-            if (db == 0 && is_seen[i]) {
+            if (is_seen[db][i]) {
                 fail_msg("%s lacks write %d, which a client has seen", host->name, i);
             }
             if (is_to_be_kept[i] && !is_forgiven[db][i]) {
                 fail_msg("%s lacks write %d", host->name, i);
             }
-            if (db == 0 && is_acknowledged[i]) {
+            if (is_acknowledged[db][i]) {
                 fail_msg("%s lacks write %d, which a gate acknowledged", host->name, i);
             }
         }
@@ -434,17 +441,26 @@ static bool is_holding(const struct host *host)
         synchronous_mode == STRICTLY_SYNCHRONOUS ||
         !ovnha_repl_has_current_replica(&host->helper->sync->record, host->name);
 
-    return host->gate.pid &&
-           (!host->gate.is_open || (is_patient && host->gate.n_held > 0));
+    for (size_t i = 0; i < DATABASES; i++) {
+        const struct modelled_gate *gate = &host->gate[i];
+
+        if (gate->pid && (!gate->is_open || (is_patient && gate->n_held > 0))) {
+            return true;
+        }
+    }
+    return false;
 }
 
-/* In synchronous mode, a replica whose Southbound stalls stays in sync until another one
+/* With synchronous=nb, a replica whose Southbound stalls stays in sync until another one
  * keeps up. */
 static bool has_only_stalled_southbounds(const struct host *active)
 {
     bool has_one = false;
 
-    for (size_t i = 0; i < n_hosts && active->gate.pid && active->helper; i++) {
+    if (is_synchronous(1)) {
+        return false;
+    }
+    for (size_t i = 0; i < n_hosts && active->gate[0].pid && active->helper; i++) {
         const struct model_server *server = hosts[i].world.server;
 
         if (&hosts[i] != active && is_in_sync(active, &hosts[i])) {
@@ -460,10 +476,10 @@ static bool has_only_stalled_southbounds(const struct host *active)
 /* It has every write of a client, or the gate acknowledges none without it. */
 static bool lacks_nothing(const struct host *active, const struct host *replica)
 {
-    const json_int_t session = active->gate.session[replica - hosts].id;
+    const json_int_t session = active->gate[0].session[replica - hosts].id;
 
     for (size_t k = 0; k < HOSTS_MAX && session; k++) {
-        if (active->gate.awaited[k] == session) {
+        if (active->gate[0].awaited[k] == session) {
             return ovnha_repl_is_lagging(&active->helper->sync->record, replica->name);
         }
     }
@@ -725,6 +741,8 @@ void assert_serves_again(struct host *active)
 void begin(size_t n, unsigned seed)
 {
     begin_hosts(n, seed, watch_all);
+    set_varied_mode(story_variations & WITHOUT_GATES ? ASYNCHRONOUS : SYNCHRONOUS,
+                    story_variations);
     begin_lineages();
     must_serve = NULL;
     n_written = 0;
@@ -740,7 +758,7 @@ void begin(size_t n, unsigned seed)
 
 int set_up(void **state)
 {
-    (void)state;
+    story_variations = *state ? *(const unsigned *)*state : 0;
     begin(3, 1);
     return 0;
 }
@@ -765,6 +783,7 @@ int tear_down(void **state)
 {
     (void)state;
     must_serve = NULL;
+    story_variations = 0;
     end_hosts();
     unset_parameters();
     return 0;
@@ -798,14 +817,15 @@ void allow_older_record(const struct host *host)
     kept[host - hosts] = (struct kept){0};
 }
 
-struct host *start(struct host *others[2])
+struct host *start_within(int ms, struct host *others[2])
 {
     struct host *active;
     size_t n = 0;
 
     others[0] = others[1] = NULL;
     power_on_all();
-    assert_all_is_well();
+    pass(ms);
+    assert_all_is_well_now();
     active = the_active();
     for (size_t i = 0; i < n_hosts; i++) {
         if (&hosts[i] != active) {
@@ -813,6 +833,11 @@ struct host *start(struct host *others[2])
         }
     }
     return active;
+}
+
+struct host *start(struct host *others[2])
+{
+    return start_within(story_variations ? SETTLE_MS : FIRST_START_MS, others);
 }
 
 struct host *start_two(struct host *others[2])

@@ -605,7 +605,7 @@ static void strict_replicas_stay_promotable_after_a_crash(void **state)
         refuse_sessions(NB, true);
         refuse_sessions(SB, true);
         if (k == 2) {
-            kill_gate(active);
+            kill_gates(active);
         } else {
             kill_server(active, NB);
         }
@@ -706,38 +706,38 @@ static void no_replica_connects_to_a_lost_target(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(no_replica_connects_to_a_lost_target),
-    STORY(promotion_failure_at_any_step_lets_another_node_serve),
-    STORY(promotion_survives_the_loss_of_its_host_or_daemon),
-    STORY(promotion_after_a_failover_survives_the_loss_of_its_host),
-    STORY(promotion_that_serves_leaves_no_replica_with_an_unknown_lag),
-    STORY(promotion_that_has_acknowledged_a_write_keeps_it),
-    STORY(promotion_that_has_acknowledged_a_write_does_not_give_way),
-    STORY(promotion_is_tried_on_every_node_until_one_is_repaired),
-    STORY(promotion_is_repeated_at_once_if_no_other_node_can_take_over),
-    STORY(promotion_failure_does_not_let_a_rebooted_replica_win),
-    STORY(promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
-    STORY(promotion_stands_if_a_server_becomes_busy),
-    STORY(promotion_counts_before_the_daemon_has_seen_the_servers),
-    STORY(promotion_waits_for_a_server_that_is_busy_at_any_moment),
-    STORY(promotion_is_known_to_a_new_daemon_beside_a_busy_server),
-    STORY(promotion_in_place_can_be_cancelled_while_a_server_is_busy),
-    STORY(promotion_failure_needs_no_file_to_give_way),
-    STORY(promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
-    STORY(a_replica_that_is_not_ready_is_passed_over),
-    STORY(a_replica_that_is_not_ready_refuses_a_switchover),
-    STORY(a_replica_that_is_not_ready_is_better_than_nothing),
-    STORY(a_promotion_that_must_fail_waits_for_the_end_of_the_cause),
-    STORY(a_lagging_replica_does_not_wait_for_a_promotion_that_must_fail),
-    STORY(a_server_that_could_not_serve_is_not_restarted_in_place),
-    STORY(promotion_that_is_outbid_leaves_lagging_replicas_promotable),
-    STORY(strict_replicas_stay_promotable_during_a_stall),
-    STORY(strict_replicas_stay_promotable_after_a_crash),
-    STORY(strict_replicas_rejoin_and_release_the_clients),
-    STORY(strict_replica_with_an_outdated_southbound_takes_over),
-    STORY(an_outdated_southbound_lowers_the_score_until_it_catches_up),
-    STORY(strict_active_node_syncs_before_its_last_replica_lags),
-    STORY(strict_slow_replica_returns_when_the_last_one_stalls),
+    STORY_IN(ASYNC, no_replica_connects_to_a_lost_target),
+    STORY_IN(NONDURABLE, promotion_failure_at_any_step_lets_another_node_serve),
+    STORY_IN(NONDURABLE, promotion_survives_the_loss_of_its_host_or_daemon),
+    STORY_IN(ASYNC, promotion_after_a_failover_survives_the_loss_of_its_host),
+    STORY_IN(ASYNC, promotion_that_serves_leaves_no_replica_with_an_unknown_lag),
+    STORY_IN(ASYNC, promotion_that_has_acknowledged_a_write_keeps_it),
+    STORY_IN(ASYNC, promotion_that_has_acknowledged_a_write_does_not_give_way),
+    STORY_IN(NONDURABLE, promotion_is_tried_on_every_node_until_one_is_repaired),
+    STORY_IN(NONDURABLE, promotion_is_repeated_at_once_if_no_other_node_can_take_over),
+    STORY_IN(NONDURABLE, promotion_failure_does_not_let_a_rebooted_replica_win),
+    STORY_IN(ASYNC, promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
+    STORY_IN(ASYNC, promotion_stands_if_a_server_becomes_busy),
+    STORY_IN(ASYNC, promotion_counts_before_the_daemon_has_seen_the_servers),
+    STORY_IN(ASYNC, promotion_waits_for_a_server_that_is_busy_at_any_moment),
+    STORY_IN(ASYNC, promotion_is_known_to_a_new_daemon_beside_a_busy_server),
+    STORY_IN(ASYNC, promotion_in_place_can_be_cancelled_while_a_server_is_busy),
+    STORY_IN(ASYNC, promotion_failure_needs_no_file_to_give_way),
+    STORY_IN(ASYNC, promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
+    STORY_IN(ASYNC, a_replica_that_is_not_ready_is_passed_over),
+    STORY_IN(ASYNC, a_replica_that_is_not_ready_refuses_a_switchover),
+    STORY_IN(ASYNC, a_replica_that_is_not_ready_is_better_than_nothing),
+    STORY_IN(ASYNC, a_promotion_that_must_fail_waits_for_the_end_of_the_cause),
+    STORY_IN(ASYNC, a_lagging_replica_does_not_wait_for_a_promotion_that_must_fail),
+    STORY_IN(ASYNC, a_server_that_could_not_serve_is_not_restarted_in_place),
+    STORY_IN(ASYNC, promotion_that_is_outbid_leaves_lagging_replicas_promotable),
+    STORY_IN(ASYNC, strict_replicas_stay_promotable_during_a_stall),
+    STORY_IN(ASYNC, strict_replicas_stay_promotable_after_a_crash),
+    STORY_IN(ASYNC, strict_replicas_rejoin_and_release_the_clients),
+    STORY_IN(NONDURABLE, strict_replica_with_an_outdated_southbound_takes_over),
+    STORY_IN(NONDURABLE, an_outdated_southbound_lowers_the_score_until_it_catches_up),
+    STORY_IN(ASYNC, strict_active_node_syncs_before_its_last_replica_lags),
+    STORY_IN(ASYNC, strict_slow_replica_returns_when_the_last_one_stalls),
 };
 
 const struct stories promotion_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -39,35 +39,50 @@ static void run_seeds(void **state)
         }                                                                                \
     }
 
+/* The tests without a mode in their name run on the product's defaults. */
 static const struct CMUnitTest orders[] = {
     RANDOM_TEST(test_any_order, run_any_order, 0, 6),
-    RANDOM_TEST(test_any_synchronous_order, run_any_order, WITH_GATE, 6),
-    RANDOM_TEST(test_any_durable_order, run_any_order, DURABLE, 3),
+    RANDOM_TEST(test_any_northbound_order, run_any_order, NORTHBOUND_ONLY, 2),
+    RANDOM_TEST(test_any_nondurable_order, run_any_order, NONDURABLE, 2),
+    RANDOM_TEST(test_any_asynchronous_order, run_any_order, WITHOUT_GATES, 3),
     RANDOM_TEST(test_any_directory_faults, run_any_order, WITH_DIRECTORY_FAULTS, 2),
-    RANDOM_TEST(test_any_durable_directory_faults, run_any_order,
-                DURABLE | WITH_DIRECTORY_FAULTS, 1),
-    RANDOM_TEST(test_any_witness_order, run_any_witness_order, 0, 4),
-    RANDOM_TEST(test_any_durable_witness_order, run_any_witness_order, DURABLE, 2),
+    RANDOM_TEST(test_any_northbound_directory_faults, run_any_order,
+                NORTHBOUND_ONLY | WITH_DIRECTORY_FAULTS, 1),
+    RANDOM_TEST(test_any_asynchronous_directory_faults, run_any_order,
+                WITHOUT_GATES | WITH_DIRECTORY_FAULTS, 1),
+    RANDOM_TEST(test_any_witness_order, run_any_witness_order, 0, 3),
+    RANDOM_TEST(test_any_northbound_witness_order, run_any_witness_order, NORTHBOUND_ONLY,
+                1),
+    RANDOM_TEST(test_any_nondurable_witness_order, run_any_witness_order, NONDURABLE, 1),
 };
 
 static const struct CMUnitTest lasting[] = {
-    RANDOM_TEST(test_any_lasting_faults, run_any_lasting_faults, 0, 6),
-    RANDOM_TEST(test_any_durable_lasting_faults, run_any_lasting_faults, DURABLE, 2),
+    RANDOM_TEST(test_any_lasting_faults, run_any_lasting_faults, 0, 4),
+    RANDOM_TEST(test_any_northbound_lasting_faults, run_any_lasting_faults,
+                NORTHBOUND_ONLY, 1),
+    RANDOM_TEST(test_any_nondurable_lasting_faults, run_any_lasting_faults, NONDURABLE,
+                2),
     RANDOM_TEST(test_any_lasting_directory_faults, run_any_lasting_faults,
                 WITH_DIRECTORY_FAULTS, 2),
+    RANDOM_TEST(test_any_nondurable_lasting_directory_faults, run_any_lasting_faults,
+                NONDURABLE | WITH_DIRECTORY_FAULTS, 1),
 };
 
 static const struct CMUnitTest commands[] = {
-    RANDOM_TEST(test_any_commands, run_any_commands, 0, 36),
-    RANDOM_TEST(test_any_commands_with_a_fault, run_any_commands, WITH_A_FAULT, 12),
-    RANDOM_TEST(test_any_durable_commands, run_any_commands, DURABLE, 4),
-    RANDOM_TEST(test_any_durable_commands_with_a_fault, run_any_commands,
-                DURABLE | WITH_A_FAULT, 4),
+    RANDOM_TEST(test_any_commands, run_any_commands, 0, 20),
+    RANDOM_TEST(test_any_northbound_commands, run_any_commands, NORTHBOUND_ONLY, 2),
+    RANDOM_TEST(test_any_nondurable_commands, run_any_commands, NONDURABLE, 12),
+    RANDOM_TEST(test_any_commands_with_a_fault, run_any_commands, WITH_A_FAULT, 8),
+    RANDOM_TEST(test_any_northbound_commands_with_a_fault, run_any_commands,
+                NORTHBOUND_ONLY | WITH_A_FAULT, 2),
+    RANDOM_TEST(test_any_nondurable_commands_with_a_fault, run_any_commands,
+                NONDURABLE | WITH_A_FAULT, 6),
 };
 
 static const struct CMUnitTest choices[] = {
-    RANDOM_TEST(test_any_disputes, run_any_disputes, 0, 4),
-    RANDOM_TEST(test_any_durable_disputes, run_any_disputes, DURABLE, 2),
+    RANDOM_TEST(test_any_disputes, run_any_disputes, 0, 3),
+    RANDOM_TEST(test_any_northbound_disputes, run_any_disputes, NORTHBOUND_ONLY, 1),
+    RANDOM_TEST(test_any_nondurable_disputes, run_any_disputes, NONDURABLE, 2),
 };
 
 const struct stories order_tests = {orders, sizeof orders / sizeof orders[0]};

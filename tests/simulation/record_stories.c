@@ -446,27 +446,29 @@ static void a_foreign_record_keeps_empty_hosts_waiting(void **state)
 }
 
 #undef STORY
-#define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, mend)
+#undef STORY_IN
+#define STORY(name)                VARIED_STORY(name, 0, mend)
+#define STORY_IN(variations, name) VARIED_STORY(name, variations, mend)
 
 static const struct CMUnitTest stories[] = {
-    STORY(the_cib_is_silent_for_a_while),
-    STORY(a_failing_dismissal_hides_no_lost_replica),
-    STORY(stopped_replicas_do_not_end_the_service_without_the_cib),
-    STORY(an_older_record_comes_back_into_the_cib),
-    STORY(who_serves_without_a_record_begins_one),
-    STORY(a_promise_holds_when_an_older_promotion_comes_back),
-    STORY(who_can_record_nothing_does_not_go_on),
-    STORY(the_cib_is_left_alone_until_the_address_is_there),
-    STORY(a_promotion_that_only_the_cib_knows_is_heeded),
-    STORY(of_two_that_begin_a_promotion_the_cib_takes_one),
-    STORY(an_attempt_is_above_all_that_others_have_made),
-    STORY(what_the_active_still_records_ends_a_promotion),
-    STORY(without_quorum_a_promotion_is_not_opened),
-    STORY(a_record_that_cannot_be_read_promotes_nobody),
-    STORY(a_foreign_record_does_not_disturb_the_service),
-    STORY(a_foreign_record_does_not_prevent_a_failover),
-    STORY(a_foreign_record_does_not_prevent_a_restart),
-    STORY(a_foreign_record_keeps_empty_hosts_waiting),
+    STORY_IN(ASYNC, the_cib_is_silent_for_a_while),
+    STORY_IN(ASYNC, a_failing_dismissal_hides_no_lost_replica),
+    STORY_IN(ASYNC, stopped_replicas_do_not_end_the_service_without_the_cib),
+    STORY_IN(ASYNC, an_older_record_comes_back_into_the_cib),
+    STORY_IN(ASYNC, who_serves_without_a_record_begins_one),
+    STORY_IN(ASYNC, a_promise_holds_when_an_older_promotion_comes_back),
+    STORY_IN(ASYNC, who_can_record_nothing_does_not_go_on),
+    STORY_IN(ASYNC, the_cib_is_left_alone_until_the_address_is_there),
+    STORY_IN(ASYNC, a_promotion_that_only_the_cib_knows_is_heeded),
+    STORY_IN(ASYNC, of_two_that_begin_a_promotion_the_cib_takes_one),
+    STORY_IN(ASYNC, an_attempt_is_above_all_that_others_have_made),
+    STORY_IN(ASYNC, what_the_active_still_records_ends_a_promotion),
+    STORY_IN(ASYNC, without_quorum_a_promotion_is_not_opened),
+    STORY_IN(ASYNC, a_record_that_cannot_be_read_promotes_nobody),
+    STORY_IN(ASYNC, a_foreign_record_does_not_disturb_the_service),
+    STORY_IN(ASYNC, a_foreign_record_does_not_prevent_a_failover),
+    STORY_IN(ASYNC, a_foreign_record_does_not_prevent_a_restart),
+    STORY_IN(ASYNC, a_foreign_record_keeps_empty_hosts_waiting),
 };
 
 const struct stories record_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -263,18 +263,18 @@ static void a_stalled_replica_that_was_removed_needs_a_new_token(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(reload_and_a_host_loss_without_daemons_fail_over),
-    STORY(reload_and_a_host_loss_with_new_daemons_fail_over),
-    STORY(reload_keeps_the_last_of_two_replicas),
-    STORY(reload_makes_no_revision),
-    STORY(a_stalled_replica_that_was_removed_needs_a_new_token),
-    STORY(reload_leaves_a_replica_its_whole_allowance),
-    STORY(reload_notices_a_new_connection),
-    STORY(reload_may_take_long_in_synchronous_mode),
-    STORY(reload_counts_as_lag_until_the_active_is_heard),
-    STORY(reload_removes_a_stalled_replica),
-    STORY(reload_does_not_keep_a_replica_from_withdrawing),
-    STORY(reload_keeps_the_last_replica_only_within_max_lag),
+    STORY_IN(ASYNC, reload_and_a_host_loss_without_daemons_fail_over),
+    STORY_IN(ASYNC, reload_and_a_host_loss_with_new_daemons_fail_over),
+    STORY_IN(ASYNC, reload_keeps_the_last_of_two_replicas),
+    STORY_IN(NONDURABLE, reload_makes_no_revision),
+    STORY_IN(ASYNC, a_stalled_replica_that_was_removed_needs_a_new_token),
+    STORY_IN(ASYNC, reload_leaves_a_replica_its_whole_allowance),
+    STORY_IN(ASYNC, reload_notices_a_new_connection),
+    STORY_IN(NONDURABLE, reload_may_take_long_in_synchronous_mode),
+    STORY_IN(ASYNC, reload_counts_as_lag_until_the_active_is_heard),
+    STORY_IN(ASYNC, reload_removes_a_stalled_replica),
+    STORY_IN(ASYNC, reload_does_not_keep_a_replica_from_withdrawing),
+    STORY_IN(ASYNC, reload_keeps_the_last_replica_only_within_max_lag),
 };
 
 const struct stories reload_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -127,10 +127,10 @@ static void northd_returns_only_after_a_maintenance_that_has_just_begun(void **s
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(the_stale_host_returns_first_after_an_old_cib_was_pushed),
-    STORY(an_added_host_returns_with_an_older_copy),
-    STORY(replicas_leave_after_a_lowered_max_lag_and_return),
-    STORY(northd_returns_only_after_a_maintenance_that_has_just_begun),
+    STORY_IN(ASYNC, the_stale_host_returns_first_after_an_old_cib_was_pushed),
+    STORY_IN(ASYNC, an_added_host_returns_with_an_older_copy),
+    STORY_IN(ASYNC, replicas_leave_after_a_lowered_max_lag_and_return),
+    STORY_IN(ASYNC, northd_returns_only_after_a_maintenance_that_has_just_begun),
 };
 
 const struct stories return_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -143,6 +143,22 @@ static void a_large_database_moves_the_role(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
+/* No daemon has noticed the stall yet, so both replicas are still in sync. */
+static void a_large_crash_loses_nothing_during_a_stall(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    database_bytes = LARGE;
+    others[0]->is_stuck = others[1]->is_stuck = true;
+    pass(2000);
+    kill_server(active, 0);
+    pass(500);
+    others[0]->is_stuck = others[1]->is_stuck = false;
+    assert_all_is_well();
+    assert_int_equal(age_of_loss(the_active(), ovnha_now()), 0);
+}
+
 static void a_crash_is_recovered_in_place_if_all_replicas_are_banned(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -533,6 +549,7 @@ static const struct CMUnitTest stories[] = {
     STORY(one_that_hangs_is_replaced),
     STORY(a_busy_server_is_moved_whole),
     STORY(a_large_database_moves_the_role),
+    STORY_IN(ASYNC, a_large_crash_loses_nothing_during_a_stall),
     STORY(a_crash_is_recovered_in_place_if_all_replicas_are_banned),
     STORY(unless_nobody_else_has_everything),
     STORY(in_maintenance_the_dead_stay_dead),
@@ -550,9 +567,9 @@ static const struct CMUnitTest stories[] = {
     STORY(replicas_go_over_to_another_link),
     STORY(unless_nobody_else_can_write_either),
     STORY(a_restored_file_is_not_promoted),
-    STORY(an_idle_active_reads_changed_marks_in_one_turn),
-    STORY(large_databases_are_loaded_in_turn),
-    STORY(one_that_is_promoted_loads_nothing),
+    STORY_IN(ASYNC, an_idle_active_reads_changed_marks_in_one_turn),
+    STORY_IN(ASYNC, large_databases_are_loaded_in_turn),
+    STORY_IN(ASYNC, one_that_is_promoted_loads_nothing),
     STORY(unless_one_hangs),
     STORY(what_a_stop_has_left_is_put_right),
     STORY(a_monitor_waits_for_no_other),

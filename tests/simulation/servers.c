@@ -3,6 +3,7 @@
 #include "clients.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,7 +61,7 @@ static pid_t last_pid = FIRST_PID;
 static unsigned last_version;
 
 static ovnha_msec written_at[WRITES_MAX];
-static unsigned written_version[WRITES_MAX];
+static unsigned written_version[DATABASES][WRITES_MAX];
 
 pid_t new_pid(void)
 {
@@ -174,8 +175,10 @@ void replicate(void)
     }
     for (size_t i = 0; i < n_hosts; i++) {
         keep_northd_lock(&hosts[i]);
-        run_feeder(&hosts[i]);
-        run_gate(&hosts[i]);
+        for (size_t db = 0; db < DATABASES; db++) {
+            run_feeder(&hosts[i], db);
+            run_gate(&hosts[i], db);
+        }
     }
 }
 
@@ -256,17 +259,21 @@ void write_row(struct host *host, int n)
         host->copy[i].write[n] = true;
         host->copy[i].version = host->copy[i].client_version = ++last_version;
         host->copy[i].written_at_ms = ovnha_wall_clock_ms();
+        written_version[i][n] = host->copy[i].version;
+        hold_reply(host, i, n);
     }
     for (size_t h = 0; h < n_hosts && clients_skip_southbound; h++) {
         hosts[h].copy[1].write[n] = true; /* no host can lack it */
     }
-    written_version[n] = host->copy[0].version;
-    hold_reply(host, n);
+    if (clients_skip_southbound) {
+        written_version[1][n] = UINT_MAX; /* no client reads it */
+        is_acknowledged[1][n] = true;
+    }
 }
 
-unsigned version_of_write(int n)
+unsigned version_of_write(size_t i, int n)
 {
-    return written_version[n];
+    return written_version[i][n];
 }
 
 /* One of `here`'s copies stands for the connection. */
@@ -521,8 +528,10 @@ MOCK(enum ovnha_result, ovnha_hung_disk_kill_servers, const struct ovnha_context
      struct ovnha_err *err)
 {
     (void)context, (void)err;
-    if (here->gate.pid) {
-        kill_gate(here);
+    for (size_t i = 0; i < DATABASES; i++) {
+        if (here->gate[i].pid) {
+            kill_gate(here, i);
+        }
     }
     for (size_t i = 0; i < DATABASES; i++) {
         if (here->world.server[i].process != GONE) {

@@ -228,17 +228,17 @@ static void slow_disks_may_lose_the_rename_of_the_state(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(slow_disks_allow_a_failover),
-    STORY(slow_disks_allow_it_before_they_are_measured),
-    STORY(slow_disks_may_queue_a_write_of_the_active_node),
-    STORY(slow_disks_count_as_hung_after_ten_seconds_there),
-    STORY(slow_disks_let_a_replica_store_the_state),
-    STORY(slow_disks_of_voters_are_waited_for),
-    STORY(slow_disks_do_not_fail_the_next_promotion),
-    STORY(slow_disks_of_voters_must_make_progress),
-    STORY(slow_disks_get_a_withdrawal_before_the_daemon_exits),
-    STORY(slow_disks_may_store_an_admission_after_a_divergence),
-    STORY(slow_disks_may_lose_the_rename_of_the_state),
+    STORY_IN(ASYNC, slow_disks_allow_a_failover),
+    STORY_IN(ASYNC, slow_disks_allow_it_before_they_are_measured),
+    STORY_IN(ASYNC, slow_disks_may_queue_a_write_of_the_active_node),
+    STORY_IN(ASYNC, slow_disks_count_as_hung_after_ten_seconds_there),
+    STORY_IN(ASYNC, slow_disks_let_a_replica_store_the_state),
+    STORY_IN(ASYNC, slow_disks_of_voters_are_waited_for),
+    STORY_IN(ASYNC, slow_disks_do_not_fail_the_next_promotion),
+    STORY_IN(ASYNC, slow_disks_of_voters_must_make_progress),
+    STORY_IN(ASYNC, slow_disks_get_a_withdrawal_before_the_daemon_exits),
+    STORY_IN(ASYNC, slow_disks_may_store_an_admission_after_a_divergence),
+    STORY_IN(ASYNC, slow_disks_may_lose_the_rename_of_the_state),
 };
 
 const struct stories slow_disk_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -20,10 +20,28 @@
 /* For all to be as it stays: a fence, a restart, and what helpers wait for. */
 #define SETTLE_MS 60000
 
+/* A set of variations of a story or of a random sequence; without any, it runs on the
+ * product's defaults.  A new variation must leave the meaning of each seed as it is. */
+enum variation {
+    WITH_A_FAULT = 1, /* among commands */
+    WITH_DIRECTORY_FAULTS = 2,
+    NORTHBOUND_ONLY = 4, /* synchronous=nb */
+    NOT_DURABLE = 8,     /* with this, some sequences also draw asynchronous mode */
+    WITHOUT_GATES = 16,  /* synchronous=none, until a story sets another mode */
+    NONDURABLE = NORTHBOUND_ONLY | NOT_DURABLE,
+    ASYNC = WITHOUT_GATES | NONDURABLE,
+};
+
+/* gates.c.  Call it before any host is on. */
+void set_varied_mode(enum synchronous_mode mode, unsigned variations);
+
 void begin(size_t n, unsigned seed);
 int set_up(void **state); /* three hosts that are off */
 int tear_down(void **state);
-#define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+#define VARIED_STORY(name, variations, end)                                              \
+    cmocka_unit_test_prestate_setup_teardown(name, set_up, end, &(unsigned){variations})
+#define STORY(name)                VARIED_STORY(name, 0, tear_down)
+#define STORY_IN(variations, name) VARIED_STORY(name, variations, tear_down)
 
 struct stories {
     const struct CMUnitTest *story;
@@ -46,7 +64,9 @@ void set_all_standby(bool is_standby);
 void allow_older_record(const struct host *host);
 /* All hosts: the active, and the other two. */
 struct host *start(struct host *others[2]);
-/* The same with two hosts instead of three. */
+/* The same after this time, on which the meaning of a seed depends. */
+struct host *start_within(int ms, struct host *others[2]);
+/* As start(), with two hosts instead of three. */
 struct host *start_two(struct host *others[2]);
 
 struct host *the_active(void);
@@ -71,12 +91,12 @@ extern int write_every_ms;
 void write_before_the_start(struct host *host);
 /* The age, at `then`, of the oldest write that the host lacks; 0: none. */
 ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
-/* The number of writes that gates have acknowledged. */
+/* The number of writes that every gate has acknowledged. */
 int count_acknowledged(void);
-/* synchronous_stories.c: only the active host has a gate, and no client waits for it. */
+/* synchronous_stories.c: only the active host has gates, and no client waits for them. */
 void assert_gates_are_right(const struct host *active);
-/* In durable mode: a client has read this version of the first database. */
-void note_read(const struct host *active, unsigned version);
+/* In durable mode: a client has read this version of database `db`. */
+void note_read(const struct host *active, size_t db, unsigned version);
 /* ... and only `left` remains of the host's database `db`. */
 void note_power_loss(const struct host *host, size_t db, const struct copy *left);
 /* Call it when the host is promoted, or to judge it as if it were. */
@@ -89,15 +109,6 @@ int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
                            const struct host *from, const struct host *to);
 /* The entry before that. */
 void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
-
-/* A set of variations of a random sequence.  One that is absent draws no random number,
- * so that a new variation leaves the meaning of each seed as it is. */
-enum variation {
-    WITH_GATE = 1,    /* in orders.c; the other sequences draw their mode */
-    WITH_A_FAULT = 2, /* among commands */
-    DURABLE = 4,
-    WITH_DIRECTORY_FAULTS = 8,
-};
 
 /* orders.c: runs the sequence of faults with this seed, instead of a story. */
 void run_any_order(unsigned seed, unsigned variations);

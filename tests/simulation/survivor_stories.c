@@ -93,7 +93,7 @@ static void crash_southbound(void)
 
 static void crash_gate(void)
 {
-    kill_gate(active);
+    kill_gates(active);
 }
 
 static void crash_replica_server(void)
@@ -218,11 +218,11 @@ static void an_idle_gate_releases_without_its_replica(void **state)
     replica->is_refused[NB] = true;
     crash_northbound();
     pass(2000);
-    assert_int_equal(active->gate.released, active->copy[NB].version);
+    assert_int_equal(active->gate[0].released, active->copy[NB].version);
     assert_string_equal(ovnha_synchronous_attribute(active->helper), "synchronous");
     clients_rest = false;
     pass(2000);
-    assert_true(active->gate.released < active->copy[NB].version);
+    assert_true(active->gate[0].released < active->copy[NB].version);
 }
 
 /* In maintenance, nothing restarts the server. */
@@ -288,8 +288,8 @@ static void new_servers_without_a_daemon_end_the_standing(void **state)
 static const struct CMUnitTest stories[] = {
     STORY(an_idle_site_survives_a_host_loss_after_any_event),
     STORY(a_busy_site_survives_a_host_loss_after_any_event),
-    STORY(clients_do_not_wait_for_southbound),
-    STORY(a_lagging_replica_outranks_a_rebooted_active),
+    STORY_IN(NONDURABLE, clients_do_not_wait_for_southbound),
+    STORY_IN(NONDURABLE, a_lagging_replica_outranks_a_rebooted_active),
     STORY(the_first_write_waits_for_at_most_max_lag),
     STORY(an_idle_gate_releases_without_its_replica),
     STORY(clients_do_not_wait_for_a_replica_that_stays_away),

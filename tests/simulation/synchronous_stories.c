@@ -17,9 +17,13 @@ static struct host *active, *others[2];
 void assert_gates_are_right(const struct host *host)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        assert_int_equal(hosts[i].gate.pid != 0, synchronous_mode && &hosts[i] == host);
+        for (size_t db = 0; db < DATABASES; db++) {
+            const struct modelled_gate *gate = &hosts[i].gate[db];
+
+            assert_int_equal(gate->pid != 0, is_synchronous(db) && &hosts[i] == host);
+            assert_in_range(gate->n_held, 0, 1);
+        }
     }
-    assert_in_range(host->gate.n_held, 0, 1);
 }
 
 static void start_in(enum synchronous_mode mode, size_t n)
@@ -242,7 +246,7 @@ static void strict_mode_keeps_the_last_replica_if_the_flush_fails(void **state)
     }
 }
 
-static void the_default_mode_continues_after_a_flush_that_hangs(void **state)
+static void writes_continue_after_a_flush_that_hangs(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 2);
@@ -375,7 +379,7 @@ static void a_new_daemon_adopts_the_gate_without_a_pause(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 3);
-    const pid_t pid = active->gate.pid;
+    const pid_t pid = active->gate[0].pid;
 
     kill_helper(active);
     assert_in_range(longest_pause(1000), 0, 100);
@@ -384,10 +388,10 @@ static void a_new_daemon_adopts_the_gate_without_a_pause(void **state)
     }
     for (int ms = 0; ms < 3000; ms++) {
         pass(1);
-        assert_true(active->gate.is_open);
-        assert_true(active->gate.awaited[0] && active->gate.awaited[1]);
+        assert_true(active->gate[0].is_open);
+        assert_true(active->gate[0].awaited[0] && active->gate[0].awaited[1]);
     }
-    assert_int_equal(active->gate.pid, pid);
+    assert_int_equal(active->gate[0].pid, pid);
     assert_all_is_well();
 }
 
@@ -460,7 +464,7 @@ static void one_replica_releases_clients_after_a_switchover(void **state)
 static void one_replica_releases_the_clients_of_a_new_gate(void **state)
 {
     (void)state;
-    assert_one_replica_releases_clients(kill_gate);
+    assert_one_replica_releases_clients(kill_gates);
 }
 
 static void one_replica_releases_the_clients_of_an_adopted_gate(void **state)
@@ -475,7 +479,7 @@ static void a_gate_is_adopted_although_the_mode_was_turned_off(void **state)
     start_in(SYNCHRONOUS, 3);
     is_in_maintenance = true;
     pass(SETTLE_MS);
-    setenv("OCF_RESKEY_synchronous", "", 1);
+    setenv("OCF_RESKEY_synchronous", "none", 1);
     for (size_t i = 0; i < n_hosts; i++) {
         kill_helper(&hosts[i]);
         begin_helper(&hosts[i]);
@@ -484,13 +488,13 @@ static void a_gate_is_adopted_although_the_mode_was_turned_off(void **state)
     assert_reports(active, "state", "\"synchronous\"");
     others[0]->is_stuck = true;
     assert_in_range(longest_pause(10000), 900, 1400);
-    kill_gate(active);
+    kill_gates(active);
     assert_in_range(longest_pause(5000), 0, 300);
 
     /* A plan removes the gate. */
     set_synchronous_mode(ASYNCHRONOUS);
-    active->gate.is_wanted = false;
-    kill_gate(active);
+    active->gate[0].is_wanted = false;
+    kill_gates(active);
     others[0]->is_stuck = is_in_maintenance = false;
     assert_all_is_well();
     assert_reports(active, "state", "absent");
@@ -500,10 +504,10 @@ static void a_dead_or_hung_gate_is_restarted(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 3);
-    kill_gate(active);
+    kill_gates(active);
     assert_in_range(longest_pause(5000), 0, 300);
     assert_serves_again(active);
-    active->gate.is_hung = true;
+    active->gate[0].is_hung = true;
     assert_in_range(longest_pause(10000), 2800, 3600);
     assert_serves_again(active);
 }
@@ -513,7 +517,7 @@ static void a_gate_that_cannot_start_moves_the_role(void **state)
     (void)state;
     start_in(SYNCHRONOUS, 3);
     active->cannot_start_gate = true;
-    kill_gate(active);
+    kill_gates(active);
     pass(3000);
     assert_false(accepts_writes(active));
     assert_true(is_in_sync(active, others[0]) && is_in_sync(active, others[1]));
@@ -600,7 +604,7 @@ static void a_restore_keeps_the_gate(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 3);
-    const pid_t pid = active->gate.pid;
+    const pid_t pid = active->gate[0].pid;
     const uint64_t counter = active->helper->sync->record.generation.counter;
 
     json_decref(ask_helper(active, "ovnha/renew", ""));
@@ -608,7 +612,7 @@ static void a_restore_keeps_the_gate(void **state)
     assert_int_equal(active->helper->sync->record.generation.counter, counter + 1);
     assert_in_range(longest_pause(5000), 0, 100);
     assert_all_is_well();
-    assert_int_equal(active->gate.pid, pid);
+    assert_int_equal(active->gate[0].pid, pid);
 }
 
 static void a_gate_without_a_server_is_stopped(void **state)
@@ -619,7 +623,7 @@ static void a_gate_without_a_server_is_stopped(void **state)
     pass(SETTLE_MS);
     kill_server(active, 0);
     pass(2000);
-    assert_int_equal(active->gate.pid, 0);
+    assert_int_equal(active->gate[0].pid, 0);
     assert_true(is_in_sync(active, others[0]) && is_in_sync(active, others[1]));
     is_in_maintenance = false;
     assert_all_is_well();
@@ -666,10 +670,10 @@ static const struct CMUnitTest stories[] = {
     STORY(a_busy_active_server_excludes_no_replica),
     STORY(an_uncommitted_removal_holds_clients),
     STORY(a_replica_stops_while_the_active_daemon_is_dead),
-    STORY(a_power_loss_right_after_the_last_removal_loses_nothing),
-    STORY(strict_mode_keeps_the_last_replica_if_the_flush_fails),
-    STORY(the_default_mode_continues_after_a_flush_that_hangs),
-    STORY(an_adopted_gate_holds_clients_during_the_flush),
+    STORY_IN(NONDURABLE, a_power_loss_right_after_the_last_removal_loses_nothing),
+    STORY_IN(NONDURABLE, strict_mode_keeps_the_last_replica_if_the_flush_fails),
+    STORY_IN(NONDURABLE, writes_continue_after_a_flush_that_hangs),
+    STORY_IN(NONDURABLE, an_adopted_gate_holds_clients_during_the_flush),
     STORY(a_slow_replica_returns_when_it_is_the_last_one),
     STORY(a_replica_that_is_always_slow_is_excluded),
     STORY(a_replica_that_cannot_store_its_removal_keeps_running),
@@ -677,21 +681,21 @@ static const struct CMUnitTest stories[] = {
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),
     STORY(one_replica_releases_clients_after_a_crash),
-    STORY(one_replica_releases_clients_without_southbound),
+    STORY_IN(NORTHBOUND_ONLY, one_replica_releases_clients_without_southbound),
     STORY(one_replica_releases_clients_after_a_switchover),
     STORY(one_replica_releases_the_clients_of_a_new_gate),
     STORY(one_replica_releases_the_clients_of_an_adopted_gate),
-    STORY(a_gate_is_adopted_although_the_mode_was_turned_off),
+    STORY_IN(NONDURABLE, a_gate_is_adopted_although_the_mode_was_turned_off),
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),
-    STORY(a_replica_whose_gate_cannot_start_is_passed_over),
-    STORY(an_incomplete_check_keeps_the_previous_result),
-    STORY(a_server_is_not_restarted_if_its_gate_cannot_start),
-    STORY(role_changes_pause_clients_briefly),
-    STORY(a_restore_keeps_the_gate),
-    STORY(a_gate_without_a_server_is_stopped),
-    STORY(a_bypass_is_reported),
-    STORY(a_failed_probe_is_reported),
+    STORY_IN(NONDURABLE, a_replica_whose_gate_cannot_start_is_passed_over),
+    STORY_IN(NONDURABLE, an_incomplete_check_keeps_the_previous_result),
+    STORY_IN(NONDURABLE, a_server_is_not_restarted_if_its_gate_cannot_start),
+    STORY_IN(NONDURABLE, role_changes_pause_clients_briefly),
+    STORY_IN(NONDURABLE, a_restore_keeps_the_gate),
+    STORY_IN(NONDURABLE, a_gate_without_a_server_is_stopped),
+    STORY_IN(NONDURABLE, a_bypass_is_reported),
+    STORY_IN(NONDURABLE, a_failed_probe_is_reported),
 };
 
 const struct stories synchronous_stories = {stories, sizeof stories / sizeof stories[0]};

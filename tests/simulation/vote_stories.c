@@ -18,8 +18,6 @@ static void start_durable(size_t n)
 {
     end_hosts();
     begin_clients(n, 1, BOTH);
-    set_synchronous_mode(SYNCHRONOUS);
-    set_durable(true);
     write_every_ms = 1000;
     clients.staying = clients.arriving = BOTH;
     active = start(others);
@@ -264,7 +262,7 @@ static void a_failed_voter_awaits_no_barrier_without_its_gate(void **state)
         pass(1);
     }
     active->cannot_start_gate = true;
-    kill_gate(active);
+    kill_gates(active);
     await_service_by(replica, CALL_MS / 4);
 }
 
@@ -276,7 +274,7 @@ static void a_node_gives_way_only_after_its_gate_is_back_or_given_up(void **stat
         active->has_full_disk = true;
         active->state_directory.errnum = k < 2 ? 0 : EIO;
         active->cannot_start_gate = k % 2;
-        kill_gate(active);
+        kill_gates(active);
         await_service_by(replica, TAKEOVER_MS);
     }
 }
@@ -319,26 +317,33 @@ static void a_failed_voter_stays_until_it_has_to_go(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    CLIENT_STORY(a_hung_voter_keeps_the_role_despite_a_closed_port),
-    CLIENT_STORY(a_hung_voter_gives_way_if_two_others_vote),
-    CLIENT_STORY(a_hung_voter_is_fenced_if_no_flush_returns),
-    CLIENT_STORY(a_hung_voter_is_fenced_although_its_runtime_directory_is_full),
-    CLIENT_STORY(a_hung_voter_is_fenced_if_it_has_no_carrier),
-    CLIENT_STORY(a_hung_voter_is_not_fenced_if_its_disk_returns_in_time),
-    CLIENT_STORY(a_hung_voter_is_fenced_if_an_administrator_moves_the_role),
-    CLIENT_STORY(a_hung_replica_gets_no_role_from_a_full_disk),
-    CLIENT_STORY(a_hung_replica_is_not_promoted_as_the_last_node),
-    CLIENT_STORY(a_hung_replica_is_fenced_if_a_restart_needs_its_vote),
-    CLIENT_STORY(a_hung_replica_is_not_fenced_for_a_standby),
-    CLIENT_STORY(a_hung_voter_fails_no_stop_without_fencing),
-    CLIENT_STORY(a_slow_disk_fails_no_stop_after_an_outdated_request),
-    CLIENT_STORY(a_hung_active_node_counts_as_no_voter),
-    CLIENT_STORY(a_hung_state_directory_leaves_the_databases_writable),
-    CLIENT_STORY(a_failed_voter_leaves_although_its_runtime_directory_is_full),
-    CLIENT_STORY(a_failed_voter_awaits_no_barrier_without_its_gate),
-    CLIENT_STORY(a_node_gives_way_only_after_its_gate_is_back_or_given_up),
-    CLIENT_STORY(a_failed_voter_serves_until_a_replica_has_its_relay),
-    CLIENT_STORY(a_failed_voter_stays_until_it_has_to_go),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_voter_keeps_the_role_despite_a_closed_port),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_voter_gives_way_if_two_others_vote),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_voter_is_fenced_if_no_flush_returns),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_hung_voter_is_fenced_although_its_runtime_directory_is_full),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_voter_is_fenced_if_it_has_no_carrier),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_hung_voter_is_not_fenced_if_its_disk_returns_in_time),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_hung_voter_is_fenced_if_an_administrator_moves_the_role),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_replica_gets_no_role_from_a_full_disk),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_replica_is_not_promoted_as_the_last_node),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_hung_replica_is_fenced_if_a_restart_needs_its_vote),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_replica_is_not_fenced_for_a_standby),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_voter_fails_no_stop_without_fencing),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_slow_disk_fails_no_stop_after_an_outdated_request),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_hung_active_node_counts_as_no_voter),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_hung_state_directory_leaves_the_databases_writable),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_failed_voter_leaves_although_its_runtime_directory_is_full),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_failed_voter_awaits_no_barrier_without_its_gate),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY,
+                    a_node_gives_way_only_after_its_gate_is_back_or_given_up),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_failed_voter_serves_until_a_replica_has_its_relay),
+    CLIENT_STORY_IN(NORTHBOUND_ONLY, a_failed_voter_stays_until_it_has_to_go),
 };
 
 const struct stories vote_stories = {stories, sizeof stories / sizeof stories[0]};

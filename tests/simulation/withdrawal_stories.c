@@ -195,15 +195,15 @@ static void withdrawal_while_the_lag_is_unknown(void **state)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(withdrawal_of_a_disconnected_replica),
-    STORY(withdrawal_of_a_late_replica),
-    STORY(withdrawal_of_a_stopped_replica),
-    STORY(withdrawal_of_a_replica_without_a_cluster),
-    STORY(withdrawal_after_a_logged_violation),
-    STORY(withdrawal_after_a_gap_in_the_log),
-    STORY(withdrawal_after_a_feeder_mismatch),
-    STORY(withdrawal_of_a_diverged_replica),
-    STORY(withdrawal_while_the_lag_is_unknown),
+    STORY_IN(ASYNC, withdrawal_of_a_disconnected_replica),
+    STORY_IN(ASYNC, withdrawal_of_a_late_replica),
+    STORY_IN(ASYNC, withdrawal_of_a_stopped_replica),
+    STORY_IN(ASYNC, withdrawal_of_a_replica_without_a_cluster),
+    STORY_IN(ASYNC, withdrawal_after_a_logged_violation),
+    STORY_IN(ASYNC, withdrawal_after_a_gap_in_the_log),
+    STORY_IN(ASYNC, withdrawal_after_a_feeder_mismatch),
+    STORY_IN(ASYNC, withdrawal_of_a_diverged_replica),
+    STORY_IN(ASYNC, withdrawal_while_the_lag_is_unknown),
 };
 
 const struct stories withdrawal_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -550,8 +550,7 @@ void run_any_witness_order(unsigned seed, unsigned variations)
     begin(2, seed);
     has_witness = requires_quorum = true;
     has_fencing = seed % 8 != 4;
-    set_synchronous_mode(seed % 7 == 0 ? STRICTLY_SYNCHRONOUS : SYNCHRONOUS);
-    set_durable(variations & DURABLE);
+    set_varied_mode(seed % 7 == 0 ? STRICTLY_SYNCHRONOUS : SYNCHRONOUS, variations);
     power_on_all();
     pass(10000);
     fencing_fails = seed % 3 == 0;
@@ -572,30 +571,30 @@ void run_any_witness_order(unsigned seed, unsigned variations)
 }
 
 static const struct CMUnitTest stories[] = {
-    STORY(either_host_is_lost_and_never_fenced),
-    STORY(the_survivor_keeps_its_score_until_it_is_promoted),
-    STORY(the_survivor_postpones_its_attributes),
-    STORY(the_survivor_announces_its_address_for_some_time),
-    STORY(the_loss_of_the_witness_pauses_nothing),
-    STORY(the_active_node_survives_a_cut_link),
-    STORY(an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum),
-    STORY(a_former_active_node_returns_unfenced),
-    STORY(a_new_daemon_keeps_the_witness),
-    STORY(one_node_is_off_and_another_machine_reboots),
-    STORY(a_replica_follows_at_once_without_a_notification),
-    STORY(a_device_is_added_to_a_running_cluster),
-    STORY(a_resource_that_requires_fencing_waits_for_it),
-    STORY(a_resource_that_requires_fencing_needs_no_shared_session),
-    STORY(a_peer_that_reports_no_witness_is_not_outvoted),
-    STORY(an_asynchronous_northbound_waits_for_fencing),
-    STORY(an_outdated_replica_wakes_alone),
-    STORY(an_outdated_active_node_wakes_alone),
-    STORY(an_outdated_unmanaged_node_wakes_alone),
-    STORY(an_interrupted_unmanaged_node_continues_when_its_peer_reports),
-    STORY(an_outvoted_node_rejoins_without_a_daemon),
-    STORY(an_outdated_node_gets_a_new_daemon_when_it_wakes),
-    STORY(an_outdated_node_reboots_alone),
-    STORY(a_node_wakes_alone_in_its_promotion),
+    STORY_IN(NONDURABLE, either_host_is_lost_and_never_fenced),
+    STORY_IN(NONDURABLE, the_survivor_keeps_its_score_until_it_is_promoted),
+    STORY_IN(NONDURABLE, the_survivor_postpones_its_attributes),
+    STORY_IN(NONDURABLE, the_survivor_announces_its_address_for_some_time),
+    STORY_IN(NONDURABLE, the_loss_of_the_witness_pauses_nothing),
+    STORY_IN(NONDURABLE, the_active_node_survives_a_cut_link),
+    STORY_IN(NONDURABLE, an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum),
+    STORY_IN(NONDURABLE, a_former_active_node_returns_unfenced),
+    STORY_IN(NONDURABLE, a_new_daemon_keeps_the_witness),
+    STORY_IN(NONDURABLE, one_node_is_off_and_another_machine_reboots),
+    STORY_IN(NONDURABLE, a_replica_follows_at_once_without_a_notification),
+    STORY_IN(NONDURABLE, a_device_is_added_to_a_running_cluster),
+    STORY_IN(NONDURABLE, a_resource_that_requires_fencing_waits_for_it),
+    STORY_IN(NONDURABLE, a_resource_that_requires_fencing_needs_no_shared_session),
+    STORY_IN(NONDURABLE, a_peer_that_reports_no_witness_is_not_outvoted),
+    STORY_IN(NONDURABLE, an_asynchronous_northbound_waits_for_fencing),
+    STORY_IN(NONDURABLE, an_outdated_replica_wakes_alone),
+    STORY_IN(NONDURABLE, an_outdated_active_node_wakes_alone),
+    STORY_IN(NONDURABLE, an_outdated_unmanaged_node_wakes_alone),
+    STORY_IN(NONDURABLE, an_interrupted_unmanaged_node_continues_when_its_peer_reports),
+    STORY_IN(NONDURABLE, an_outvoted_node_rejoins_without_a_daemon),
+    STORY_IN(NONDURABLE, an_outdated_node_gets_a_new_daemon_when_it_wakes),
+    STORY_IN(NONDURABLE, an_outdated_node_reboots_alone),
+    STORY_IN(NONDURABLE, a_node_wakes_alone_in_its_promotion),
 };
 
 const struct stories witness_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -230,7 +230,7 @@ const struct ovnha_param ovnha_params_table[] = {
             "in place, which preserves even writes that no replica has received, and is "
             "fast for small databases; after three restarts in a minute or six in an "
             "hour, the role moves instead. With auto, the server is restarted in place "
-            "if its database file is below 9 MB, if another server was busy, or if no "
+            "if its database file is below 9 MB, if a database is asynchronous, or if no "
             "other node can be promoted; "
             "otherwise the role moves, which is faster. With guard=no, the action is "
             "always move. If Pacemaker restarts the failed instance before it promotes a "

@@ -63,9 +63,7 @@ static void kill_silent_servers(struct resident *r)
             continue;
         }
         if (ovnha_kill_server(r->context, i, "it delays the recovery of a crashed server",
-                              &err) == OVNHA_OK) {
-            r->roles->restart.has_killed = true;
-        } else {
+                              &err) != OVNHA_OK) {
             qb_log(LOG_ERR, "%s", err.text);
         }
     }

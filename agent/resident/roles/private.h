@@ -43,7 +43,6 @@ struct resident_restart {
     ovnha_msec asked_at; /* the recovery waits for a forecast; or 0 */
     bool put_off; /* handling of the last crash is postponed, and that was logged */
     ovnha_msec delayed_since; /* a silent server delays the recovery; or 0 */
-    bool has_killed;          /* such a server, for the present recovery */
     struct ovnha_restarts past;
 };
 

@@ -47,6 +47,12 @@
  * A server has died.
  */
 
+/* No replica of an asynchronous database is known to have the last writes. */
+static bool replicas_have_every_write(const struct resident *r)
+{
+    return r->context->params.synchronous == r->context->params.databases;
+}
+
 static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
 {
     struct ovnha_recovery_facts facts = {
@@ -77,14 +83,12 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
     facts.has_candidate = false;
     facts.restarts.n = 0;
     ovnha_recovery(&facts, ovnha_now(), &alone);
-    /* The replicas may lack the last writes of a server that was busy. */
-    const bool keeps_writes = r->roles->restart.has_killed && !prefers_move &&
-                              alone.recovery == OVNHA_RECOVERY_RESTART;
+    const bool moves_for_speed = verdict->recovery != alone.recovery && !prefers_move;
 
-    if (keeps_writes) {
+    if (moves_for_speed && !replicas_have_every_write(r)) {
         *verdict = alone;
         ovnha_text_copy(verdict->reason, sizeof verdict->reason,
-                        "a failover could lose writes of the killed server");
+                        "a failover could lose writes of an asynchronous database");
     }
     /* A node that is not ready gives way at the end of its restart. */
     const bool has_choice = verdict->recovery != alone.recovery ||
@@ -115,7 +119,6 @@ static void log_end(struct resident *r, const struct ovnha_operation *operation)
     qb_log(worked ? LOG_NOTICE : LOG_ERR, OVNHA_LINE_RESTART_OVER,
            worked ? "is done" : "has failed");
     ovnha_peers_expect_reports(r, SESSIONS_SETTLE_MS);
-    r->roles->restart.has_killed = false;
     if (!worked) {
         /* That gives the recovery another try, within the limits for restarts. */
         r->roles->restart.served |= ovnha_roles_restart_was_delayed(r, operation);
@@ -150,7 +153,6 @@ void ovnha_resident_recover(struct resident *r)
         ovnha_resident_is_seen_serving(r) ||
         (r->roles->restart.served &&
          ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
-    r->roles->restart.has_killed &= r->roles->restart.served;
     await_deaths(r);
     ovnha_roles_kill_busy_servers(r);
     if (!r->roles->restart.served || !ovnha_recovery_is_due(ovnha_instance_facts(r))) {

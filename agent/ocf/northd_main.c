@@ -95,9 +95,15 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
            !ovnha_deadline_passed(limit, ovnha_now())) {
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
-    /* Polling tends to catch the moment between a handshake and its rejection. */
-    if (db < 0 && patience_ms > 0) {
-        db = ovnha_northd_find_rejected(context, deadline);
+    /* A database counts as connected between a handshake and its rejection.  Polling
+     * tends to catch that moment, and so can the question that preceded a disconnected
+     * one. */
+    const bool may_hide_rejection = db < 0 ? patience_ms > 0 : db > 0;
+    const int rejected =
+        may_hide_rejection ? ovnha_northd_find_rejected(context, deadline) : -1;
+
+    if (rejected >= 0) {
+        db = rejected;
     }
     ovnha_condition_report_database(context->invocation, context->paths.northd_pidfile,
                                     db < 0, context->deadline);

@@ -124,7 +124,7 @@ is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate for TLS: set t
 is_degraded "the wrong CA" "nb_db .*: certificate verify failed" "${tls[@]}" \
 	OCF_RESKEY_cacert="$work/other.pem"
 is_degraded "a certificate that the server does not trust" \
-	"[ns]b_db .*may not trust the certificate in parameter 'cert'" "${tls[@]}" \
+	"nb_db .*may not trust the certificate in parameter 'cert'" "${tls[@]}" \
 	OCF_RESKEY_privkey="$work/other.key" OCF_RESKEY_cert="$work/other.pem"
 is_degraded "only Southbound is missing" "sb_db unix:$work/none: No such file" "${tls[@]}" \
 	OCF_RESKEY_sb_db="unix:$work/none"

@@ -6,11 +6,11 @@
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <glib.h>
 
+#include "cli/base/progress.h"
 #include "libovnha/base/json_member.h"
 #include "saved.h"
 
@@ -21,94 +21,92 @@ static constexpr size_t MIN_BACKUPS = 7;
 static constexpr char ROUTINE_NAME[] =
     "+([0-9])T+([0-9])Z-generation-+([0-9])?(-+([0-9]))";
 
-/* What the backups that are newer than the present one preserve. */
-struct kept {
-    size_t n;
-    json_t *schemas; /* {"DATABASE VERSION": true} */
+struct retention {
+    time_t now, limit;
+
+    /* What the backups that are newer than the present one preserve. */
+    size_t n_backups;
+    json_t *contents; /* {"HISTORY DATABASE VERSION": true} */
 };
 
-static bool has_file(const char *backup, const json_t *database)
+/* A link may lead into a backup that expires. */
+static bool has_only_files(const char *backup, size_t n_expected)
 {
-    const char *name = ovnha_json_string_or_empty(database, "file");
-    g_autofree char *path = g_build_filename(backup, name, nullptr);
-    struct stat file;
-
-    if (strchr(name, '/')) {
-        return false;
-    }
-    if (lstat(path, &file) != 0) {
-        return false;
-    }
-    return S_ISREG(file.st_mode) &&
-           file.st_size == json_integer_value(json_object_get(database, "size"));
-}
-
-static size_t count_entries(const char *path)
-{
-    g_autoptr(GDir) directory = g_dir_open(path, 0, nullptr);
+    g_autoptr(GDir) directory = g_dir_open(backup, 0, nullptr);
     size_t n = 0;
 
-    while (directory && g_dir_read_name(directory)) {
-        n++;
+    for (const char *name; directory && (name = g_dir_read_name(directory)); n++) {
+        g_autofree char *path = g_build_filename(backup, name, nullptr);
+
+        if (g_file_test(path, G_FILE_TEST_IS_SYMLINK)) {
+            return false;
+        }
     }
-    return n;
+    return n == n_expected;
 }
 
-/* Returns NULL unless the directory has the files of its manifest and nothing else.  An
- * administrator may have put anything there, and a damaged backup replaces no other. */
+/* Returns NULL unless the directory has the intact files of its manifest and nothing
+ * else. An administrator may have put anything there, and a damaged backup replaces no
+ * other. */
 static json_t *load_manifest(const char *backup)
 {
-    g_autofree char *path = g_build_filename(backup, OVNHA_CLI_MANIFEST, nullptr);
-    json_auto_t *manifest = json_load_file(path, JSON_REJECT_DUPLICATES, nullptr);
-    const json_t *databases = json_object_get(manifest, "databases");
+    json_auto_t *manifest = nullptr;
 
     if (g_file_test(backup, G_FILE_TEST_IS_SYMLINK)) {
         return nullptr;
     }
-    if (!json_is_integer(json_object_get(manifest, "taken"))) {
+    const enum ovnha_result result = ovnha_cli_saved_read(backup, &manifest, nullptr);
+
+    ovnha_activity_hide();
+    if (result != OVNHA_OK) {
         return nullptr;
     }
-    if (count_entries(backup) != json_array_size(databases) + 1) {
-        return nullptr;
-    }
-    for (size_t i = 0; i < json_array_size(databases); i++) {
-        if (!has_file(backup, json_array_get(databases, i))) {
-            return nullptr;
-        }
-    }
-    return json_incref(manifest);
+    const size_t n_databases = json_array_size(json_object_get(manifest, "databases"));
+
+    return has_only_files(backup, n_databases + 1) ? json_incref(manifest) : nullptr;
 }
 
-/* Returns true if no newer backup has one of these schemas, as after an upgrade of OVN or
- * after a database was removed from the resource. */
-static bool add_schemas(struct kept *kept, const json_t *databases)
+/* A manifest from before 2.0.0 names no history, but a generation belongs to only one. */
+static const char *history_of(const json_t *manifest)
 {
-    const size_t before = json_object_size(kept->schemas);
+    const char *history = ovnha_json_string_or_empty(manifest, "history");
+
+    return history[0] ? history : ovnha_json_string_or_empty(manifest, "generation");
+}
+
+/* Returns true if no newer backup has one of these databases in that history and schema
+ * version, as after `ovnha accept-loss` or an upgrade of OVN. */
+static bool add_contents(struct retention *retention, const json_t *manifest)
+{
+    const json_t *databases = json_object_get(manifest, "databases");
+    const size_t before = json_object_size(retention->contents);
 
     for (size_t i = 0; i < json_array_size(databases); i++) {
         const json_t *database = json_array_get(databases, i);
         g_autofree char *key =
-            g_strdup_printf("%s %s", ovnha_json_string_or_empty(database, "schema"),
+            g_strdup_printf("%s %s %s", history_of(manifest),
+                            ovnha_json_string_or_empty(database, "schema"),
                             ovnha_json_string_or_empty(database, "version"));
 
-        json_object_set_new(kept->schemas, key, json_true());
+        json_object_set_new(retention->contents, key, json_true());
     }
-    return json_object_size(kept->schemas) > before;
+    return json_object_size(retention->contents) > before;
 }
 
 /* Call it for the newest backup first. */
-static bool has_expired(struct kept *kept, const json_t *manifest, time_t limit)
+static bool has_expired(struct retention *retention, const json_t *manifest)
 {
     const json_int_t taken = json_integer_value(json_object_get(manifest, "taken"));
 
     /* Its real age is unknown, so it neither expires nor stands in for a newer backup. */
-    if (taken > time(nullptr)) {
+    if (taken > retention->now) {
         return false;
     }
-    const bool is_only_copy = add_schemas(kept, json_object_get(manifest, "databases"));
+    const bool is_only_copy = add_contents(retention, manifest);
 
-    kept->n++;
-    return taken < limit && kept->n > MIN_BACKUPS && !is_only_copy;
+    retention->n_backups++;
+    return taken < retention->limit && retention->n_backups > MIN_BACKUPS &&
+           !is_only_copy;
 }
 
 static enum ovnha_result delete_file(const char *backup, const char *name,
@@ -151,8 +149,9 @@ enum ovnha_result ovnha_expire_backups(const char *directory, time_t limit,
     g_autoptr(GError) error = nullptr;
     g_autoptr(GDir) entries = g_dir_open(directory, 0, &error);
     g_autoptr(GPtrArray) backups = g_ptr_array_new_with_free_func(g_free);
-    json_auto_t *schemas = json_object();
-    struct kept kept = {.schemas = schemas};
+    json_auto_t *contents = json_object();
+    struct retention retention = {
+        .now = time(nullptr), .limit = limit, .contents = contents};
     enum ovnha_result result = OVNHA_OK;
 
     if (!entries) {
@@ -167,7 +166,7 @@ enum ovnha_result ovnha_expire_backups(const char *directory, time_t limit,
     for (size_t i = 0; i < backups->len && result == OVNHA_OK; i++) {
         json_auto_t *manifest = load_manifest(backups->pdata[i]);
 
-        if (manifest && has_expired(&kept, manifest, limit)) {
+        if (manifest && has_expired(&retention, manifest)) {
             result = delete_backup(backups->pdata[i], manifest, err);
         }
     }

@@ -205,8 +205,9 @@ static enum ovnha_result write_manifest(const struct ovnha_cli_site *site,
                                         struct ovnha_err *err)
 {
     json_t *manifest =
-        json_pack("{s:i,s:s,s:s,s:s,s:I,s:I,s:o,s:o,s:O}", "format", FORMAT, "resource",
-                  site->view.resource, "node", site->view.self, "generation",
+        json_pack("{s:i,s:s,s:s,s:s,s:s,s:I,s:I,s:o,s:o,s:O}", "format", FORMAT,
+                  "resource", site->view.resource, "node", site->view.self, "history",
+                  site->view.cluster.record.history.id, "generation",
                   site->view.cluster.record.generation.uuid, "counter",
                   (json_int_t)site->view.cluster.record.generation.counter, "taken",
                   (json_int_t)time(NULL), "ovs",

@@ -13,6 +13,7 @@ set -eu
 
 command=$OVNHA_BUILDDIR/cli/ovnha
 answers=$work/answers
+HISTORY=5c1e09b7-7a3e-4c1f-9a5f-0d4b2d1f7c11
 mkdir -p "$work/run/ovndb" "$answers" "$work/durable/ovndb"
 # Restores that other tests have killed leave their directories there.
 [[ $OVNHA_SRCDIR:$OVNHA_BUILDDIR == */var/tmp/* ]] || mount -t tmpfs tmpfs /var/tmp
@@ -24,7 +25,7 @@ ovnha() { # ARGUMENTS...
 
 helper_says() { # CANDIDACY REASON SERVING
 	cat >"$answers/judge" <<-JSON
-		{"record": "{\"format\":1,\"generation\":\"6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11\",\"counter\":7,\"revision\":3,\"active\":\"node1\",\"in-sync\":{\"node1\":\"\"},\"leaving\":{},\"attempt\":\"\",\"attempt-counter\":0,\"attempt-node\":\"\"}",
+		{"record": "{\"format\":1,\"generation\":\"6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11\",\"counter\":7,\"revision\":3,\"active\":\"node1\",\"in-sync\":{\"node1\":\"\"},\"leaving\":{},\"attempt\":\"\",\"attempt-counter\":0,\"attempt-node\":\"\",\"history\":{\"format\":1,\"id\":\"$HISTORY\",\"origin\":\"upgrade\",\"chosen-at\":0,\"supersedes\":[],\"ancestors\":[]}}",
 		"candidacy": "$1", "reason": "$2", "serving": $3, "node": "node1", "nodes": {},
 		"databases": [{"name": "nb", "socket": "$(socket 1 nb)"}, {"name": "sb", "socket": "$(socket 1 sb)"}],
 		"record-file": "$work/durable/ovndb/record.json"}
@@ -214,11 +215,24 @@ is "... but no other backup of over 14 days" "$(ages)" "0 0 0 1 2 3 4 5 6 13 30 
 rm -r "${backups:?}"/*
 for days in 1 2 3 4 5 6 7; do
 	old_backup TIME-generation-7 "$days" && truncate -s 100 "$old/ovnnb_db.db"
+	old_backup TIME-generation-7-2 "$days" && sed -i s/a2/a3/ "$old/ovnnb_db.db"
+	old_backup TIME-generation-7-3 "$days" && ln -sf "$work/left/next/ovnnb_db.db" "$old"
 	old_backup TIME-generation-7 $((-400 - days))
 done
 old_backup TIME-generation-7 20
 ok "the timer runs beside damaged and misdated backups" ovnha "${timer[@]}"
 ok "[data-loss] ... which replace no good one" test -d "$old"
+
+rm -r "${backups:?}"/*
+is "a manifest names its history" "$(sed -n 's/.*"history": "\(.*\)".*/\1/p' "$work/left/next/manifest.json")" "$HISTORY"
+for days in 1 2 3 4 5 6 7; do old_backup TIME-generation-7 "$days"; done
+old_backup TIME-generation-6 20 's/"generation": "./"generation": "0/'
+for days in 30 31; do old_backup TIME-generation-5 "$days" 's/"history": "./"history": "0/'; done
+for days in 40 41; do old_backup TIME-generation-4 "$days" '/"history":/d; s/"generation": "./"generation": "1/'; done
+old_backup TIME-generation-3 50 '/"history":/d; s/"generation": "./"generation": "2/'
+ok "the timer runs after the site has discarded a history" ovnha "${timer[@]}"
+is "[data-loss] ... and keeps the last backup of each history, and of each generation whose history is unknown" \
+	"$(ages)" "0 1 2 3 4 5 6 7 30 40 50"
 
 rm -r "${backups:?}"/*
 for days in 20 21 22 23 24 25 26 27; do old_backup TIME-generation-7 "$days"; done
@@ -378,6 +392,8 @@ overwrite() { # FILE OFFSET: with standard input
 	dd of="$1" bs=1 seek="$2" conv=notrunc status=none
 }
 for offset in 0 "${offsets[1]}" "${offsets[-2]}" "${offsets[-1]}"; do
+	verdict="$work/damaged.db is damaged at offset $offset:"
+	((offset > 0)) || verdict="$work/damaged.db is not a database file, or is damaged at offset 0:"
 	for damage in header body zeros; do
 		cp "$log" "$work/damaged.db"
 		case $damage in
@@ -386,7 +402,7 @@ for offset in 0 "${offsets[1]}" "${offsets[-2]}" "${offsets[-1]}"; do
 		zeros) truncate -s $((offset + 70)) "$work/damaged.db" && truncate -r "$log" "$work/damaged.db" ;;
 		esac
 		ok "a damaged file is refused: $damage at $offset" \
-			says "is damaged at offset $offset:" ovnha restore --yes "$work/damaged.db"
+			says "$verdict" ovnha restore --yes "$work/damaged.db"
 	done
 done
 head -c -9 "$log" >"$work/torn.db"

@@ -138,6 +138,8 @@ static const struct {
      &cli.svg, DECISIVE},
     {"cib", 'c', "FILE", "doctor, timeline", "Read this CIB file instead of the cluster's",
      &cli.cib, DECISIVE},
+    {"preflight", 'P', "FILE", "doctor", "Check that the cluster has what this new CIB relies on",
+     &cli.preflight, DECISIVE},
     {"watch", 'w', NULL, "status", "Refresh continuously; press q to quit",
      &cli.watch, HARMLESS},
     {"listen", 'N', "WHERE", "metrics", "Serve GET /metrics at [ADDRESS:]PORT",

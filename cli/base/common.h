@@ -40,6 +40,7 @@ struct ovnha_cli {
     const char *table, *action; /* lists that select an undo's transactions; NULL: all */
     const char *svg;   /* the file for a picture, or NULL */
     const char *cib;   /* a file in the place of the live CIB, or NULL */
+    const char *preflight; /* a CIB file that is about to be pushed, or NULL */
     bool list;         /* say what there is, and do nothing */
     size_t n_logs;     /* logs of other nodes */
     const char *log[OVNHA_CLI_LOGS_MAX];

@@ -20,6 +20,7 @@ cli_libcli_a_SOURCES += \
 	cli/doctor/checks.c \
 	cli/doctor/doctor.h \
 	cli/doctor/doctor_security.c \
+	cli/doctor/preflight.c \
 	cli/doctor/quorum_facts.c \
 	cli/doctor/quorum_facts.h
 

@@ -80,6 +80,16 @@ static void reject(const struct ovnha_doctor_facts *facts,
     ovnha_by(f, OVNHA_SET_META, db->id, "requires", "fencing");
 }
 
+void ovnha_check_witness(const struct ovnha_doctor_facts *facts, struct ovnha_findings *f)
+{
+    const struct ovnha_quorum_site site = read_site(facts);
+    const enum ovnha_quorum_obstacle obstacle = ovnha_quorum_obstacle(&site);
+
+    if (site.requires_quorum && obstacle != OVNHA_FOLLOWS_QUORUM) {
+        reject(facts, obstacle, f);
+    }
+}
+
 static void explain_other_size(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *f)
 {

@@ -73,6 +73,15 @@ static void print(const struct ovnha_doctor_facts *facts,
     }
 }
 
+static void print_preflight(const struct ovnha_findings *findings)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        print_finding(&findings->finding[i]);
+    }
+    puts(findings->n > 0 ? "The configuration does not suit this cluster: do not apply it."
+                         : "This cluster has what the configuration needs.");
+}
+
 static void print_json(const struct ovnha_doctor_facts *facts,
                        const struct ovnha_findings *findings)
 {
@@ -107,9 +116,19 @@ static int examine(const struct ovnha_cli *cli, struct ovnha_overview *all)
         ovnha_overview_read_listeners(all, ROWS_MS);
         ovnha_doctor_look(all, self, &facts.host);
     }
-    ovnha_doctor_examine(&facts, &findings);
+    if (!cli->preflight) {
+        ovnha_doctor_examine(&facts, &findings);
+    } else if (facts.host.knows_quorum) {
+        ovnha_doctor_preflight(&facts, &findings);
+    } else {
+        fprintf(stderr, "ovnha: cannot read the settings of Corosync: run this command as "
+                        "root on a node of the running cluster\n");
+        return EXIT_UNKNOWN;
+    }
     if (cli->json) {
         print_json(&facts, &findings);
+    } else if (cli->preflight) {
+        print_preflight(&findings);
     } else {
         print(&facts, &findings);
     }
@@ -122,6 +141,15 @@ int ovnha_cli_doctor(const struct ovnha_cli *cli)
 
     if (cli->list) {
         return list_checks();
+    }
+    if (cli->preflight && cli->cib) {
+        fprintf(stderr, "ovnha: --preflight cannot be combined with --cib\n");
+        return EXIT_UNKNOWN;
+    }
+    /* Pacemaker's tools then report the file, with the node states that it contains. */
+    if (cli->preflight && setenv("CIB_file", cli->preflight, 1) != 0) {
+        perror("ovnha: cannot set CIB_file");
+        return EXIT_UNKNOWN;
     }
     struct ovnha_overview *all = ovnha_overview_gather(cli->resource, cli->cib);
 

@@ -122,6 +122,14 @@ extern const size_t ovnha_n_checks;
 void ovnha_doctor_examine(const struct ovnha_doctor_facts *facts,
                           struct ovnha_findings *findings);
 
+/* The critical findings about the fencing, the witness and the watchdog that the
+ * configuration relies on, and about its parameters.  Corosync's settings are known. */
+void ovnha_doctor_preflight(const struct ovnha_doctor_facts *facts,
+                            struct ovnha_findings *findings);
+
+/* Rejects requires=quorum on any site but two nodes and a quorum device. */
+ovnha_check_run ovnha_check_witness;
+
 /* Look at this node, read-only and for some seconds at most. */
 void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
                        struct ovnha_doctor_host *host);

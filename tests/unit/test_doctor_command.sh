@@ -46,6 +46,8 @@ ends_with 0 "No problems found" --cib - <"$work/windows.xml"
 sed '5s/"//' "$work/good.xml" >"$work/typo.xml"
 ends_with 3 "cannot read $work/typo.xml: invalid XML in line 5: AttValue" --cib "$work/typo.xml"
 CIB_file=$work/typo.xml ends_with 3 "CIB_file: cannot read $work/typo.xml: invalid XML in line 5" --json
+ends_with 3 "cannot be combined" --cib "$work/good.xml" --preflight "$work/good.xml"
+ends_with 3 "cannot read $work/typo.xml: invalid XML in line 5" --preflight "$work/typo.xml"
 ends_with 3 "unexpected operand 'node1'" --cib "$work/good.xml" node1
 
 is "--json" "$(doctor --json --cib "$data/plain.cib.xml" | python3 -c 'import json, sys

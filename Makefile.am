@@ -37,6 +37,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/large-site.pcs \
 	crm-examples/load-balancer.crm \
 	crm-examples/load-balancer.pcs \
+	crm-examples/load-crm.sh \
 	crm-examples/northd-separate.crm \
 	crm-examples/northd-separate.pcs \
 	crm-examples/pods.pcs \

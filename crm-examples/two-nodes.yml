@@ -101,6 +101,11 @@
             - pcs cluster start --all --wait=120
           run_once: true
 
+        - name: Let the watchdogs fence
+          ansible.builtin.command: pcs property set stonith-watchdog-timeout=10s
+          when: has_witness
+          run_once: true
+
     - name: List the resources
       ansible.builtin.command: cibadmin --query --scope resources
       register: resources

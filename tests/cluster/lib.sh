@@ -362,6 +362,12 @@ example() { # FILE
 	sed "s/192\.0\.2\.[12]0/$VIP/g; s/2001:db8::10/$VIP/g; s/192\.0\.2\.2\([1-3]\)\b/10.77.0.10\1/g" \
 		"$SOURCE/crm-examples/$1" | sed 's/192\.0\.2\.254/10.77.0.254/' |
 		on node1 sh -c "cat >/root/$1"
+	[[ $1 != *.crm ]] || example load-crm.sh
+	put_ovnha_on_path node1
+}
+
+put_ovnha_on_path() { # HOST
+	on "$1" ln -sf "$PREFIX/sbin/ovnha" /usr/local/sbin/ovnha
 }
 
 # ... and what its first lines say to type.

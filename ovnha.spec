@@ -68,7 +68,7 @@ Recommends:     /usr/bin/ovn-northd
 %description -n resource-agents-ovnha
 ocf:ovnha:ovndb-servers runs OVN's Northbound and Southbound databases, and
 optionally ovn-northd, on a Pacemaker cluster. One node is active and accepts
-writes, and the other nodes replicate from it asynchronously. If the active
+writes, and the other nodes replicate from it synchronously. If the active
 node fails, a replica is promoted, provided that its data is current.
 
 This package contains that agent and its daemon, agents for a standalone

@@ -40,7 +40,7 @@ check_the_databases() {
 	is "no copy of the CIB is readable" "$(list_readable_cibs node1)" ""
 	both_are_in_sync "at first"
 	follow_until_well tutorial look
-	ok "Northbound is synchronous" on "$(the_promoted)" test -e /run/ovnha/ovndb/nb-gate.json
+	ok "both databases are synchronous" on "$(the_promoted)" ls /run/ovnha/ovndb/{nb,sb}-gate.json
 	follow_until_exit tutorial doctor '[01]'
 	is "doctor warns at most of the sandbox's clock" \
 		"$(doctor node1 | grep -E '^(warning|critical) ' | grep -v ' clock: ')" ""
@@ -68,9 +68,18 @@ fail_over() {
 	follow tutorial tidy
 }
 
+# The hosts have no systemd, which starts the unit if one of these patterns matches.
+backup_unit_applies() { # HOST
+	local patterns
+	patterns=$(sed -n 's/^ConditionPathExistsGlob=|//p' "$SOURCE/cli/examples/ovnha-backup.service" | xargs)
+	on "$1" sh -c "for path in $patterns; do test -e \$path && exit; done; exit 1"
+}
+
 patch_a_node() {
+	ok "the nightly backup would run on node2" backup_unit_applies node2
 	follow tutorial standby
 	ok "node2 is empty" has_no_process node2 ovsdb-server
+	refused "the nightly backup is skipped there, instead of failing" backup_unit_applies node2
 	ok "node2 shuts down" sandbox stop-cluster node2
 	ok "node2 is off" sandbox poweroff node2
 	ok_within "$LIMIT" "[outage] node1 serves alone" writes_work

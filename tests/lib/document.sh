@@ -58,7 +58,9 @@ document_unmarked() { # FILE: prints LINE: TEXT
 	# "With three nodes", apart from fencing.  node3's address is that of node2, plus one.
 	TUTORIAL_THREE_NODES='s/node1 node2/& node3/; s/ totem consensus=200//; s/^\(.*\)2 node2$/&\n\13 node3/; /two_node/d
 		s/^\( *ring0_addr: .*\)2$/&\n    }\n    node {\n        name: node3\n        nodeid: 3\n\13/'
-	TUTORIAL_ASYNCHRONOUS='/synchronous=nb/d'
+	TUTORIAL_ASYNCHRONOUS='s/manage_northd=yes/& synchronous=none/'
+	# For two nodes without fencing.
+	TUTORIAL_UNCHECKED='/ --preflight /d'
 	TUTORIAL_SANDBOX_FENCING='s/ \(ip\|username\|password\|lanplus\)=[^ ]*//g; s/fence_ipmilan/fence_sandbox/'
 	# pcs accepts only a watchdog that is a device.
 	TUTORIAL_SANDBOX_WATCHDOG='s/sbd enable/& --no-watchdog-validation/'

@@ -76,6 +76,12 @@ has_a_test() { # EXAMPLE: that is more than a remark
 	grep -rqE "^[^#]*\<${1//./\\.}\>" tests/cluster tests/field
 }
 
+# pods.pcs creates its own cluster.
+unchecked_examples() {
+	grep -l ocf:ovnha:ovndb-servers crm-examples/*.{pcs,crm} | grep -v /pods.pcs |
+		xargs grep -LE '^ovnha doctor .* --preflight |^#     sh load-crm.sh ' || true
+}
+
 dead_links() { # FILE
 	local target
 	{ grep -oE '\]\([^)#:]+' "$1" || true; } | cut -c3- | grep -vE '^https?$' | while read -r target; do
@@ -110,7 +116,7 @@ packages_of_a_node() { # programs bring the library's part of themselves
 is "doc/development/architecture.md has all folders" "$(folders_without_a_row)" ""
 is "doc/development/architecture.md names files that are there" "$(missing_files)" ""
 is "the README builds the tutorial's site" \
-	"$(commands_of '' README | grep '^pcs ')" \
+	"$(commands_of '' README | grep -E '^(pcs|ovnha doctor) ')" \
 	"$(commands_of '' <(document_commands doc/tutorial.md create; document_commands doc/tutorial.md start))"
 is "the tutorial creates the TLS files as doc/security.md does" \
 	"$(document_commands doc/tutorial.md tls | sed '/req+sign client/,$d')" "$(document_commands doc/security.md authority)"
@@ -146,6 +152,7 @@ for page in $(pages); do
 		ok "$page: the index lists it" grep -qF "](${page##*/})" "${page%/*}/README.md"
 	fi
 done
+is "each example checks the cluster before it creates the databases" "$(unchecked_examples)" ""
 for example in crm-examples/*; do
 	ok "$example is run" has_a_test "${example##*/}"
 done

@@ -5,6 +5,9 @@
  * invariants.  Every row of `mutations` removes one rule and must violate them, which
  * shows that the model can detect the fault.
  *
+ * The rows of `explorations` run in the product's default mode, which is synchronous and
+ * durable, and again in asynchronous mode.  The other rows state their mode.
+ *
  *   test_model                        the bounds of ./bootstrap check
  *   test_model sample N EVENTS SEED   print N walks for tests/field/test-model-traces
  *
@@ -40,6 +43,8 @@ struct row {
     enum start start;
     const char *scene;
 };
+
+#define DEFAULT_MODE (DURABLE | SYNCHRONOUS)
 
 #define B_IS_OUT "crash B, notice A B, leave A B, receive B"
 #define B_IS_JOINING                                                                     \
@@ -284,7 +289,6 @@ static const struct row slow_cib[] = {
 };
 
 #define CHOOSING (CHOICES | FENCING | LOST_CIB)
-#define DURABLY  (DURABLE | SYNCHRONOUS)
 
 /* Of two hosts, the other one is off. */
 #define PROMOTE(h) "begin " h ", attempt " h ", mark " h ", open " h ", listen " h
@@ -324,7 +328,7 @@ static const struct row slow_cib[] = {
 static const struct row histories[] = {
     {"histories, 2 hosts", {2, CHOOSING | PARTITIONS | STOPS, 0, 0}, SERVING, "crash A"},
     {"histories, 2 hosts, the discarded host returns",
-     {2, CHOOSING | DURABLY, 0, 0},
+     {2, CHOOSING | DEFAULT_MODE, 0, 0},
      SERVING,
      A_SERVES_CHOICE},
     {"histories, 2 hosts, the discarded host has served since",
@@ -592,11 +596,11 @@ static const struct row mutations[] = {
      SERVING,
      "write A"},
     {"histories, by number alone, the discarded host stops the chosen one",
-     {2, CHOOSING | DURABLY, 1, ORDER_BY_NUMBER},
+     {2, CHOOSING | DEFAULT_MODE, 1, ORDER_BY_NUMBER},
      SERVING,
      A_SERVES_CHOICE},
     {"histories, by number alone, the discarded host overwrites the chosen one",
-     {2, CHOOSING | DURABLY, 1, ORDER_BY_NUMBER},
+     {2, CHOOSING | DEFAULT_MODE, 1, ORDER_BY_NUMBER},
      SERVING,
      A_SERVES_CHOICE ", boot B, " B_TAKES_OVER},
     {"histories, by number alone, a foreign host overwrites the active one",
@@ -608,7 +612,7 @@ static const struct row mutations[] = {
      SERVING,
      B_IS_GONE ", power-off A, boot A"},
     {"histories, accept-loss names nothing",
-     {2, CHOOSING | DURABLY, 1, CHOICE_NAMES_NOTHING},
+     {2, CHOOSING | DEFAULT_MODE, 1, CHOICE_NAMES_NOTHING},
      SERVING,
      A_SERVES_CHOICE},
     {"histories, the later of two choices wins",
@@ -684,13 +688,17 @@ static size_t bound(const char *variable, size_t otherwise)
     return number ? number : otherwise;
 }
 
+/* The two modes of an exploration share its bounds. */
+static size_t n_modes = 1;
+
 /* A slow CIB doubles the steps of a state, and a choice multiplies the work of the check
  * for recovery.  Their rows get smaller bounds to save time. */
 static size_t share_of(const struct row *row, size_t whole)
 {
     const bool is_slow = row->config.options & (SLOW_CIB | CHOICES | MIXED);
+    const size_t parts = n_modes * (is_slow ? SLOW_SHARE : 1);
 
-    return is_slow ? (whole + SLOW_SHARE - 1) / SLOW_SHARE : whole;
+    return (whole + parts - 1) / parts;
 }
 
 static struct world set_scene(const struct row *row)
@@ -785,6 +793,22 @@ static void run(void (*test)(const struct row *), const struct row *rows, size_t
     }
 }
 
+static void explore_in_mode(const char *prefix, unsigned mode)
+{
+    n_modes = 2;
+    for (size_t i = 0; i < N(explorations); i++) {
+        struct row row = explorations[i];
+        char name[128];
+
+        snprintf(name, sizeof name, "%s%s", prefix, row.name);
+        row.name = name;
+        row.config.options |= mode;
+        run(test_walks, &row, 1);
+        run(test_search, &row, 1);
+    }
+    n_modes = 1;
+}
+
 static int sample(size_t n, size_t events, size_t seed)
 {
     const struct row row = {"a sample", {3, PARTITIONS, 0, NO_MUTATION}, SERVING, ""};
@@ -807,10 +831,10 @@ int main(int argc, char *argv[])
                       parse_number("SEED", argv[4]));
     }
     run(test_mutation, mutations, N(mutations));
-    run(test_walks, explorations, N(explorations));
-    run(test_search, explorations, N(explorations));
+    explore_in_mode("", DEFAULT_MODE);
     run(test_walks, synchronous, N(synchronous));
     run(test_search, synchronous, N(synchronous));
+    explore_in_mode("asynchronous, ", 0);
     run(test_walks, slow_cib, N(slow_cib));
     run(test_search, slow_cib, N(slow_cib));
     run(test_walks, histories, N(histories));

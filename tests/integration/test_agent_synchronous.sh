@@ -145,8 +145,6 @@ cluster_says_promoted 2 1
 expecting="no cluster"
 expect 1 start 5 "^the gate '/nowhere' cannot be executed" "${both[@]}" OVNHA_GATE=/nowhere
 expect 1 start 0
-without_daemon
-expect 1 promote 1 "^synchronous requires a guarded instance" "${both[@]}"
 is "nothing listens" "$(listening)" ""
 
 expecting="asynchronous mode"
@@ -446,7 +444,6 @@ is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:66
 	"127.0.0.1:6643 127.0.0.1:6644/written denied"
 is "off: also for local clients" "$(owners) $(mounted_write)" "ovsdb-server ovsdb-server written"
 is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
-expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "${both[@]}"
 monitor
 is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
 	"127.0.0.1:*/written"
@@ -476,7 +473,7 @@ umount "$work/mounted.sock"
 expecting="a restart with an unconfirmed write"
 add_unconfirmed lost
 expect 1 stop 0 "${both[@]}"
-expect 1 start 1 "^synchronous requires a guarded instance" "${both[@]}" # after the servers have started
+plan start 1 "[Cc]orosync" # at the daemon, after the servers have started
 is "the forwarder listens" "$(owner_of /run/ovn/ovnnb_db.sock)" ovnha-forwarder
 refused "[data-loss] a retry does not find the row" retry lost
 promote
@@ -504,7 +501,7 @@ promote
 expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
 kill "$(gate_pid 1 nb)"
 rm "$state/nb-gate.json"
-expect 1 demote 0
+plan demote 0 OCF_RESKEY_synchronous=none
 is "nothing listens" "$(listening)" ""
 is "the servers have the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"
@@ -574,7 +571,7 @@ expecting="the state directory is lost, and one server has exited"
 pid=$(pid_of 1 sb)
 kill "$pid"
 wait_for 30 gone "$pid"
-rm -r "$state"/*-gate*
+rm -r "$state"/{*-gate*,*.started,memory.json}
 expect 1 stop 0 "${both[@]}"
 is "a stop ends the gates" "$(listening)" ""
 

@@ -148,6 +148,12 @@ reload_parameter() { # NAME VALUE
 	wait_for 10 has_only_new_daemons "$before" || true
 }
 
+# A running instance keeps its mode until it is restarted.
+restart_in_mode() { # DATABASES
+	if answers "$1" on "$(observer)" crm_resource --resource "$RESOURCE" --get-parameter synchronous; then return 0; fi
+	on "$(observer)" "$PREFIX/sbin/ovnha" --yes restart --set "synchronous=$1" </dev/null
+}
+
 daemons() {
 	local host
 	for host in $(hosts); do echo "$host $(helper_pid "$host")"; done

@@ -59,9 +59,14 @@ runs_other_package() {
 	return 1
 }
 
+# An instance that has started meanwhile keeps the other mode.
+runs_other_mode() {
+	[[ $mode_changed ]] && answers '*still runs @([ns]b|*durable mode)*' status_of "$(observer)" >/dev/null
+}
+
 is_healthy() {
 	[[ $(hosts) == "$(all_nodes)" ]] && is_settled && no_failed_actions && servers_have_their_files &&
-		! runs_other_package
+		! runs_other_package && ! runs_other_mode
 }
 
 # --- advice -----------------------------------------------------------------------------------
@@ -96,6 +101,8 @@ follow_advice() {
 	elif [[ $advice =~ ovnha\ reinit\ (node[0-9]) ]]; then
 		host=${BASH_REMATCH[1]}
 		act "reinit $host" ovnha "$host" reinit --yes --timeout "$FAULT_LIMIT" "$host"
+	elif runs_other_mode; then
+		act "ovnha restart" ovnha "$(observer)" --yes restart
 	elif [[ $advice == *'resource refresh'* || $advice == *'--refresh'* ]]; then
 		act refresh refresh
 	else

@@ -473,33 +473,6 @@ static void one_replica_releases_the_clients_of_an_adopted_gate(void **state)
     assert_one_replica_releases_clients(interrupt_sessions_without_daemon);
 }
 
-static void a_gate_is_adopted_although_the_mode_was_turned_off(void **state)
-{
-    (void)state;
-    start_in(SYNCHRONOUS, 3);
-    is_in_maintenance = true;
-    pass(SETTLE_MS);
-    setenv("OCF_RESKEY_synchronous", "none", 1);
-    for (size_t i = 0; i < n_hosts; i++) {
-        kill_helper(&hosts[i]);
-        begin_helper(&hosts[i]);
-    }
-    pass(SETTLE_MS);
-    assert_reports(active, "state", "\"synchronous\"");
-    others[0]->is_stuck = true;
-    assert_in_range(longest_pause(10000), 900, 1400);
-    kill_gates(active);
-    assert_in_range(longest_pause(5000), 0, 300);
-
-    /* A plan removes the gate. */
-    set_synchronous_mode(ASYNCHRONOUS);
-    active->gate[0].is_wanted = false;
-    kill_gates(active);
-    others[0]->is_stuck = is_in_maintenance = false;
-    assert_all_is_well();
-    assert_reports(active, "state", "absent");
-}
-
 static void a_dead_or_hung_gate_is_restarted(void **state)
 {
     (void)state;
@@ -685,7 +658,6 @@ static const struct CMUnitTest stories[] = {
     STORY(one_replica_releases_clients_after_a_switchover),
     STORY(one_replica_releases_the_clients_of_a_new_gate),
     STORY(one_replica_releases_the_clients_of_an_adopted_gate),
-    STORY_IN(NONDURABLE, a_gate_is_adopted_although_the_mode_was_turned_off),
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),
     STORY_IN(NONDURABLE, a_replica_whose_gate_cannot_start_is_passed_over),

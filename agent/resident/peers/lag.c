@@ -17,7 +17,6 @@
 
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/durable.h"
-#include "agent/host/service/gate_process.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -37,12 +36,9 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
     return max_lag > STALL_MIN_MS ? max_lag : STALL_MIN_MS;
 }
 
-/* A server that was not restarted for synchronous mode still has its own port. */
 static bool is_gated(const struct resident *r, size_t i)
 {
-    return ovnha_params_is_synchronous(&r->context->params, i) &&
-           (!ovnha_instance_facts(r)->server[i].clients_open ||
-            ovnha_client_gate_is_wanted(r->context, i));
+    return ovnha_params_is_synchronous(&r->context->params, i);
 }
 
 bool ovnha_peers_all_are_gated(const struct resident *r)

@@ -274,23 +274,26 @@ static void timer_expired(void *aux)
     ovnha_synchronous_poll(aux);
 }
 
-/* The parameters may differ from those of the operation that started a gate, as after a
- * refresh in maintenance mode.  Such a gate needs its orders all the same. */
-static unsigned find_gated_databases(const struct resident *r)
+enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
 {
-    unsigned databases = 0;
+    struct resident_synchronous *synchronous = r->synchronous;
 
     for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
-        if (ovnha_params_is_synchronous(&r->context->params, i) ||
-            ovnha_client_gate_is_wanted(r->context, i)) {
-            databases |= 1U << i;
+        if (ovnha_params_is_synchronous(&r->context->params, i)) {
+            synchronous->gate[synchronous->n_gates++] =
+                (struct resident_gate){.r = r, .i = i};
         }
     }
-    return databases;
+    /* The node attribute outlives the resource, and is reset once the mode is off. */
+    synchronous->has_attribute = ovnha_synchronous_is_on(r) ||
+                                 ovnha_synchronous_get_flag(r, OVNHA_STATE_SYNCHRONOUS);
+    ovnha_synchronous_set_flag(r, OVNHA_STATE_SYNCHRONOUS, synchronous->has_attribute);
+    synchronous->has_failed = ovnha_synchronous_is_on(r) &&
+                              ovnha_synchronous_get_flag(r, OVNHA_STATE_GATE_FAILED);
+    return ovnha_loop_timer_open(r->loop, timer_expired, r, &synchronous->timer, err);
 }
 
-/* Leaves the state of a new daemon.  The gates keep their orders. */
-static void release_gates(struct resident *r)
+void ovnha_synchronous_stop(struct resident *r)
 {
     struct resident_synchronous *synchronous = r->synchronous;
 
@@ -303,53 +306,6 @@ static void release_gates(struct resident *r)
         json_decref(gate->findings);
     }
     ovnha_gate_task_abandon(synchronous->flush.task);
-    synchronous->flush = (struct resident_flush){.since = 0};
-    memset(&synchronous->awaited, 0, sizeof synchronous->awaited);
-    memset(synchronous->replica, 0, sizeof synchronous->replica);
-    synchronous->n_gates = 0;
-}
-
-static void own_gates(struct resident *r, unsigned databases)
-{
-    struct resident_synchronous *synchronous = r->synchronous;
-
-    release_gates(r);
-    synchronous->databases = databases;
-    for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
-        if (databases & 1U << i) {
-            synchronous->gate[synchronous->n_gates++] =
-                (struct resident_gate){.r = r, .i = i};
-        }
-    }
-    /* The node attribute outlives the resource, and is reset once the mode is off. */
-    synchronous->has_attribute = ovnha_synchronous_is_on(r) ||
-                                 ovnha_synchronous_get_flag(r, OVNHA_STATE_SYNCHRONOUS);
-    ovnha_synchronous_set_flag(r, OVNHA_STATE_SYNCHRONOUS, synchronous->has_attribute);
-}
-
-/* A job may stop a gate only to start it again. */
-void ovnha_synchronous_find_gates(struct resident *r)
-{
-    const unsigned owned = r->synchronous->databases;
-    const unsigned databases =
-        find_gated_databases(r) | (ovnha_pacemaker_job(r) == RESIDENT_IDLE ? 0 : owned);
-
-    if (databases != owned && !ovnha_synchronous_is_busy(r)) {
-        own_gates(r, databases);
-    }
-}
-
-enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
-{
-    own_gates(r, find_gated_databases(r));
-    r->synchronous->has_failed = ovnha_synchronous_is_on(r) &&
-                                 ovnha_synchronous_get_flag(r, OVNHA_STATE_GATE_FAILED);
-    return ovnha_loop_timer_open(r->loop, timer_expired, r, &r->synchronous->timer, err);
-}
-
-void ovnha_synchronous_stop(struct resident *r)
-{
-    release_gates(r);
-    ovnha_gate_task_abandon(r->synchronous->probe.task);
-    ovnha_loop_timer_close(r->synchronous->timer);
+    ovnha_gate_task_abandon(synchronous->probe.task);
+    ovnha_loop_timer_close(synchronous->timer);
 }

@@ -100,8 +100,7 @@ struct resident_probe {
 };
 
 struct resident_synchronous {
-    unsigned databases; /* those with a gate, as bits by their index */
-    size_t n_gates;     /* 0: the mode is off */
+    size_t n_gates; /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
     struct resident_replica_gate replica_gate[OVNHA_DB_MAX];   /* by database */
     struct resident_local_clients local_clients[OVNHA_DB_MAX]; /* likewise */
@@ -155,9 +154,6 @@ bool ovnha_synchronous_may_intervene(struct resident *r);
 bool ovnha_synchronous_lacks_server(const struct resident *r, size_t i);
 
 /* control.c */
-/* Adopts gates that the parameters do not name, and forgets them once they are stopped.
- */
-void ovnha_synchronous_find_gates(struct resident *r);
 /* Connects to the gates, and sends each one its orders or asks for its status. */
 void ovnha_synchronous_poll(struct resident *r);
 

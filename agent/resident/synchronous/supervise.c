@@ -145,7 +145,6 @@ static void supervise(struct resident_gate *gate)
 
 void ovnha_synchronous_supervise(struct resident *r)
 {
-    ovnha_synchronous_find_gates(r);
     if (r->synchronous->has_failed &&
         (ovnha_resident_serving_peer(r) || ovnha_resident_is_promoting(r))) {
         set_failed(r, false);

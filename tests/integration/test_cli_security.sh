@@ -33,6 +33,7 @@ ovnha() { # ARGUMENT...
 resources=
 parameters() { # NAME=VALUE...: of the resource in the CIB
 	local pair pairs='' monitor="<operations><op id='f' name='monitor' interval='60s'/></operations>"
+	set -- synchronous=none "$@" # as the servers of this test run
 	for pair; do pairs+="<nvpair id='${pair%%=*}' name='${pair%%=*}' value='${pair#*=}'/>"; done
 	sed -e "s|10.77.0.100|$vip|; s|<instance_attributes id=\"ovndb-instance_attributes\">|&$pairs|" \
 		-e '/"stonith-enabled"/s/false/true/' \

@@ -49,26 +49,6 @@ static bool refuse_moved_files(const struct ovnha_facts *facts, struct ovnha_pla
     return true;
 }
 
-/* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
- * instance for a new parameter, so the check at its start is not enough. */
-static bool refuse_unguarded_gate(const struct ovnha_facts *facts,
-                                  struct ovnha_plan *plan)
-{
-    const bool monitors_active =
-        is_recurring_monitor(facts) && ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
-
-    if (!facts->synchronous || ovnha_facts_guarded(facts) ||
-        (facts->action != OVNHA_PROMOTE && facts->action != OVNHA_RELOAD &&
-         !monitors_active)) {
-        return false;
-    }
-    ovnha_plan_end(plan,
-                   monitors_active ? OVNHA_OUTCOME_FAILED_PROMOTED : OVNHA_OUTCOME_FAILED,
-                   "synchronous requires a guarded instance: run it on a cluster node "
-                   "or in a bundle with the cluster proxy, or remove synchronous");
-    return true;
-}
-
 /*
  * The role change.
  */
@@ -298,8 +278,7 @@ static void plan_unless_refused(const struct ovnha_facts *facts, struct ovnha_pl
         return;
     }
     plan->awaits_daemon = awaits_daemon(facts);
-    if (!refuse_unguarded_gate(facts, plan) && !postpones_reload(facts) &&
-        !ovnha_forced_promotion_refuse(facts, plan)) {
+    if (!postpones_reload(facts) && !ovnha_forced_promotion_refuse(facts, plan)) {
         plan_role_change(facts, plan);
     }
 }

@@ -68,11 +68,9 @@ fail_over() {
 	follow tutorial tidy
 }
 
-# The hosts have no systemd, which starts the unit if one of these patterns matches.
+# The hosts have no systemd.
 backup_unit_applies() { # HOST
-	local patterns
-	patterns=$(sed -n 's/^ConditionPathExistsGlob=|//p' "$SOURCE/cli/examples/ovnha-backup.service" | xargs)
-	on "$1" sh -c "for path in $patterns; do test -e \$path && exit; done; exit 1"
+	on "$1" sh -c "$(sed -n 's/^ExecCondition=//p' "$SOURCE/cli/examples/ovnha-backup.service")"
 }
 
 patch_a_node() {

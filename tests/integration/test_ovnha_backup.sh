@@ -53,6 +53,15 @@ rows() { # what there is, under the UUIDs it has
 
 rows_are() { diff "$1" <(rows); } # FILE
 
+unit_applies() {
+	sh -c "$(sed -n "s|/run/ovnha|$(state_dir 1)|; s/^ExecCondition=//p" "$OVNHA_SRCDIR/cli/examples/ovnha-backup.service")"
+}
+
+refused "the timer skips a node on which no instance has run" unit_applies
+expect 1 start 0
+ok "it does not skip one that runs without a daemon, in other directories" unit_applies
+expect 1 stop 0
+refused "it skips a stopped one" unit_applies
 expect 1 start 0
 expect 1 promote 0
 "$OVNHA_BUILDDIR/tests/lib/fake_helper" "$work/run/ovndb/helper.ctl" "$answers" &

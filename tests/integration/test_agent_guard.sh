@@ -67,6 +67,8 @@ sed -i -E 's/("guarded": )[^,]*/\1"no"/' "$(memory 1)"
 config+=(OCF_RESKEY_guard=)
 use_cib "[data-loss] started by 1.4.0 beside guarded instances"
 expect 1 promote 1 "cannot be promoted beside guarded ones"
+use_cib "[data-loss] started by 1.4.0, and the CIB is unreadable" 's/<cib/</'
+expect 1 promote 1 "cannot check whether other instances are guarded"
 use_cib "[outage] started by 1.4.0, like all the others" "$no_state"
 expect 1 monitor 0 "${as_unpromoted[@]}"
 expect 1 promote 0

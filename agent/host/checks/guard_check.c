@@ -21,7 +21,8 @@ constexpr int CIBADMIN_PERCENT = 30;
 constexpr int HELPER_PERCENT = 40;
 
 /* A member of the output of guard_setting.h.  It is unknown if the CIB does not respond.
- * Without Pacemaker, as under ocf-tester, there are no other instances. */
+ * With guard=no and without Pacemaker, as under ocf-tester, there are no other instances.
+ */
 static enum ovnha_tristate ask_cib(const struct ovnha_context *context,
                                    const char *member)
 {
@@ -41,7 +42,9 @@ static enum ovnha_tristate ask_cib(const struct ovnha_context *context,
         free(output);
         ovnha_log(LOG_WARNING, "cannot check whether all nodes have guard=no: %s",
                   err.text);
-        return ovnha_deadline_passed(limit, ovnha_now()) ? OVNHA_UNKNOWN : OVNHA_NO;
+        const bool is_silent = ovnha_deadline_passed(limit, ovnha_now());
+
+        return is_silent || context->params.settings.guard ? OVNHA_UNKNOWN : OVNHA_NO;
     }
     json_auto_t *json = json_loads(output, 0, nullptr);
 
@@ -77,6 +80,13 @@ enum ovnha_ocf ovnha_guard_check_start(const struct ovnha_context *context,
         return OVNHA_OCF_ERR_ARGS;
     }
     return OVNHA_OCF_SUCCESS;
+}
+
+bool ovnha_guard_check_rules_out(const struct ovnha_context *context,
+                                 const struct ovnha_memory *memory)
+{
+    return context->params.settings.guard && memory->guarded == OVNHA_NO &&
+           ask_cib(context, "in-use") == OVNHA_YES;
 }
 
 enum ovnha_ocf ovnha_guard_check_promote(const struct ovnha_context *context,

@@ -37,7 +37,7 @@ static size_t n_clients, max_clients;
 static bool has_unstamped;
 static uint64_t released;
 static struct gate_batch batch;
-static struct ovnha_loop_timer *sweep_timer;
+static struct ovnha_loop_timer *sweep_timer; /* nullptr if silent clients are kept */
 
 static struct client *client_of(struct gate_session *session)
 {
@@ -108,16 +108,24 @@ static void reset_dead_clients(void *aux)
     }
 }
 
+static void watch_host(int peer)
+{
+    gate_tcp_keep_alive(peer);
+    if (n_clients == 1) {
+        ovnha_loop_timer_set(sweep_timer, SWEEP_MS);
+    }
+}
+
 static void open_client(int peer, int server, SSL *tls)
 {
     static const struct gate_session_class class = {from_client, from_server, destroy};
     struct client *client = gate_alloc(sizeof *client);
 
     qb_list_add_tail(&client->node, &clients);
-    if (n_clients++ == 0) {
-        ovnha_loop_timer_set(sweep_timer, SWEEP_MS);
+    n_clients++;
+    if (sweep_timer) {
+        watch_host(peer);
     }
-    gate_tcp_keep_alive(peer);
     gate_session_open(&client->session, &class, peer, server, tls);
 }
 
@@ -134,9 +142,9 @@ static void open_tls(int peer, int server)
 const struct gate_service gate_client_service = {make_room, open_opaque};
 const struct gate_service gate_tls_client_service = {make_room, open_tls};
 
-void gate_clients_init(size_t limit)
+void gate_clients_init(size_t limit, bool keeps_silent)
 {
-    sweep_timer = gate_timer_new(reset_dead_clients, nullptr);
+    sweep_timer = keeps_silent ? nullptr : gate_timer_new(reset_dead_clients, nullptr);
     max_clients = limit;
 }
 

@@ -23,7 +23,8 @@ struct gate_client_totals {
     uint64_t released; /* the highest epoch of any output that was released */
 };
 
-void gate_clients_init(size_t limit);
+/* Unless `keeps_silent`, a session ends when its client's host does not answer. */
+void gate_clients_init(size_t limit, bool keeps_silent);
 
 /* Assigns an epoch to the output that was read since the last call. */
 void gate_clients_stamp(void);

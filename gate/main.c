@@ -94,7 +94,7 @@ static void start_gate(void)
     }
     gate_barrier_init();
     gate_sessions_init();
-    gate_clients_init(max_clients);
+    gate_clients_init(max_clients, options.keeps_silent_clients);
     gate_replicas_init(database, options.replicas_only ? GATE_MAX_REPLICAS_ONLY
                                                        : GATE_MAX_REPLICAS);
     gate_replicas_set_probe(options.probe_ms);

@@ -19,6 +19,7 @@
 static const char usage[] =
     "Usage: ovnha-gate {--database FILE | --replicas-only} --control SOCKET --pidfile FILE\n"
     "         [--user USER[:GROUP]] [--detach] [--no-watch] [--durable STATE]\n"
+    "         [--keep-silent-clients]\n"
     "         [--require-only ADDR:] [--dscp N] --client [ssl:]ADDR:PORT=BACKEND ...\n"
     "         [--access-like FILE] --client unix:PATH=unix:PATH ...\n"
     "         [--optional-client LISTENER=BACKEND ...]\n"
@@ -225,6 +226,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"detach", .flag = &options->detach},
         {"no-watch", .flag = &options->no_watch},
         {"check-tls", .flag = &options->check_tls},
+        {"keep-silent-clients", .flag = &options->keeps_silent_clients},
         {"replicas-only", .flag = &options->replicas_only},
         {"probe", .parse = set_probe},
         {"dscp", .parse = set_dscp},

@@ -13,6 +13,7 @@ struct gate_options {
     bool no_watch;
     bool check_tls;
     bool replicas_only;
+    bool keeps_silent_clients;
     bool forwards;
     int probe_ms;
     struct gate_credentials tls_files;

@@ -40,7 +40,7 @@ static const char *database;
 static int client_backend, replica_backend, replica_port;
 static pid_t gate_pid;
 
-static void start_gate(const char *more)
+static void run_gate(const char *more)
 {
     const char *control = fake_disk_path("control");
 
@@ -58,7 +58,7 @@ static void start_durable_gate(void)
     char option[128];
 
     snprintf(option, sizeof option, "--durable=%s", fake_disk_path("state"));
-    start_gate(option);
+    run_gate(option);
 }
 
 static void end_gate(int signal_number)
@@ -270,7 +270,7 @@ static void assert_write_waits_for(struct replica *replica)
 static void a_new_gate_holds_output_until_its_first_order(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     const struct client writer = write_row("row");
 
     assert_true(is_held(writer));
@@ -283,7 +283,7 @@ static void a_new_gate_holds_output_until_its_first_order(void **state)
 static void output_waits_for_every_awaited_replica(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replicas[] = {connect_replica(), connect_replica()};
 
     order("gate/await", &replicas[0], &replicas[1]);
@@ -306,7 +306,7 @@ static void output_waits_for_every_awaited_replica(void **state)
 static void a_round_covers_no_later_write(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replica = await_new_replica();
     const struct client writer = write_row("first");
 
@@ -323,7 +323,7 @@ static void a_round_covers_no_later_write(void **state)
 static void each_round_has_a_new_id(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replica = await_new_replica();
     const struct replica earlier = replica;
 
@@ -335,7 +335,7 @@ static void each_round_has_a_new_id(void **state)
 static void a_lost_replica_holds_output_until_it_is_excluded(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica lost = connect_replica(), other = connect_replica();
 
     order("gate/await", &lost, &other);
@@ -358,7 +358,7 @@ static void a_lost_replica_holds_output_until_it_is_excluded(void **state)
 static void no_other_session_stands_in_for_an_awaited_one(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica former = await_new_replica();
     const struct replica unknown = {.id = former.id + 100};
 
@@ -373,7 +373,7 @@ static void no_other_session_stands_in_for_an_awaited_one(void **state)
 static void the_order_to_hold_applies_without_any_replica(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     await_nobody();
     assert_non_null(wire_command("gate/await", "--hold"));
     assert_true(json_is_true(json_object_get(ask_status(), "hold")));
@@ -383,7 +383,7 @@ static void the_order_to_hold_applies_without_any_replica(void **state)
 static void a_release_covers_no_later_write(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     const struct client first = write_row("first");
     const json_int_t epoch = number_in(ask_status(), "epoch");
 
@@ -399,7 +399,7 @@ static void a_release_covers_no_later_write(void **state)
 static void the_epoch_of_a_status_covers_a_write_without_output(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     const json_int_t before = number_in(ask_status(), "epoch");
 
     fake_disk_commit(database, "row");
@@ -409,7 +409,7 @@ static void the_epoch_of_a_status_covers_a_write_without_output(void **state)
 static void a_replica_is_caught_up_only_with_all_released_writes(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replica = connect_replica();
 
     await_nobody();
@@ -432,7 +432,7 @@ static void a_replica_is_caught_up_only_with_all_released_writes(void **state)
 static void writes_wait_after_a_compaction(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replica = await_new_replica();
 
     fake_disk_write_database(database);
@@ -447,7 +447,7 @@ static void writes_wait_behind_a_symbolic_link(void **state)
     (void)state;
     database = fake_disk_path("link.db");
     assert_int_equal(symlink(target, database), 0);
-    start_gate("");
+    run_gate("");
     database = target;
     struct replica replica = await_new_replica();
 
@@ -464,7 +464,7 @@ static void writes_through_another_directory_wait(void **state)
     (void)state;
     database = fake_disk_path("mounted.db");
     assert_int_equal(link(original, database), 0);
-    start_gate("");
+    run_gate("");
     database = original;
     struct replica replica = await_new_replica();
 
@@ -475,7 +475,7 @@ static void writes_through_another_directory_wait(void **state)
 static void writes_wait_after_the_file_was_moved(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     fake_disk_write_database(database);
     assert_int_equal(rename(database, fake_disk_path("moved.db")), 0);
     struct replica replica = await_new_replica();
@@ -491,7 +491,7 @@ static void a_write_behind_many_other_events_waits(void **state)
     const char *others[] = {fake_disk_path("data/a"), fake_disk_path("data/b")};
 
     (void)state;
-    start_gate("");
+    run_gate("");
     struct replica replica = await_new_replica();
     const struct client writer = connect_client();
 
@@ -512,7 +512,7 @@ static void a_write_behind_many_other_events_waits(void **state)
 static void all_output_waits_without_a_watch(void **state)
 {
     (void)state;
-    start_gate("--no-watch");
+    run_gate("--no-watch");
     await_new_replica();
     assert_true(is_held(read_rows()));
 }
@@ -522,7 +522,7 @@ static void held_output_is_lost_with_its_server(void **state)
     char byte;
 
     (void)state;
-    start_gate("");
+    run_gate("");
     const struct client writer = write_row("row");
 
     assert_int_equal(shutdown(writer.server, SHUT_RDWR), 0);
@@ -533,7 +533,7 @@ static void held_output_is_lost_with_its_server(void **state)
 static void held_output_is_lost_with_its_gate(void **state)
 {
     (void)state;
-    start_gate("");
+    run_gate("");
     const struct client writer = write_row("row");
 
     end_gate(SIGTERM);

@@ -113,7 +113,7 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
         result = check_ports(context, facts, i, config.rows, first, err);
     }
     if (result == OVNHA_OK && facts->settings.db[i].protocol == OVNHA_SSL) {
-        result = ovnha_gate_check_tls(context, config.replicas, deadline, err);
+        result = ovnha_gate_check_tls(context, config.options, deadline, err);
     }
     ovnha_gate_config_clear(&config);
     return result;

@@ -59,11 +59,16 @@ bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *
 }
 
 /* The gate must read a session to hide its backends' database from it.  But the server
- * must see the certificate to apply a role, and only it follows the SSL table. */
+ * must see the certificate to apply a role, and only it follows the SSL table and
+ * --peer-ca-cert. */
 static bool gate_ends_tls(const struct ovnha_connection *row,
-                          const struct ovnha_db_params *db)
+                          const struct ovnha_params *params, size_t i)
 {
-    return row->protocol == OVNHA_SSL && db->protocol == OVNHA_SSL && !row->role[0];
+    if (row->protocol != OVNHA_SSL || row->role[0]) {
+        return false;
+    }
+    return ovnha_params_of_db(params, i)->protocol == OVNHA_SSL &&
+           !strstr(params->options.server.args, "--peer-ca-cert");
 }
 
 /* The gate's name for the listener of a row, as a new reference. */
@@ -74,7 +79,7 @@ static json_t *listener_of(const struct ovnha_connection *row,
         return json_sprintf("unix:%s", ovnha_gated_row_path(row));
     }
     const char *addr = ovnha_gate_address(row->addr, &params->settings);
-    const char *prefix = gate_ends_tls(row, ovnha_params_of_db(params, i)) ? "ssl:" : "";
+    const char *prefix = gate_ends_tls(row, params, i) ? "ssl:" : "";
 
     return json_sprintf(strchr(addr, ':') ? "%s[%s]:%u" : "%s%s:%u", prefix, addr,
                         row->port);
@@ -90,8 +95,8 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
     ovnha_connection_parse(json, &row);
     json_t *client =
         json_pack("{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, params, i),
-                  "tls", row.protocol == OVNHA_SSL && !gate_ends_tls(&row, db), "role",
-                  row.role, "read_only", row.read_only, "dscp",
+                  "tls", row.protocol == OVNHA_SSL && !gate_ends_tls(&row, params, i),
+                  "role", row.role, "read_only", row.read_only, "dscp",
                   ovnha_gated_row_dscp(json), "optional", !is_client_port(db, row.port));
 
     while (
@@ -103,6 +108,25 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
     json_array_insert_new(config->clients, at, client);
     json_array_insert_new(config->probes, at,
                           json_integer(ovnha_gated_row_probe_ms(json)));
+}
+
+/* Whether the administrator has asked that clients outlast a silence of their network.
+ * The gate's own limit only makes up for the long default. */
+static bool tolerates_silence(const struct ovnha_gate_config *config,
+                              const struct ovnha_params *params, size_t i)
+{
+    constexpr int OVSDB_PROBE_MS = 5000;
+
+    for (size_t k = 0; k < json_array_size(config->probes); k++) {
+        const int ms = number_at(config->probes, k);
+        const bool is_default = params->client_probe_ms == OVNHA_PROBE_UNSET &&
+                                ms == ovnha_params_client_probe_ms(params, i);
+
+        if (!is_default && (ms == 0 || ms > OVSDB_PROBE_MS)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Like a server's default socket, it has no restrictions and no inactivity probe. */
@@ -253,19 +277,20 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     *config = (struct ovnha_gate_config){.rows = json_array(),
                                          .clients = json_array(),
                                          .probes = json_array(),
-                                         .replicas = json_array()};
+                                         .options = json_array()};
     for (size_t k = 0; k < json_array_size(rows); k++) {
         if (ovnha_gate_serves_row(&context->params, i, rows, k)) {
             json_array_append(config->rows, json_array_get(rows, k));
             add_client(config, json_array_get(rows, k), &context->params, i);
         }
     }
+    config->keeps_silent = tolerates_silence(config, &context->params, i);
     add_local_socket(config, context, i);
     if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
-        add_replicas(config->replicas, context, facts, i, first);
+        add_replicas(config->options, context, facts, i, first);
     }
     if (db->protocol == OVNHA_SSL) {
-        add_tls(config->replicas, &context->params, i, ssl);
+        add_tls(config->options, &context->params, i, ssl);
     }
     config->ports = stored_ports(context, i, config->clients);
     json_decref(results);
@@ -277,14 +302,14 @@ void ovnha_gate_config_clear(struct ovnha_gate_config *config)
     json_decref(config->rows);
     json_decref(config->clients);
     json_decref(config->probes);
-    json_decref(config->replicas);
+    json_decref(config->options);
     json_decref(config->ports);
 }
 
 json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config)
 {
-    json_t *arguments = json_copy(config->replicas); /* with the default DSCP */
+    json_t *arguments = json_copy(config->options); /* with the default DSCP */
     char directory[OVNHA_PATH_SIZE];
 
     /* Its owner is the server's user, even after ovn-ctl has changed that of others. */
@@ -304,8 +329,9 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
                                            to ? json_string_value(to) : ""));
         json_decref(to);
     }
-    return json_pack("{s:O,s:O,s:o}", "clients", config->clients, "ports", config->ports,
-                     "arguments", arguments);
+    return json_pack("{s:O,s:O,s:o,s:b}", "clients", config->clients, "ports",
+                     config->ports, "arguments", arguments, "keeps-silent",
+                     config->keeps_silent);
 }
 
 struct ovnha_listener_db
@@ -334,6 +360,9 @@ bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
     char local[OVNHA_LOCAL_SOCKET_SIZE];
     struct ovnha_daemon gate;
 
+    /* This is no reason to end the sessions, so it waits for the gate's next start. */
+    json_object_del(stored, "keeps-silent");
+    json_object_del(wanted, "keeps-silent");
     ovnha_local_socket(context, i, local);
     return json_equal(stored, wanted) &&
            ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&

@@ -21,9 +21,10 @@ struct ovnha_gate_config {
     /* What the gate listens on: the rows, ordered by address, and then the local
      * socket. The backends must be replaced if this changes. */
     json_t *clients;
-    json_t *probes;   /* of each client listener, in milliseconds */
-    json_t *replicas; /* the gate's arguments for replicas and TLS */
-    json_t *ports;    /* of each client listener: its loopback port, or 0 */
+    json_t *probes;    /* of each client listener, in milliseconds */
+    json_t *options;   /* the gate's arguments, except for the client listeners */
+    json_t *ports;     /* of each client listener: its loopback port, or 0 */
+    bool keeps_silent; /* clients whose host does not answer */
 };
 
 /* Whether the gate serves `rows[k]`. */

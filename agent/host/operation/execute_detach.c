@@ -52,7 +52,8 @@ enum ovnha_result ovnha_execute_detach(const struct execution *x, struct ovnha_e
         {"ovsdb-server/remove-db", {OVNHA_FORMER_GATE_DB}},
     };
 
-    return ovnha_execute_send(x, commands, 4, NULL, err);
+    return ovnha_execute_send(x, commands, sizeof commands / sizeof commands[0], NULL,
+                              err);
 }
 
 /* A server must never replicate with a listener database attached.  One is still there if

@@ -227,6 +227,9 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
     } else {
         json_array_append_new(words, json_string("--replicas-only"));
     }
+    if (json_is_true(json_object_get(config, "keeps-silent"))) {
+        json_array_append_new(words, json_string("--keep-silent-clients"));
+    }
     json_array_extend(words, json_object_get(config, "arguments"));
     return words;
 }

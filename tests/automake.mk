@@ -75,6 +75,7 @@ unit_tests = \
 	tests/unit/test_marks \
 	tests/unit/test_members \
 	tests/unit/test_memory \
+	tests/unit/test_start_mode \
 	tests/unit/test_links \
 	tests/unit/test_nodes \
 	tests/unit/test_northd_stall \

@@ -24,15 +24,6 @@ void ovnha_rule_open_replicas(const struct ovnha_step_input *in,
     }
 }
 
-static void remove_obsolete_gate(const struct ovnha_step_facts *found,
-                                 struct ovnha_substeps *list)
-{
-    if (found->has_gate && !found->synchronous) {
-        ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE);
-        ovnha_substeps_add(list, OVNHA_SUB_CLOSE_BACKENDS);
-    }
-}
-
 static void admit_clients(const struct ovnha_step_facts *found,
                           struct ovnha_substeps *list)
 {
@@ -50,7 +41,6 @@ void ovnha_rule_open_clients(const struct ovnha_step_input *in,
                              struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_REPAIR_ROWS);
-    remove_obsolete_gate(in->found, list);
     admit_clients(in->found, list);
 }
 
@@ -86,21 +76,18 @@ static void reopen_port(const struct ovnha_step_facts *found, struct ovnha_subst
     }
 }
 
-/* Also switches between the modes, for servers that were not restarted for that. */
 void ovnha_rule_write_rows(const struct ovnha_step_input *in, struct ovnha_substeps *list)
 {
     const struct ovnha_step_facts *found = in->found;
-    const bool involves_gate = found->synchronous || found->has_gate;
 
     ovnha_substeps_add(list, OVNHA_SUB_WRITE_ROWS);
-    if (involves_gate) {
+    if (found->synchronous) {
         ovnha_substeps_add(list, OVNHA_SUB_CHECK_CLIENTS);
-        remove_obsolete_gate(found, list);
     } else if (found->role_changed) {
         reopen_port(found, list);
     }
     ovnha_substeps_add(list, OVNHA_SUB_UPDATE_REPLICAS);
-    if (involves_gate && found->clients_open == OVNHA_YES) {
+    if (found->synchronous && found->clients_open == OVNHA_YES) {
         admit_clients(found, list);
     }
 }

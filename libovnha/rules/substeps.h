@@ -24,7 +24,6 @@ enum ovnha_substep {
     OVNHA_SUB_ALLOW_WRITES,
     /* The gate. */
     OVNHA_SUB_OPEN_BACKENDS,
-    OVNHA_SUB_CLOSE_BACKENDS,
     OVNHA_SUB_START_GATE, /* unless it runs with the same arguments */
     OVNHA_SUB_RESTART_GATE,
     OVNHA_SUB_DRAIN_GATE,

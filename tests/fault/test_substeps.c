@@ -398,9 +398,9 @@ static void listeners(void **state)
         size_t number = i;
         const size_t listener = digit(&number, 3);
 
-        db.port_open = listener == 1;
-        db.has_gate = listener == 2;
         db.synchronous = digit(&number, 2);
+        db.port_open = listener == 1;
+        db.has_gate = listener == 2 && db.synchronous;
         db.has_bypass = digit(&number, 2);
         db.role_changes = digit(&number, 2);
         set_action(digit(&number, 2) ? OVNHA_DEMOTE : OVNHA_PROMOTE);

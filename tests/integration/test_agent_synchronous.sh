@@ -438,16 +438,13 @@ mv "$pidfile.hidden" "$pidfile"
 ok "[data-loss] a new gate does not rely on the file" grep -q '"watching": *false' <(gate nb gate/status)
 release
 
-expecting="the mode changes without a restart"
-expect 1 monitor 8 "${as_promoted[@]}"
-is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
-	"127.0.0.1:6643 127.0.0.1:6644/written denied"
-is "off: also for local clients" "$(owners) $(mounted_write)" "ovsdb-server ovsdb-server written"
-is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
+expecting="the administrator's probe interval"
+keeps_silent_clients() { grep -qaF -- --keep-silent-clients "/proc/$(gate_pid 1 nb)/cmdline"; }
+refused "by default, the gate resets the clients of a lost host" keeps_silent_clients
+plan demote 0
+promote OCF_RESKEY_inactive_probe_interval=60000
+ok "a long interval keeps them" keeps_silent_clients
 monitor
-is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
-	"127.0.0.1:*/written"
-is "[data-loss] on: also on the default sockets" "$(owners)" "ovnha-gate ovnha-gate"
 
 expecting="a demotion with an unconfirmed write"
 add_unconfirmed lost
@@ -498,12 +495,11 @@ plan demote 0
 is "a demotion removes them" "$(ctl 1 nb ovsdb-server/list-dbs | paste -sd' ')" "OVN_Northbound _Server"
 promote
 
-expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
+expecting="a demotion after the daemon has stopped one gate"
 kill "$(gate_pid 1 nb)"
 rm "$state/nb-gate.json"
-plan demote 0 OCF_RESKEY_synchronous=none
+plan demote 0
 is "nothing listens" "$(listening)" ""
-is "the servers have the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"
 plan restart-gate 1 "the listeners are closed"
 

@@ -18,7 +18,6 @@ static inline const char *ovnha_substep_to_str(enum ovnha_substep kind)
         [OVNHA_SUB_CHECK_OPEN_FILE] = "check-open-file",
         [OVNHA_SUB_ALLOW_WRITES] = "allow-writes",
         [OVNHA_SUB_OPEN_BACKENDS] = "open-backends",
-        [OVNHA_SUB_CLOSE_BACKENDS] = "close-backends",
         [OVNHA_SUB_START_GATE] = "start-gate",
         [OVNHA_SUB_RESTART_GATE] = "restart-gate",
         [OVNHA_SUB_DRAIN_GATE] = "drain-gate",

@@ -97,18 +97,9 @@ static void report_unapplied(const struct ovnha_context *context, ovnha_msec dea
 {
     const struct ovnha_params *params = &context->params;
     const char *name = NULL;
-    char pidfile[OVNHA_PATH_SIZE];
 
     for (size_t i = 0; i < params->settings.n_dbs && !name; i++) {
-        const struct ovnha_database *database = params->settings.db[i].database;
-
-        snprintf(pidfile, sizeof pidfile, "%s/%s.pid", params->ovn_rundir,
-                 database->basename);
-        const struct ovnha_daemon server = ovnha_pidfile_look(pidfile);
-
-        if (server.presence == OVNHA_PRESENCE_RUNNING) {
-            name = ovnha_start_settings_unapplied(context, database, server.pid);
-        }
+        name = ovnha_start_settings_unapplied(context, params->settings.db[i].database);
     }
     ovnha_condition_report(context->invocation, context->paths.state_dir, "unapplied",
                            name ? name : "", deadline);
@@ -132,6 +123,8 @@ void ovnha_replaced_report_databases(const struct ovnha_invocation *invocation,
                  params->settings.db[i].database->basename);
         ovnha_replaced_check(&replaced, "ovsdb-server", server);
         ovnha_context_db_path(&context, OVNHA_STATE_GATE_PID, i, path);
+        ovnha_replaced_check(&replaced, "ovnha-gate", path);
+        ovnha_context_db_path(&context, OVNHA_STATE_FORWARDER_PID, i, path);
         ovnha_replaced_check(&replaced, "ovnha-gate", path);
         ovnha_context_db_path(&context, OVNHA_STATE_FEEDER_PID, i, path);
         ovnha_replaced_check(&replaced, "ovnha-feeder", path);

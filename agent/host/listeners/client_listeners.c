@@ -84,7 +84,6 @@ enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *conte
     if (ovnha_params_is_synchronous(&context->params, i)) {
         return ovnha_gate_config_check(context, facts, i, up_to_date, deadline, err);
     }
-    *up_to_date = !ovnha_client_gate_is_wanted(context, i);
     return result;
 }
 

@@ -166,11 +166,6 @@ enum ovnha_result ovnha_substep_open_backends(struct step_run *s, struct ovnha_e
                                                 : replace_backends(s->x, &s->gate, err);
 }
 
-enum ovnha_result ovnha_substep_close_backends(struct step_run *s, struct ovnha_err *err)
-{
-    return ovnha_execute_detach(s->x, err);
-}
-
 /*
  * The gate.
  */

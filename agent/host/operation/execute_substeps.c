@@ -42,7 +42,6 @@ static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
     [OVNHA_SUB_CHECK_OPEN_FILE] = ovnha_substep_check_open_file,
     [OVNHA_SUB_ALLOW_WRITES] = allow_writes,
     [OVNHA_SUB_OPEN_BACKENDS] = ovnha_substep_open_backends,
-    [OVNHA_SUB_CLOSE_BACKENDS] = ovnha_substep_close_backends,
     [OVNHA_SUB_START_GATE] = ovnha_substep_start_gate,
     [OVNHA_SUB_RESTART_GATE] = ovnha_substep_restart_gate,
     [OVNHA_SUB_DRAIN_GATE] = ovnha_substep_drain_gate,

@@ -41,9 +41,9 @@ substep_function ovnha_substep_write_rows, ovnha_substep_repair_rows,
     ovnha_substep_close_bypasses;
 
 /* execute_gate.c */
-substep_function ovnha_substep_open_backends, ovnha_substep_close_backends,
-    ovnha_substep_start_gate, ovnha_substep_restart_gate, ovnha_substep_drain_gate,
-    ovnha_substep_stop_gate, ovnha_substep_stop_gate_first;
+substep_function ovnha_substep_open_backends, ovnha_substep_start_gate,
+    ovnha_substep_restart_gate, ovnha_substep_drain_gate, ovnha_substep_stop_gate,
+    ovnha_substep_stop_gate_first;
 
 /* execute_server.c */
 substep_function ovnha_substep_find_server, ovnha_substep_give_file,

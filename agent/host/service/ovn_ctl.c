@@ -177,15 +177,6 @@ static enum ovnha_result add_server_environment(const struct ovnha_context *cont
     return make_conf_dir(context, err);
 }
 
-/* If the mode was turned off without a restart, ovn-northd still expects the socket that
- * a crashed server has left. */
-static bool needs_private_socket(const struct ovnha_context *context, size_t i)
-{
-    return ovnha_params_is_synchronous(&context->params, i) ||
-           (strcmp(context->invocation->action, "start") != 0 &&
-            access(strchr(context->paths.private_socket[i], '/'), F_OK) == 0);
-}
-
 /* ovn-ctl passes the words after "--" to the server, after its own options. */
 static void add_server_options(const struct ovnha_context *context,
                                struct ovnha_words *args)
@@ -226,7 +217,7 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
     ovnha_words_add(&args, "--db-%s-use-remote-in-db=no", option);
     ovnha_words_add(&args, "--db-%s-create-insecure-remote=no", option);
     /* The file may have writes that were never confirmed, so no client may read it yet. */
-    if (needs_private_socket(context, i)) {
+    if (ovnha_params_is_synchronous(params, i)) {
         ovnha_words_add(&args, "--db-%s-sock=%s", option,
                         strchr(context->paths.private_socket[i], '/'));
     }

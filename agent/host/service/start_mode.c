@@ -7,8 +7,6 @@
 #include <string.h>
 
 #include "agent/base/memory.h"
-#include "agent/base/scalar.h"
-#include "agent/host/database/ask.h"
 #include "gate_process.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "start_settings.h"
@@ -17,19 +15,6 @@ struct mode {
     unsigned synchronous; /* as in struct ovnha_params */
     bool is_durable;
 };
-
-/* The process of the server, or 0. */
-static pid_t find_server(const struct ovnha_context *context,
-                         const struct ovnha_database *database)
-{
-    char pidfile[OVNHA_PATH_SIZE];
-
-    snprintf(pidfile, sizeof pidfile, "%s/%s.pid", context->params.ovn_rundir,
-             database->basename);
-    const struct ovnha_daemon server = ovnha_pidfile_look(pidfile);
-
-    return server.presence == OVNHA_PRESENCE_RUNNING ? server.pid : 0;
-}
 
 /* Only the server of a synchronous database is started with a private socket. */
 static bool appears_synchronous(const struct ovnha_context *context, size_t i)
@@ -43,47 +28,77 @@ static bool appears_synchronous(const struct ovnha_context *context, size_t i)
            ovnha_client_gate_is_wanted(context, i);
 }
 
-/* Version 1.4.0 did not record the mode, and was durable only on request. */
-static bool was_durable(const json_t *record)
+static bool is_set(const char *name)
 {
-    const json_t *recorded = json_object_get(record, "durable");
-    const char *requested = ovnha_env_parameter("synchronous_durable", NULL);
+    const char *value = ovnha_env_parameter(name, NULL);
 
-    if (recorded) {
-        return json_is_true(recorded);
-    }
-    return requested && ovnha_boolean_or(requested, false);
+    return value && value[0];
 }
 
-/* Whether a server that is absent has crashed.  No stop precedes a start if the servers
- * ended with their container. */
+/* Adds the mode to the record of a server that 1.4.0 has started.  That version had each
+ * mode only on request.  A server that is being restarted shows nothing. */
+static void complete_record(const struct ovnha_context *context, size_t i, pid_t pid,
+                            json_t *record)
+{
+    const struct ovnha_params *params = &context->params;
+    const bool is_restarting = pid != ovnha_start_settings_recorded_pid(record);
+    const bool is_requested =
+        is_set("synchronous") && ovnha_params_is_synchronous(params, i);
+    const bool is_synchronous =
+        is_restarting ? is_requested : appears_synchronous(context, i);
+
+    json_object_set_new(record, "synchronous", json_boolean(is_synchronous));
+    json_object_set_new(
+        record, "durable",
+        json_boolean(is_set("synchronous_durable") && params->synchronous_durable));
+}
+
+/* For a server that another program has started, or whose record is lost. */
+static void begin_record(const struct ovnha_context *context, size_t i, json_t *record)
+{
+    json_object_set_new(record, "synchronous",
+                        json_boolean(appears_synchronous(context, i)));
+    json_object_set_new(record, "durable",
+                        json_boolean(context->params.synchronous_durable));
+}
+
+/* Whether the instance runs, even if its servers have crashed.  No stop precedes a start
+ * if they ended with their container. */
 static bool should_run(const struct ovnha_context *context)
 {
     return strcmp(context->invocation->action, "start") != 0 &&
            ovnha_memory_databases(context->paths.memory) != 0;
 }
 
-/* A server has no record if another program has started it, or if the record is lost. */
+/* While the instance runs, a record counts whatever its process, because the daemon may
+ * be replacing a crashed server.  Otherwise it can be left from an earlier instance. */
 static void take_server(const struct ovnha_context *context, size_t i, struct mode *mode)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
     const unsigned bit = 1U << (database - ovnha_databases);
-    const pid_t pid = find_server(context, database);
+    const pid_t pid = ovnha_start_settings_find(context, database);
+    const bool runs = should_run(context);
 
-    if (pid == 0 && !should_run(context)) {
+    if (pid == 0 && !runs) {
         return;
     }
     json_auto_t *record = ovnha_start_settings_load(context, database);
     const pid_t recorded_pid = ovnha_start_settings_recorded_pid(record);
-    const bool is_current = pid > 0 ? recorded_pid == pid : recorded_pid > 0;
-    const json_t *recorded = is_current ? json_object_get(record, "synchronous") : NULL;
-    const bool is_synchronous =
-        recorded ? json_is_true(recorded) : appears_synchronous(context, i);
+    const bool is_current = runs || recorded_pid == pid;
 
-    mode->synchronous =
-        is_synchronous ? mode->synchronous | bit : mode->synchronous & ~bit;
-    if (is_current && is_synchronous) {
-        mode->is_durable = was_durable(record);
+    if (!is_current || !json_object_get(record, "synchronous")) {
+        if (is_current && recorded_pid > 0) {
+            complete_record(context, i, pid, record);
+        } else {
+            begin_record(context, i, record);
+        }
+        ovnha_start_settings_store(context, database, record);
+    }
+    if (json_is_true(json_object_get(record, "synchronous"))) {
+        mode->synchronous |= bit;
+        mode->is_durable = json_is_true(json_object_get(record, "durable"));
+    } else {
+        mode->synchronous &= ~bit;
     }
 }
 

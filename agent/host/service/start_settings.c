@@ -10,6 +10,7 @@
 
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
+#include "agent/host/database/ask.h"
 #include "agent/host/database/start_record.h"
 #include "agent/state/writer.h"
 
@@ -73,6 +74,18 @@ pid_t ovnha_start_settings_pid(const struct ovnha_context *context, size_t i)
                    daemon.presence == OVNHA_PRESENCE_RUNNING
                ? daemon.pid
                : 0;
+}
+
+pid_t ovnha_start_settings_find(const struct ovnha_context *context,
+                                const struct ovnha_database *database)
+{
+    char pidfile[OVNHA_PATH_SIZE];
+
+    snprintf(pidfile, sizeof pidfile, "%s/%s.pid", context->params.ovn_rundir,
+             database->basename);
+    const struct ovnha_daemon server = ovnha_pidfile_look(pidfile);
+
+    return server.presence == OVNHA_PRESENCE_RUNNING ? server.pid : 0;
 }
 
 json_t *ovnha_start_settings_load(const struct ovnha_context *context,
@@ -150,12 +163,12 @@ static const char *find_change(const json_t *record,
 
 /* The server was found through the directories, so it has those. */
 const char *ovnha_start_settings_unapplied(const struct ovnha_context *context,
-                                           const struct ovnha_database *database,
-                                           pid_t pid)
+                                           const struct ovnha_database *database)
 {
+    const pid_t pid = ovnha_start_settings_find(context, database);
     json_auto_t *record = ovnha_start_settings_load(context, database);
 
-    if (ovnha_start_settings_recorded_pid(record) == pid) {
+    if (pid == 0 || ovnha_start_settings_recorded_pid(record) == pid) {
         return NULL;
     }
     for (size_t k = 0; k < ovnha_n_params; k++) {

@@ -23,14 +23,17 @@ void ovnha_start_settings_store(const struct ovnha_context *context,
 /* The process of server `i`, or 0 if it is not known to run. */
 pid_t ovnha_start_settings_pid(const struct ovnha_context *context, size_t i);
 
+/* The same by the pidfile alone, for a context without paths.  It reads no disk. */
+pid_t ovnha_start_settings_find(const struct ovnha_context *context,
+                                const struct ovnha_database *database);
+
 /* The process that `record` describes, or 0. */
 pid_t ovnha_start_settings_recorded_pid(const json_t *record);
 
-/* If another program has started the server `pid`: a parameter that is set, but that only
+/* If another program has started the server: a parameter that is set, but that only
  * a start by ovnha applies.  Otherwise NULL. */
 const char *ovnha_start_settings_unapplied(const struct ovnha_context *context,
-                                           const struct ovnha_database *database,
-                                           pid_t pid);
+                                           const struct ovnha_database *database);
 
 /* Records the parameters for server `i`, which has just started. */
 void ovnha_start_settings_save(const struct ovnha_context *context, size_t i);

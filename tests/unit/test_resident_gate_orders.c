@@ -154,7 +154,7 @@ static int set_up(void **state)
                               .releases = true};
     stamp = 1;
     n_restarts = 0;
-    r->synchronous->databases = r->synchronous->n_gates = 1;
+    r->synchronous->n_gates = 1;
     r->synchronous->gate[0].r = r;
     return ovnha_loop_timer_open(loop, NULL, NULL, &r->synchronous->timer, NULL);
 }

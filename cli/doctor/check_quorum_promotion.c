@@ -76,7 +76,9 @@ static void reject(const struct ovnha_doctor_facts *facts,
               "requires=quorum lets Pacemaker recover %s before a lost node is fenced, "
               "which is not safe on this site: %s",
               db->id, ovnha_quorum_obstacle_text(obstacle));
-    ovnha_advise(f, "correct that, or wait for fencing");
+    ovnha_advise(f,
+                 "correct that (doc/tutorial.md), or configure the resource for a site "
+                 "that waits for fencing (doc/without-witness.md)");
     ovnha_by(f, OVNHA_SET_META, db->id, "requires", "fencing");
 }
 

@@ -2,42 +2,51 @@
 /* Finds the configured settings that take effect only when an instance restarts. */
 #include "pending_restart.h"
 
+#include <stdio.h>
+#include <string.h>
+
 #include "judge.h"
 #include "relay.h"
 #include "vip.h"
 
-/* A database that `node` runs in the mode `is_synchronous`, contrary to `params`. */
-static const char *find_database(const struct ovnha_params *params,
-                                 const struct ovnha_overview_node *node,
-                                 bool is_synchronous)
+constexpr size_t NAMES_SIZE = 64;
+
+/* Lists the databases that `node` runs in the mode `is_synchronous`, contrary to
+ * `params`. */
+static void list_databases(const struct ovnha_params *params,
+                           const struct ovnha_overview_node *node, bool is_synchronous,
+                           char names[NAMES_SIZE])
 {
+    names[0] = '\0';
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         const char *name = params->settings.db[i].database->name;
         const struct ovnha_overview_db *db = ovnha_overview_db(node, name);
+        const size_t length = strlen(names);
 
         if (!db || db->gate.configured != is_synchronous) {
             continue;
         }
         if (ovnha_params_is_synchronous(params, i) != is_synchronous) {
-            return name;
+            snprintf(names + length, NAMES_SIZE - length, "%s%s", length ? " and " : "",
+                     name);
         }
     }
-    return NULL;
 }
 
 static bool find_other_mode(struct ovnha_findings *f, const struct ovnha_params *params,
                             const struct ovnha_overview_node *node)
 {
-    const char *weaker = find_database(params, node, false);
-    const char *stricter = find_database(params, node, true);
+    char weaker[NAMES_SIZE], stricter[NAMES_SIZE];
 
-    if (weaker) {
+    list_databases(params, node, false, weaker);
+    list_databases(params, node, true, stricter);
+    if (weaker[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_IGNORED,
                            node->name,
                            "%s still runs %s asynchronously: a failover from that node "
                            "can lose acknowledged writes",
                            node->name, weaker);
-    } else if (stricter) {
+    } else if (stricter[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON,
                            node->name, "%s still runs %s in synchronous mode", node->name,
                            stricter);
@@ -77,7 +86,10 @@ static void advise(struct ovnha_findings *f, const struct ovnha_cli_cluster *clu
     const bool is_left_alone = node->online && !node->managed && !node->blocked;
 
     if (cluster->maintenance_mode || node->maintenance || is_left_alone) {
+        ovnha_advise(f, "before 'ovnha restart' can apply the configuration, Pacemaker "
+                        "must manage the instance");
         ovnha_by_managing(f, cluster, node);
+        return;
     }
     ovnha_advise(f,
                  "when all nodes have the same ovnha, apply the configuration with one "

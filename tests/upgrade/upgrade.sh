@@ -265,7 +265,7 @@ upgrade() {
 # One instance still runs as 1.4.0 has started it.
 converts() {
 	local active
-	ok "the status names the restart" status_exits node1 1 "still runs nb asynchronously" "ovnha restart"
+	ok "the status names the restart" status_exits node1 1 "still runs nb and sb asynchronously" "ovnha restart"
 	begin "conversion"
 	ok "conversion: all nodes restart" ovnha node1 restart
 	ok_within "$LIMIT" "conversion: the status is OK, and durable" status_exits node1 0 "nb sb (durable)"

@@ -7,6 +7,7 @@
 #   add_remote remote1
 
 # shellcheck disable=SC2317 # questions are called by ok and ok_within
+# shellcheck disable=SC2154 # lib.sh sets scratch and acks
 
 work=$(mktemp -d)
 on_exit rm -rf "$work"

@@ -60,7 +60,7 @@ refuses "ovn_logdir: '/srv/ovn logs' has a space" "ovn_logdir=/srv/ovn logs"
 refuses "'ovn_dbdir=/a ' has a control character" $'ovn_dbdir=/a\001'
 refuses "requires TLS" sb_rbac_role=ovn-controller
 refuses "give only one of them" max_lag=1s max_lag=2s
-for name in databases guard synchronous sb_master_protocol; do
+for name in databases guard sb_master_protocol; do
 	refuses "$name cannot differ between nodes: run 'pcs resource update ovndb $name=VALUE', which restarts" $name=
 done
 for name in master_ip nb_master_port sb_replication_port node_addresses; do
@@ -68,6 +68,7 @@ for name in master_ip nb_master_port sb_replication_port node_addresses; do
 done
 ok "nothing was changed" cmp "$work/cib" "$data/plain.cib.xml"
 ok "a dry run lists the order" says 0 "node1, node2, node3 (after a switchover)" restart --dry-run --set max_lag=1s
+ok "the mode can change in turn" says 0 "node3 (after a switchover)" restart --dry-run --set synchronous=
 ok "a value in force needs no restart" says 0 "every instance already has the values" restart --set max_lag=
 
 # What Pacemaker's scheduler passes to the start on each node.

@@ -195,10 +195,10 @@ static int tear_down_helper(void **state)
     return tear_down(state);
 }
 
-static void test_where_there_is_no_corosync_nothing_is_guarded(void **state)
+static void test_a_start_without_corosync_does_not_go_unguarded(void **state)
 {
     (void)state;
-    start_helper(OVNHA_START, OVNHA_OK, OVNHA_NO);
+    start_helper(OVNHA_START, OVNHA_ERR_UNAVAILABLE, OVNHA_YES);
 }
 
 /* A copy that has a record would be promoted against it. */
@@ -224,7 +224,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_a_plan_that_runs_all_leaves_time, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(
-            test_where_there_is_no_corosync_nothing_is_guarded, set_up_helper,
+            test_a_start_without_corosync_does_not_go_unguarded, set_up_helper,
             tear_down_helper),
         cmocka_unit_test_setup_teardown(
             test_a_recorded_copy_is_not_started_without_corosync, set_up_helper,

@@ -67,7 +67,7 @@ static const struct fake_variable stock[] = {
     {"sb_master_port", "6642"},
     {"sb_master_protocol", "tcp"},
     {"manage_northd", "no"},
-    {"inactive_probe_interval", "5000"},
+    {"inactive_probe_interval", ""}, /* 5000 for an asynchronous database */
     {"inactive_probe_interval_to_master", "60000"},
     {"listen_on_master_ip_only", "yes"},
     {"ovn_nb_db_privkey", "/etc/openvswitch/ovnnb-privkey.pem"},

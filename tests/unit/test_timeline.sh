@@ -422,7 +422,7 @@ is "or if the newest line of another replica is an attachment" \
 	"$(move_outage_after node3 16:44:00.000000 "nobody as " node4 16:53:52.000000 "node1 as 62aa5b7d")" "about 2334"
 is "or if both happen together" "$(move_outage_after node2 16:53:59.800000 "nobody as ")" "about 2334"
 is "the active node's own attachment does not count" "$(move_outage_after node1 16:53:52.000000 "nobody as ")" "about 2334"
-sed '0,/<nvpair [^>]*name="master_ip"/s//<nvpair id="s" name="synchronous" value="nb"\/>&/' "$data/move-cib.xml" >"$work/gated.xml"
+sed '/name="synchronous"/d' "$data/move-cib.xml" >"$work/gated.xml"
 told=$(timeline --cib "$work/gated.xml")
 says "the CIB alone does not show the wait for a replica" "outage    unknown: no log shows when clients were served again"
 sed '/<status>/,/<\/status>/d' "$work/gated.xml" >"$work/gated-cib.xml"

@@ -12,7 +12,6 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
-#include "local_sockets.h"
 #include "replica_listeners.h"
 
 static int number_at(const json_t *array, size_t k)
@@ -127,6 +126,15 @@ static bool tolerates_silence(const struct ovnha_gate_config *config,
         }
     }
     return false;
+}
+
+void ovnha_local_socket(const struct ovnha_context *context, size_t i,
+                        char method[OVNHA_LOCAL_SOCKET_SIZE])
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, OVNHA_GATE_LOCAL_SOCKET, path);
+    snprintf(method, OVNHA_LOCAL_SOCKET_SIZE, "unix:%s", path);
 }
 
 /* Like a server's default socket, it has no restrictions and no inactivity probe. */

@@ -27,6 +27,12 @@ struct ovnha_gate_config {
     bool keeps_silent; /* clients whose host does not answer */
 };
 
+#define OVNHA_LOCAL_SOCKET_SIZE (sizeof "unix:" + OVNHA_PATH_SIZE)
+
+/* Writes the local socket (local_sockets.h) as a connection method. */
+void ovnha_local_socket(const struct ovnha_context *context, size_t i,
+                        char method[OVNHA_LOCAL_SOCKET_SIZE]);
+
 /* Whether the gate serves `rows[k]`. */
 bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
                            size_t k);

@@ -8,6 +8,7 @@
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
 #include "gate_audit.h"
+#include "gate_config.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/checks/server_check.h"
 #include "libovnha/ovsdb/private_socket.h"
@@ -31,15 +32,6 @@ static enum ovnha_result change_remote(const struct ovnha_context *context, size
     return result == OVNHA_OK || result == OVNHA_ERR_REFUSED
                ? ovnha_ask_daemon(control, &barrier, 1, NULL, deadline, err)
                : result;
-}
-
-void ovnha_local_socket(const struct ovnha_context *context, size_t i,
-                        char method[OVNHA_LOCAL_SOCKET_SIZE])
-{
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_gate_path(context, i, OVNHA_GATE_LOCAL_SOCKET, path);
-    snprintf(method, OVNHA_LOCAL_SOCKET_SIZE, "unix:%s", path);
 }
 
 /* Lets `user`, the server's, create sockets.  ovn-ctl gives the run directory to root

@@ -4,17 +4,11 @@
 
 #include "agent/base/context.h"
 
-#define OVNHA_LOCAL_SOCKET_SIZE (sizeof "unix:" + OVNHA_PATH_SIZE)
-
 /* The Unix sockets of the server of database `i`.
  *
  * The default socket of a synchronous database belongs to the forwarder (gate_process.h),
  * which connects its clients to the local socket.  On the active node, the gate listens
  * there.  The server does so only while it replicates from the active node. */
-
-/* Writes the local socket as a connection method. */
-void ovnha_local_socket(const struct ovnha_context *context, size_t i,
-                        char method[OVNHA_LOCAL_SOCKET_SIZE]);
 
 /* Opens the private socket if it is missing, and closes every remote that bypasses the
  * gate, including the local socket.  The sessions of those remotes have ended when this

@@ -13,6 +13,7 @@
           <instance_attributes id="ovndb-instance_attributes">
             <nvpair id="ovndb-instance_attributes-manage_northd" name="manage_northd" value="yes"/>
             <nvpair id="ovndb-instance_attributes-master_ip" name="master_ip" value="10.77.0.100"/>
+            <nvpair id="ovndb-instance_attributes-synchronous" name="synchronous" value="none"/>
             <nvpair id="ovndb-instance_attributes-on_crash" name="on_crash" value="move"/>
           </instance_attributes>
           <operations>

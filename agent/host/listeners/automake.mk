@@ -50,6 +50,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/run_relay.h \
 	agent/host/listeners/stream_silence.c \
 	agent/host/listeners/stream_silence.h \
+	agent/host/listeners/served_rows.c \
+	agent/host/listeners/served_rows.h \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h
 

@@ -7,6 +7,7 @@
 
 #include "agent/host/database/ask.h"
 #include "gate_config.h"
+#include "served_rows.h"
 #include "agent/host/service/gate_process.h"
 #include "libovnha/rules/gated_rows.h"
 #include "replica_listeners.h"

@@ -13,6 +13,7 @@
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
 #include "replica_listeners.h"
+#include "served_rows.h"
 
 static int number_at(const json_t *array, size_t k)
 {
@@ -22,40 +23,6 @@ static int number_at(const json_t *array, size_t k)
 /*
  * Clients.
  */
-
-static bool is_client_port(const struct ovnha_db_params *db, uint16_t port)
-{
-    return port != 0 && (port == db->port || port == db->privileged_port);
-}
-
-/* Whether a gate of this resource needs the port in order to start. */
-static bool is_reserved(const struct ovnha_params *params, uint16_t port)
-{
-    for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
-
-        if (is_client_port(db, port) || port == db->replication_port) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
-                           size_t k)
-{
-    struct ovnha_connection row;
-
-    if (!ovnha_gated_row_is_served(rows, k)) {
-        return false;
-    }
-    ovnha_connection_parse(json_array_get(rows, k), &row);
-    if (!row.is_listener || is_client_port(ovnha_params_of_db(params, i), row.port)) {
-        return true;
-    }
-    /* The virtual IP must not replace a host name, which may be "localhost". */
-    return row.addr[0] && !is_reserved(params, row.port);
-}
 
 /* The gate must read a session to hide its backends' database from it.  But the server
  * must see the certificate to apply a role, and only it follows the SSL table and
@@ -92,11 +59,11 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
     size_t at = 0;
 
     ovnha_connection_parse(json, &row);
-    json_t *client =
-        json_pack("{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, params, i),
-                  "tls", row.protocol == OVNHA_SSL && !gate_ends_tls(&row, params, i),
-                  "role", row.role, "read_only", row.read_only, "dscp",
-                  ovnha_gated_row_dscp(json), "optional", !is_client_port(db, row.port));
+    json_t *client = json_pack(
+        "{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, params, i), "tls",
+        row.protocol == OVNHA_SSL && !gate_ends_tls(&row, params, i), "role", row.role,
+        "read_only", row.read_only, "dscp", ovnha_gated_row_dscp(json), "optional",
+        !ovnha_is_client_port(db, row.port));
 
     while (
         at < json_array_size(config->clients) &&

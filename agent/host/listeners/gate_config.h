@@ -33,10 +33,6 @@ struct ovnha_gate_config {
 void ovnha_local_socket(const struct ovnha_context *context, size_t i,
                         char method[OVNHA_LOCAL_SOCKET_SIZE]);
 
-/* Whether the gate serves `rows[k]`. */
-bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
-                           size_t k);
-
 /* Queries the server.  `first` is the replicas' listener on the first link, or "".  Sets
  * `ports` to those of the stored configuration if that has the same clients, otherwise to
  * NULL.  Call ovnha_gate_config_clear() whatever the result. */

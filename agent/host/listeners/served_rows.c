@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which Connection rows a gate serves, given the ports of its resource. */
+#include "served_rows.h"
+
+#include "libovnha/rules/gated_rows.h"
+
+bool ovnha_is_client_port(const struct ovnha_db_params *db, uint16_t port)
+{
+    return port != 0 && (port == db->port || port == db->privileged_port);
+}
+
+/* Whether a gate of this resource needs the port in order to start. */
+static bool is_reserved(const struct ovnha_params *params, uint16_t port)
+{
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+        if (ovnha_is_client_port(db, port) || port == db->replication_port) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
+                           size_t k)
+{
+    struct ovnha_connection row;
+
+    if (!ovnha_gated_row_is_served(rows, k)) {
+        return false;
+    }
+    ovnha_connection_parse(json_array_get(rows, k), &row);
+    if (!row.is_listener ||
+        ovnha_is_client_port(ovnha_params_of_db(params, i), row.port)) {
+        return true;
+    }
+    /* The virtual IP must not replace a host name, which may be "localhost". */
+    return row.addr[0] && !is_reserved(params, row.port);
+}

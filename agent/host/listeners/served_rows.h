@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_SERVED_ROWS_H
+#define OVNHA_AGENT_HOST_SERVED_ROWS_H
+
+#include <jansson.h>
+
+#include "agent/base/params.h"
+
+/* Whether `port` is the client port or the privileged port of `db`. */
+bool ovnha_is_client_port(const struct ovnha_db_params *db, uint16_t port);
+
+/* Whether the gate of database `i` serves `rows[k]`. */
+bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
+                           size_t k);
+
+#endif

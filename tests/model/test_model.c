@@ -688,15 +688,17 @@ static size_t bound(const char *variable, size_t otherwise)
     return number ? number : otherwise;
 }
 
-/* The two modes of an exploration share its bounds. */
-static size_t n_modes = 1;
+/* The explorations in the default mode get this part of the bounds, to save time. */
+#define DEFAULT_MODE_SHARE 2
+
+static size_t mode_share = 1;
 
 /* A slow CIB doubles the steps of a state, and a choice multiplies the work of the check
  * for recovery.  Their rows get smaller bounds to save time. */
 static size_t share_of(const struct row *row, size_t whole)
 {
     const bool is_slow = row->config.options & (SLOW_CIB | CHOICES | MIXED);
-    const size_t parts = n_modes * (is_slow ? SLOW_SHARE : 1);
+    const size_t parts = mode_share * (is_slow ? SLOW_SHARE : 1);
 
     return (whole + parts - 1) / parts;
 }
@@ -795,7 +797,7 @@ static void run(void (*test)(const struct row *), const struct row *rows, size_t
 
 static void explore_in_mode(const char *prefix, unsigned mode)
 {
-    n_modes = 2;
+    mode_share = mode == DEFAULT_MODE ? DEFAULT_MODE_SHARE : 1;
     for (size_t i = 0; i < N(explorations); i++) {
         struct row row = explorations[i];
         char name[128];
@@ -806,7 +808,7 @@ static void explore_in_mode(const char *prefix, unsigned mode)
         run(test_walks, &row, 1);
         run(test_search, &row, 1);
     }
-    n_modes = 1;
+    mode_share = 1;
 }
 
 static int sample(size_t n, size_t events, size_t seed)

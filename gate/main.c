@@ -98,6 +98,7 @@ static void start_gate(void)
     gate_replicas_init(database, options.replicas_only ? GATE_MAX_REPLICAS_ONLY
                                                        : GATE_MAX_REPLICAS);
     gate_replicas_set_probe(options.probe_ms);
+    gate_replicas_set_plain(options.plain_replicas);
     if (options.replicas_only) {
         server_timer = gate_timer_new(exit_without_server, NULL);
         ovnha_loop_timer_set(server_timer, SERVER_CHECK_MS);

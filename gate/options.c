@@ -2,12 +2,14 @@
 #include "options.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "client.h"
 #include "command_line.h"
 #include "control.h"
 #include "forward.h"
+#include "libovnha/base/pem_file.h"
 #include "libovnha/base/text_match.h"
 #include "log.h"
 #include "replica.h"
@@ -25,6 +27,7 @@ static const char usage[] =
     "         [--optional-client LISTENER=BACKEND ...]\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
+    "         [--peer-ca-cert FILE ...] [--lenient-tls] [--plain-replicas]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-gate --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
     "         [--access-like FILE] --forward unix:PATH=unix:PATH\n"
@@ -157,6 +160,25 @@ static void set_probe(void *options, const char *text)
     ((struct gate_options *)options)->probe_ms = (int)value;
 }
 
+/* Like ovsdb-server, this reads the file once, and goes on without it. */
+static void add_peer_ca(void *options, const char *path)
+{
+    struct gate_tls_policy *policy = &((struct gate_options *)options)->tls_policy;
+    struct ovnha_err err;
+    char *pem = ovnha_pem_file_read(path, &err), *all;
+
+    if (!pem) {
+        gate_warn("ignoring --peer-ca-cert: %s", err.text);
+        return;
+    }
+    const int length =
+        asprintf(&all, "%s\n%s", policy->peer_ca ? policy->peer_ca : "", pem);
+
+    ovnha_pem_file_free(policy->peer_ca);
+    policy->peer_ca = gate_check_memory(length < 0 ? nullptr : all);
+    ovnha_pem_file_free(pem);
+}
+
 /* No client waits for such a gate, so it can wait for a port, as ovsdb-server does. */
 static void apply_replicas_only(struct gate_options *options)
 {
@@ -240,6 +262,9 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"private-key", .text = &options->tls_files.key},
         {"certificate", .text = &options->tls_files.certificate},
         {"ca-cert", .text = &options->tls_files.ca},
+        {"peer-ca-cert", .parse = add_peer_ca},
+        {"lenient-tls", .flag = &options->tls_policy.is_lenient},
+        {"plain-replicas", .flag = &options->plain_replicas},
         {"ssl-protocols", .text = &options->tls_policy.protocols},
         {"ssl-ciphers", .text = &options->tls_policy.ciphers},
         {"ssl-ciphersuites", .text = &options->tls_policy.ciphersuites},

@@ -13,6 +13,7 @@ struct gate_options {
     bool no_watch;
     bool check_tls;
     bool replicas_only;
+    bool plain_replicas; /* the TLS files are only for clients */
     bool keeps_silent_clients;
     bool forwards;
     int probe_ms;

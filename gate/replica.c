@@ -47,6 +47,7 @@ struct replica {
 };
 
 static QB_LIST_DECLARE(replicas);
+static bool is_plain;
 static const char *database_name;
 static uint64_t next_id;
 static size_t max_sessions;
@@ -276,7 +277,13 @@ static void open_replica(int peer, int server)
                     &session->server.output);
     gate_inactivity_reset(&replica->inactivity, ovnha_now());
     gate_tcp_keep_alive(peer);
-    gate_session_open(session, &class, peer, server, gate_tls_accept(peer));
+    gate_session_open(session, &class, peer, server,
+                      is_plain ? nullptr : gate_tls_accept(peer));
+}
+
+void gate_replicas_set_plain(bool plain)
+{
+    is_plain = plain;
 }
 
 const struct gate_service gate_replica_service = {make_room, open_replica};

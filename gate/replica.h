@@ -17,6 +17,9 @@
 
 extern const struct gate_service gate_replica_service;
 
+/* Whether new sessions are plain even if the gate has TLS files. */
+void gate_replicas_set_plain(bool plain);
+
 /* `database` is the name that replicas monitor, and must remain valid. */
 void gate_replicas_init(const char *database, size_t limit);
 

@@ -94,9 +94,14 @@ void gate_tls_open(const struct gate_credentials *files,
 
     paths = files;
     tls_policy = policy;
-    if (!load_files(&err)) {
+    if (load_files(&err)) {
+        return;
+    }
+    if (!policy->is_lenient) {
         gate_fatal("%s", err.text);
     }
+    gate_warn("%s; TLS sessions are refused until then", err.text);
+    context = gate_check_memory(SSL_CTX_new(TLS_method())); /* has no certificate */
 }
 
 static bool files_are_readable(void)

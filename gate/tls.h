@@ -6,8 +6,8 @@
 
 /* The current TLS credentials, and their renewal. */
 
-/* Turns TLS on, or exits.  `files` holds file names.  Both arguments must remain valid.
- */
+/* Turns TLS on, or exits unless the policy is lenient.  `files` holds file names.  Both
+ * arguments must remain valid. */
 void gate_tls_open(const struct gate_credentials *files,
                    const struct gate_tls_policy *policy);
 

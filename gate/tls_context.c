@@ -148,6 +148,12 @@ static bool use_own(SSL_CTX *context, X509 *certificate, bool is_first)
                     : SSL_CTX_add1_chain_cert(context, certificate);
 }
 
+static bool use_peer_ca(SSL_CTX *context, X509 *certificate, bool is_first)
+{
+    (void)is_first;
+    return SSL_CTX_add1_chain_cert(context, certificate);
+}
+
 static bool use_ca(SSL_CTX *context, X509 *certificate, bool is_first)
 {
     (void)is_first;
@@ -173,6 +179,15 @@ static bool use_certificates(SSL_CTX *context, const char *pem, certificate_user
     }
     ERR_clear_error();
     return true;
+}
+
+/* ovsdb-server also goes on without these certificates. */
+static void add_peer_ca(SSL_CTX *context, const char *pem)
+{
+    if (pem && !use_certificates(context, pem, use_peer_ca)) {
+        gate_warn("cannot use --peer-ca-cert: %s", gate_tls_reason());
+        ERR_clear_error();
+    }
 }
 
 /* Without resumption, every session is verified against the current CA. */
@@ -216,6 +231,7 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
         check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&
         use_key(context, pem->key, err) &&
         check(use_certificates(context, pem->ca, use_ca), "CA certificate", err)) {
+        add_peer_ca(context, policy->peer_ca);
         set_defaults(context);
         return context;
     }

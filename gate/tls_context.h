@@ -18,6 +18,8 @@ struct gate_credentials {
 /* NULL or an invalid value selects the default. */
 struct gate_tls_policy {
     const char *protocols, *ciphers, *ciphersuites;
+    char *peer_ca;   /* PEM text that is sent after the own certificate, or NULL */
+    bool is_lenient; /* unusable files fail the handshakes instead of the start */
 };
 
 /* Turns a value of ovsdb-server's --ssl-protocols into the SSL_OP_NO_* options of the

@@ -15,6 +15,7 @@
 const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_MEMORY] = {"memory.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_NODES] = {"nodes.json", RUNTIME, 0644, 1},
+    [OVNHA_STATE_SOURCES] = {"sources.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_CONTROL] = {"helper.ctl", RUNTIME, S_IFSOCK | 0700, 0},
     [OVNHA_STATE_DAEMON_LOCK] = {"helper.lock", RUNTIME, 0600, 0},
     [OVNHA_STATE_UNBROKEN] = {"unbroken", RUNTIME, 0644, 0},
@@ -27,6 +28,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_CONFIGURATION] = {"configuration", RUNTIME, 0600, 0},
     [OVNHA_STATE_STARTED] = {"DB.started", RUNTIME, 0644, 1},
     [OVNHA_STATE_LISTENER] = {"DB.listener", RUNTIME, S_IFLNK | 0777, 0},
+    [OVNHA_STATE_TABLE_TLS] = {"DB-tls.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_SCHEMA_UNKNOWN] = {"DB-schema-unknown", RUNTIME, 0644, 0},
     [OVNHA_STATE_PREVIOUS_POSITION] = {"previous.DB.position", RUNTIME, 0600, 0},
     [OVNHA_STATE_PREVIOUS_LOCK] = {"previous.lock", RUNTIME, 0600, 0},

@@ -379,7 +379,19 @@ monitor
 is "read_only applies, on the row's address" "$(write sb ssl:127.0.0.7:16642)" read-only
 is "TLS applies, with the SSL table's files" \
 	"$(write nb "ssl:$vip:6641") $(write nb "tcp:$vip:6641")" "written unreachable"
+ok "ovsdb-client needs no database name with those files" has_default_database "ssl:$vip:6641" "${tls[@]}"
 is "the weaker row is reported" "$(audit nb)" '{"bypassing":[],"unserved":["ptcp:6641:'$vip'"]}'
+for key in "$work/other.key" "$work/missing.key"; do
+	nbctl 1 set-ssl "$key" "$work/chassis1.pem" "$work/chassis1.pem"
+	monitor
+	is "[outage] with ${key##*/} in the table, only TLS fails" \
+		"$(write nb "ssl:$vip:6641") $(write nb "$(socket 1 nb)") $(write nb tcp:127.0.0.1:6643)" \
+		"unreachable written read-only"
+done
+nbctl 1 set-ssl "$work/chassis1.key" "$work/chassis1.pem" none
+monitor
+is "a table without a CA is left to the server" "$(write nb "ssl:$vip:6641")" written
+nbctl 1 del-ssl
 nbctl 1 del-connection
 sbctl 1 del-connection
 sbctl 1 -- --id=@s create SSL ssl_ciphers=ECDHE-ECDSA-AES128-GCM-SHA256 -- set SB_Global . ssl=@s >/dev/null
@@ -502,6 +514,18 @@ plan demote 0
 is "nothing listens" "$(listening)" ""
 is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"
 plan restart-gate 1 "the listeners are closed"
+
+expecting="--peer-ca-cert"
+sent_certificates() {
+	openssl s_client -showcerts -connect "$vip:16642" -key chassis1.key -cert chassis1.pem </dev/null 2>&1 |
+		sed -nE 's/^ [0-9] s:CN ?= ?//p' | xargs
+}
+for option in --peer-ca-cert --peer; do
+	promote OCF_RESKEY_server_args="$option=$work/other.pem"
+	is "$option: the gate sends that certificate" "$(sent_certificates)" "chassis1 other"
+	ok "$option: ovsdb-client needs no database name" has_default_database "ssl:$vip:16642" "${tls[@]}"
+	plan demote 0
+done
 
 expecting="a load balancer, with IPv6"
 promote OCF_RESKEY_listen_on_master_ip_only=no OCF_RESKEY_master_ip=2001:db8::10

@@ -20,6 +20,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/gate_config.h \
 	agent/host/listeners/gate_status.c \
 	agent/host/listeners/gate_status.h \
+	agent/host/listeners/gate_tls.c \
+	agent/host/listeners/gate_tls.h \
 	agent/host/listeners/interface.c \
 	agent/host/listeners/interface.h \
 	agent/host/listeners/listener_db.c \

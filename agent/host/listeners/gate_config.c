@@ -8,8 +8,9 @@
 #include "agent/host/database/ask.h"
 #include "gate_audit.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/host/service/tls_versions.h"
+#include "gate_tls.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/text_match.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
 #include "replica_listeners.h"
@@ -25,45 +26,40 @@ static int number_at(const json_t *array, size_t k)
  */
 
 /* The gate must read a session to hide its backends' database from it.  But the server
- * must see the certificate to apply a role, and only it follows the SSL table and
- * --peer-ca-cert. */
-static bool gate_ends_tls(const struct ovnha_connection *row,
-                          const struct ovnha_params *params, size_t i)
+ * applies a role only to a certificate that it has seen itself. */
+static bool gate_ends_tls(const struct ovnha_connection *row, bool has_files)
 {
-    if (row->protocol != OVNHA_SSL || row->role[0]) {
-        return false;
-    }
-    return ovnha_params_of_db(params, i)->protocol == OVNHA_SSL &&
-           !strstr(params->options.server.args, "--peer-ca-cert");
+    return row->protocol == OVNHA_SSL && !row->role[0] && has_files;
 }
 
 /* The gate's name for the listener of a row, as a new reference. */
-static json_t *listener_of(const struct ovnha_connection *row,
-                           const struct ovnha_params *params, size_t i)
+static json_t *listener_of(const struct ovnha_connection *row, const char *prefix,
+                           const struct ovnha_settings *settings)
 {
     if (!row->is_listener) {
         return json_sprintf("unix:%s", ovnha_gated_row_path(row));
     }
-    const char *addr = ovnha_gate_address(row->addr, &params->settings);
-    const char *prefix = gate_ends_tls(row, params, i) ? "ssl:" : "";
+    const char *addr = ovnha_gate_address(row->addr, settings);
 
     return json_sprintf(strchr(addr, ':') ? "%s[%s]:%u" : "%s%s:%u", prefix, addr,
                         row->port);
 }
 
 static void add_client(struct ovnha_gate_config *config, json_t *json,
-                       const struct ovnha_params *params, size_t i)
+                       const struct ovnha_params *params, size_t i, bool has_files)
 {
     const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
     struct ovnha_connection row;
     size_t at = 0;
 
     ovnha_connection_parse(json, &row);
-    json_t *client = json_pack(
-        "{s:o,s:b,s:s,s:b,s:i,s:b}", "listen", listener_of(&row, params, i), "tls",
-        row.protocol == OVNHA_SSL && !gate_ends_tls(&row, params, i), "role", row.role,
-        "read_only", row.read_only, "dscp", ovnha_gated_row_dscp(json), "optional",
-        !ovnha_is_client_port(db, row.port));
+    const bool ends_tls = gate_ends_tls(&row, has_files);
+    json_t *client =
+        json_pack("{s:o,s:b,s:s,s:b,s:i,s:b}", "listen",
+                  listener_of(&row, ends_tls ? "ssl:" : "", &params->settings), "tls",
+                  row.protocol == OVNHA_SSL && !ends_tls, "role", row.role, "read_only",
+                  row.read_only, "dscp", ovnha_gated_row_dscp(json), "optional",
+                  !ovnha_is_client_port(db, row.port));
 
     while (
         at < json_array_size(config->clients) &&
@@ -137,35 +133,6 @@ static json_t *backend(const struct ovnha_context *context, size_t i,
  * Replicas.
  */
 
-static void add_option(json_t *arguments, const char *name, const char *value)
-{
-    if (value[0]) {
-        json_array_append_new(arguments, json_sprintf("--%s=%s", name, value));
-    }
-}
-
-/* As for the server, a parameter overrides the SSL table. */
-static void add_tls(json_t *arguments, const struct ovnha_params *params, size_t i,
-                    const json_t *ssl)
-{
-    const struct ovnha_server_options *options = &params->options;
-    const char *const settings[][3] = {
-        {"ssl-protocols", ovnha_tls_versions_in_force(options),
-         ovnha_json_string_or_empty(ssl, "ssl_protocols")},
-        {"ssl-ciphers", options->ssl_ciphers,
-         ovnha_json_string_or_empty(ssl, "ssl_ciphers")},
-        {"ssl-ciphersuites", options->ssl_ciphersuites,
-         ovnha_json_string_or_empty(ssl, "ssl_ciphersuites")},
-    };
-
-    add_option(arguments, "private-key", params->tls[i].privkey);
-    add_option(arguments, "certificate", params->tls[i].cert);
-    add_option(arguments, "ca-cert", params->tls[i].cacert);
-    for (size_t k = 0; k < sizeof settings / sizeof settings[0]; k++) {
-        add_option(arguments, settings[k][0], settings[k][settings[k][1][0] ? 1 : 2]);
-    }
-}
-
 /* `method` is "PROTOCOL:PORT:ADDR".  The address is copied, because it may have a zone.
  */
 static void add_replica(json_t *arguments, const char *method)
@@ -211,7 +178,7 @@ enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
         &results, deadline, err);
     const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
 
-    add_tls(arguments, &context->params, i, json_array_get(rows, 0));
+    ovnha_gate_tls_add_options(arguments, &context->params, i, json_array_get(rows, 0));
     json_decref(results);
     return result;
 }
@@ -237,7 +204,6 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
                                          struct ovnha_gate_config *config,
                                          ovnha_msec deadline, struct ovnha_err *err)
 {
-    const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
     json_t *query =
         json_pack("[{s:s,s:s,s:[]},{s:s,s:s,s:[]}]", "op", "select", "table",
                   "Connection", "where", "op", "select", "table", "SSL", "where");
@@ -248,6 +214,8 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     json_t *rows = json_object_get(json_array_get(results, 0), "rows");
     const json_t *ssl =
         json_array_get(json_object_get(json_array_get(results, 1), "rows"), 0);
+    struct ovnha_tls_files files;
+    const bool has_files = ovnha_gate_tls_files(&context->params, i, ssl, &files);
 
     *config = (struct ovnha_gate_config){.rows = json_array(),
                                          .clients = json_array(),
@@ -256,7 +224,7 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     for (size_t k = 0; k < json_array_size(rows); k++) {
         if (ovnha_gate_serves_row(&context->params, i, rows, k)) {
             json_array_append(config->rows, json_array_get(rows, k));
-            add_client(config, json_array_get(rows, k), &context->params, i);
+            add_client(config, json_array_get(rows, k), &context->params, i, has_files);
         }
     }
     config->keeps_silent = tolerates_silence(config, &context->params, i);
@@ -264,8 +232,9 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
         add_replicas(config->options, context, facts, i, first);
     }
-    if (db->protocol == OVNHA_SSL) {
-        add_tls(config->options, &context->params, i, ssl);
+    ovnha_gate_tls_add_options(config->options, &context->params, i, ssl);
+    if (has_files && ovnha_starts_with(first, "ptcp:")) {
+        json_array_append_new(config->options, json_string("--plain-replicas"));
     }
     config->ports = stored_ports(context, i, config->clients);
     json_decref(results);
@@ -289,7 +258,7 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
 
     /* Its owner is the server's user, even after ovn-ctl has changed that of others. */
     ovnha_gate_path(context, i, "", directory);
-    add_option(arguments, "access-like", directory);
+    json_array_append_new(arguments, json_sprintf("--access-like=%s", directory));
     for (size_t k = 0; k < json_array_size(config->clients); k++) {
         const json_t *client = json_array_get(config->clients, k);
         const int dscp = (int)json_integer_value(json_object_get(client, "dscp"));

@@ -9,6 +9,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/database/file_stamp.h"
+#include "agent/host/listeners/gate_tls.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
 
@@ -64,11 +65,16 @@ static void note_rejection(struct resident_gate *gate, const char *cause)
 /* Sends renewed TLS files to a gate that has no permission to read them itself. */
 static void send_credentials(struct resident_gate *gate)
 {
-    const struct ovnha_tls_files *tls = &gate->r->context->params.tls[gate->i];
     const char *mode = json_string_value(json_object_get(gate->connection.status, "tls"));
 
-    if (gate->connection.pending || !mode || strcmp(mode, "control") != 0 ||
-        !tls->privkey || !tls->cert || !tls->cacert) {
+    if (gate->connection.pending || !mode || strcmp(mode, "control") != 0) {
+        return;
+    }
+    json_auto_t *config = ovnha_gate_load(gate->r->context, gate->i);
+    struct ovnha_tls_files files;
+    const struct ovnha_tls_files *tls = &files;
+
+    if (!ovnha_gate_stored_files(config, &files)) {
         return;
     }
     const uint64_t stamp = ovnha_file_stamp(tls->privkey) +

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "control.h"
 #include "log.h"
 #include "session.h"
 
@@ -38,3 +39,17 @@ static void open_session(int peer, int server)
 }
 
 const struct gate_service gate_forward_service = {make_room, open_session};
+
+static void run_ping(struct ovnha_request *request, const json_t *)
+{
+    ovnha_request_reply(request, "");
+}
+
+void gate_forward_open_control(const char *path)
+{
+    static const struct gate_command ping = {"ping", "usage: ping", 0, 0, run_ping};
+    static const struct gate_command_table table = {&ping, 1,
+                                                    "unknown command: use ping"};
+
+    gate_control_open(path, &table);
+}

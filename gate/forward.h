@@ -8,4 +8,7 @@
 
 extern const struct gate_service gate_forward_service;
 
+/* Serves the forwarder's control socket, or exits. */
+void gate_forward_open_control(const char *path);
+
 #endif

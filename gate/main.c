@@ -11,6 +11,7 @@
 #include "database_name.h"
 #include "epoch.h"
 #include "flusher.h"
+#include "forward.h"
 #include "log.h"
 #include "options.h"
 #include "process.h"
@@ -123,6 +124,7 @@ static void start_forwarder(void)
     gate_loop_open(do_nothing);
     gate_sessions_init();
     gate_listener_open(&options.listeners[0]);
+    gate_forward_open_control(options.control);
     gate_drop_privileges(&user);
 }
 

@@ -29,8 +29,8 @@ static const char usage[] =
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--peer-ca-cert FILE ...] [--lenient-tls] [--plain-replicas]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
-    "       ovnha-gate --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
-    "         [--access-like FILE] --forward unix:PATH=unix:PATH\n"
+    "       ovnha-gate --control SOCKET --pidfile FILE [--user USER[:GROUP]]\n"
+    "         [--detach] [--access-like FILE] --forward unix:PATH=unix:PATH\n"
     "       ovnha-gate --check-tls --private-key FILE --certificate FILE --ca-cert FILE\n"
     "\n"
     "Gives replicas read-only access to ovsdb-server, and holds its output for\n"
@@ -214,6 +214,7 @@ static void check(const struct gate_options *options)
     const struct gate_credentials *tls = &options->tls_files;
 
     if (options->forwards) {
+        gate_require(options->control, "--control");
         gate_require(options->pidfile, "--pidfile");
         if (options->n_listeners > 1) {
             gate_fatal("--forward cannot be combined with another listener; remove one");

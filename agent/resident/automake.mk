@@ -170,6 +170,8 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/synchronous/audit.c \
 	agent/resident/synchronous/control.c \
 	agent/resident/synchronous/flush.c \
+	agent/resident/synchronous/forwarder_watch.c \
+	agent/resident/synchronous/forwarder_watch.h \
 	agent/resident/synchronous/gate_link.c \
 	agent/resident/synchronous/gate_link.h \
 	agent/resident/synchronous/gate_task.c \

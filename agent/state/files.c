@@ -44,6 +44,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_GATE_PID] = {"DB-gate.pid", RUNTIME, 0644, 0},
     [OVNHA_STATE_GATE_ARGUMENTS] = {"DB-gate.json", RUNTIME, 0600, 1},
     [OVNHA_STATE_REPLICA_GATE_ARGUMENTS] = {"DB-replica-gate.json", RUNTIME, 0600, 1},
+    [OVNHA_STATE_FORWARDER_CONTROL] = {"DB-forwarder.ctl", RUNTIME, S_IFSOCK | 0600, 0},
     [OVNHA_STATE_FORWARDER_PID] = {"DB-forwarder.pid", RUNTIME, 0644, 0},
     [OVNHA_STATE_FEEDER_SOCKET] = {"DB-feeder@*", RUNTIME, S_IFSOCK | 0600, 0},
     [OVNHA_STATE_FEEDER_CONTROL] = {"DB-feeder.ctl", RUNTIME, S_IFSOCK | 0600, 0},

@@ -345,18 +345,20 @@ enum ovnha_result ovnha_forwarder_start(const struct ovnha_context *context, siz
                                         const struct ovnha_server_user *user,
                                         ovnha_msec deadline, struct ovnha_err *err)
 {
-    char pidfile[OVNHA_PATH_SIZE], local[OVNHA_PATH_SIZE];
+    char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE], local[OVNHA_PATH_SIZE];
     const enum ovnha_result result =
         end_process(context, OVNHA_STATE_FORWARDER_PID, i, deadline, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
+    ovnha_context_db_path(context, OVNHA_STATE_FORWARDER_CONTROL, i, control);
     ovnha_context_db_path(context, OVNHA_STATE_FORWARDER_PID, i, pidfile);
     ovnha_gate_path(context, i, OVNHA_GATE_LOCAL_SOCKET, local);
     ovnha_service_prepare_start(context->invocation->resource, deadline);
     return run(
-        json_pack("[o,o,o,o,o,s]", program_path(context),
+        json_pack("[o,o,o,o,o,o,s]", program_path(context),
+                  json_sprintf("--control=%s", control),
                   json_sprintf("--pidfile=%s", pidfile),
                   json_sprintf("--user=%u:%u", user->uid, user->gid),
                   json_sprintf("--access-like=%s",
@@ -380,6 +382,7 @@ enum ovnha_result ovnha_forwarder_stop(const struct ovnha_context *context, size
     if (result != OVNHA_OK) {
         return result;
     }
+    (void)forget(context, OVNHA_STATE_FORWARDER_CONTROL, i);
     (void)forget(context, OVNHA_STATE_FORWARDER_PID, i);
     if (!ovnha_socket_is_bound(context->paths.socket[i])) {
         (void)unlink(strchr(context->paths.socket[i], '/'));

@@ -311,6 +311,9 @@ void ovnha_synchronous_stop(struct resident *r)
         ovnha_gate_task_abandon(gate->audit);
         json_decref(gate->findings);
     }
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        ovnha_forwarder_watch_reset(&synchronous->local_clients[i].forwarder);
+    }
     ovnha_gate_task_abandon(synchronous->flush.task);
     ovnha_gate_task_abandon(synchronous->probe.task);
     ovnha_loop_timer_close(synchronous->timer);

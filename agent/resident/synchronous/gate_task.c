@@ -90,6 +90,9 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
                      ? OVNHA_OK
                      : OVNHA_ERR_SYSTEM;
         break;
+    case GATE_TASK_STOP_FORWARDER:
+        result = ovnha_forwarder_stop(context, task->i, deadline, &err);
+        break;
     case GATE_TASK_AUDIT:
         result = ovnha_gate_audit(context, task->i, &report, deadline, &err);
         if (result == OVNHA_OK) {
@@ -165,7 +168,7 @@ void ovnha_gate_task_abandon(struct gate_task *task)
         return;
     }
     if (task->kind == GATE_TASK_RESTART || task->kind == GATE_TASK_STOP ||
-        task->kind == GATE_TASK_LOCAL) {
+        task->kind == GATE_TASK_LOCAL || task->kind == GATE_TASK_STOP_FORWARDER) {
         (void)ovnha_task_wait(&task->task, TASK_MS);
     }
     ovnha_task_abandon(&task->task);

@@ -12,6 +12,7 @@ enum gate_task_kind {
     GATE_TASK_RESTART,
     GATE_TASK_STOP,
     GATE_TASK_LOCAL, /* ovnha_local_sockets_update() */
+    GATE_TASK_STOP_FORWARDER,
     GATE_TASK_AUDIT,
     GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
     GATE_TASK_PROBE, /* ovnha_ordering_probe(); may report "violation" or "skipped" */

@@ -5,6 +5,7 @@
 #include "agent/host/listeners/gate_status.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/synchronous.h"
+#include "forwarder_watch.h"
 #include "gate_link.h"
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
@@ -80,6 +81,7 @@ struct resident_local_clients {
     struct resident *r;
     struct gate_task *task;
     ovnha_msec retry_at;
+    struct forwarder_watch forwarder;
 };
 
 /* The flush before the last replica leaves.  Written in flush.c. */

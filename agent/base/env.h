@@ -81,6 +81,12 @@ void ovnha_invocation_read(int argc, char *argv[], ovnha_env_get *get, void *aux
                            struct ovnha_invocation *invocation);
 void ovnha_invocation_clear(struct ovnha_invocation *invocation);
 
+/* Pacemaker sets this variable for every action.  `crm_resource --force-*`, which is
+ * behind `pcs resource debug-*`, does not. */
+#define OVNHA_NODE_VARIABLE "OCF_RESKEY_CRM_meta_on_node"
+/* Scripts that imitate Pacemaker set the former, but have no use for this one. */
+#define OVNHA_ORDER_VARIABLE "OCF_RESKEY_CRM_meta_on_node_uuid"
+
 /* The real environment: a variable by its name, and a parameter of the resource
  * by its own (an ovnha_params_get). */
 const char *ovnha_env_variable(const char *name, void *aux);

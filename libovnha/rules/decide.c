@@ -125,7 +125,9 @@ static void decide_demote(const struct ovnha_facts *facts, struct ovnha_plan *pl
     }
     ovnha_convert_to_backup(facts, plan);
     if (!whole || !ovnha_facts_guarded(facts)) {
-        plan_publish(plan, whole ? OVNHA_SCORE_HELD : OVNHA_SCORE_NEVER);
+        const bool is_promotable = whole && !facts->has_guarded_peers;
+
+        plan_publish(plan, is_promotable ? OVNHA_SCORE_HELD : OVNHA_SCORE_NEVER);
     }
     plan_remember(plan, OVNHA_ROLE_BACKUP, "");
     plan_tell_helper(facts, plan);

@@ -54,6 +54,10 @@ static struct ovnha_eligibility backup_eligibility(const struct ovnha_facts *fac
     if (ovnha_facts_guarded(facts)) {
         return guarded_eligibility(facts);
     }
+    /* Its promotion would be refused, and Pacemaker would then stop it permanently. */
+    if (facts->has_guarded_peers) {
+        return verdict(OVNHA_SCORE_NEVER, "is unguarded, and other instances are guarded");
+    }
     ovnha_condition_unfit(facts, unfit);
     if (unfit[0]) {
         return verdict(OVNHA_SCORE_NEVER, "cannot replicate from the promoted node");

@@ -31,6 +31,17 @@ bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe)
     return action == OVNHA_PROMOTE || (action == OVNHA_MONITOR && !is_probe);
 }
 
+bool ovnha_job_wants_guarded_peers(const struct ovnha_facts *facts)
+{
+    if (!facts->settings.guard || ovnha_facts_guarded(facts)) {
+        return false;
+    }
+    if (facts->action == OVNHA_MONITOR) {
+        return ovnha_condition(facts) == OVNHA_COPY_BACKUP;
+    }
+    return facts->action == OVNHA_DEMOTE;
+}
+
 /* The failure makes Pacemaker restart the instance on the files that are mounted now. */
 static bool refuse_moved_files(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {

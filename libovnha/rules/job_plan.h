@@ -13,6 +13,9 @@ bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe);
 /* Whether the job kills a hung server, and so need not wait for its response. */
 bool ovnha_job_kills_hung(enum ovnha_action action);
 
+/* Whether the decision depends on `has_guarded_peers`. */
+bool ovnha_job_wants_guarded_peers(const struct ovnha_facts *facts);
+
 /* Whether the decision depends on `has_reassigned_port`. */
 bool ovnha_job_wants_ports(const struct ovnha_facts *facts);
 

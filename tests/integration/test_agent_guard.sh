@@ -23,6 +23,19 @@ guard_on() { # NODE VALUE: a sed script that adds a rule
 <nvpair id=\"g\" name=\"guard\" value=\"$2\"/></instance_attributes>&|;"
 }
 
+mkdir "$work/bin"
+cat >"$work/bin/attrd_updater" <<END
+#!/bin/sh
+[ "\$2" != master-ovndb ] || printf %s "\$4" >$work/score
+END
+chmod 755 "$work/bin/attrd_updater"
+host_path=$work/bin:$host_path
+
+score_after_monitor() {
+	run 1 monitor "${as_unpromoted[@]}"
+	((code == 0)) && cat "$work/score"
+}
+
 no_guard='s|name="manage_northd" value="yes"|name="guard" value="no"|;'
 no_state='/ovnha-ovndb-record/d;'
 remedies="cluster node.*cluster proxy.*guard=no.*writes can be lost"
@@ -59,23 +72,37 @@ use_cib "[data-loss] the CIB does not respond" "$no_guard"
 mkdir "$work/silent"
 printf '#!/bin/sh\nexec sleep infinity # fault: no reply\n' >"$work/silent/cibadmin"
 chmod 755 "$work/silent/cibadmin"
-host_path=$work/silent:$host_path expect 1 promote 1 "the CIB did not respond" OCF_RESKEY_CRM_meta_timeout=10000
+host_path=$work/silent:$host_path expect 1 promote 1 "the CIB cannot be read" OCF_RESKEY_CRM_meta_timeout=10000
+by_pacemaker=OCF_RESKEY_CRM_meta_on_node_uuid=1
+use_cib "[data-loss] the CIB is not XML" "${no_guard}s/<cib/</"
+expect 1 promote 1 "the CIB cannot be read" "$by_pacemaker"
+use_cib "[data-loss] the query fails at once" "$no_guard"
+expect 1 promote 1 "the CIB cannot be read" "$by_pacemaker" CIB_file="$work/missing.xml"
+expect 1 promote 1 "the CIB cannot be read" "$by_pacemaker" OVNHA_HELPER="$work/missing"
 is "the servers are still replicas" "$(state 1 nb) $(state 1 sb)" "backup backup"
 
 # What ovnha 1.4.0 has left of an instance that found no cluster.
 sed -i -E 's/("guarded": )[^,]*/\1"no"/' "$(memory 1)"
 config+=(OCF_RESKEY_guard=)
+use_cib "started by 1.4.0, before any instance is guarded" "$no_state"
+is "it offers a score" "$(score_after_monitor)" 5
 use_cib "[data-loss] started by 1.4.0 beside guarded instances"
+is "its next monitor withdraws the score" "$(score_after_monitor)" -INFINITY
 expect 1 promote 1 "cannot be promoted beside guarded ones"
 use_cib "[data-loss] started by 1.4.0, and the CIB is unreadable" 's/<cib/</'
 expect 1 promote 1 "cannot check whether other instances are guarded"
 use_cib "[outage] started by 1.4.0, like all the others" "$no_state"
-expect 1 monitor 0 "${as_unpromoted[@]}"
+is "it offers a score again" "$(score_after_monitor)" 5
 expect 1 promote 0
 expect 1 monitor 8 "${as_promoted[@]}"
 ok "it serves" ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add served
 expect 1 reload-agent 0
+use_cib "a guarded instance has appeared beside the active one"
+expect 1 monitor 8 "${as_promoted[@]}"
+is "it keeps its score" "$(<"$work/score")" 100
 expect 1 demote 0
+is "its demotion withdraws the score" "$(<"$work/score")" -INFINITY
+use_cib "no instance is guarded" "$no_state"
 expect 1 stop 0
 expecting="it has stopped"
 expect 1 start 5 "$remedies"

@@ -63,6 +63,7 @@ static bool take_job_word(struct ovnha_facts *job, const char *key, const char *
     const struct word words[] = {
         {"synchronous", .flag = &job->synchronous},
         {"recovered", .flag = &job->has_recovered},
+        {"guarded-peers", .flag = &job->has_guarded_peers},
         {"moved", .text = job->moved_directory},
         {"nb-gate-obstacle", .text = job->db[0].gate_obstacle.text},
         {"sb-gate-obstacle", .text = job->db[1].gate_obstacle.text},
@@ -226,6 +227,8 @@ void job_text_gather(const struct job_text *text, struct ovnha_facts *facts)
 
     facts->synchronous = job->synchronous;
     facts->has_recovered = job->has_recovered;
+    facts->has_guarded_peers =
+        job->has_guarded_peers && ovnha_job_wants_guarded_peers(facts);
     memcpy(facts->moved_directory, job->moved_directory, sizeof job->moved_directory);
     memcpy(facts->db, job->db, sizeof job->db);
     facts->barred = job->barred;

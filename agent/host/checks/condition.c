@@ -129,8 +129,7 @@ enum ovnha_ocf ovnha_condition_report_result(const struct ovnha_invocation *invo
     const struct request check = {no_alert_needs_code, invocation, .deadline = deadline};
     char text[OVNHA_ERR_SIZE];
 
-    /* Scripts that imitate Pacemaker do not set this. */
-    if (!ovnha_env_parameter("CRM_meta_on_node_uuid", NULL)) {
+    if (!ovnha_env_variable(OVNHA_ORDER_VARIABLE, NULL)) {
         return code;
     }
     if (code != OVNHA_OCF_DEGRADED && code != OVNHA_OCF_DEGRADED_PROMOTED) {

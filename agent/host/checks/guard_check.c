@@ -20,9 +20,14 @@ constexpr int LOOK_UP_MS = 2000;
 constexpr int CIBADMIN_PERCENT = 30;
 constexpr int HELPER_PERCENT = 40;
 
-/* A member of the output of guard_setting.h.  It is unknown if the CIB does not respond.
- * With guard=no and without Pacemaker, as under ocf-tester, there are no other instances.
- */
+/* Such as under ocf-tester.  There are then no other instances, and no CIB to ask. */
+static bool may_lack_cluster(const struct ovnha_context *context)
+{
+    return !context->params.settings.guard &&
+           !ovnha_env_variable(OVNHA_ORDER_VARIABLE, nullptr);
+}
+
+/* A member of the output of guard_setting.h.  It is unknown if the CIB cannot be read. */
 static enum ovnha_tristate ask_cib(const struct ovnha_context *context,
                                    const char *member)
 {
@@ -44,7 +49,7 @@ static enum ovnha_tristate ask_cib(const struct ovnha_context *context,
                   err.text);
         const bool is_silent = ovnha_deadline_passed(limit, ovnha_now());
 
-        return is_silent || context->params.settings.guard ? OVNHA_UNKNOWN : OVNHA_NO;
+        return may_lack_cluster(context) && !is_silent ? OVNHA_NO : OVNHA_UNKNOWN;
     }
     json_auto_t *json = json_loads(output, 0, nullptr);
 
@@ -82,11 +87,9 @@ enum ovnha_ocf ovnha_guard_check_start(const struct ovnha_context *context,
     return OVNHA_OCF_SUCCESS;
 }
 
-bool ovnha_guard_check_rules_out(const struct ovnha_context *context,
-                                 const struct ovnha_memory *memory)
+bool ovnha_guard_check_finds_guarded(const struct ovnha_context *context)
 {
-    return context->params.settings.guard && memory->guarded == OVNHA_NO &&
-           ask_cib(context, "in-use") == OVNHA_YES;
+    return ask_cib(context, "in-use") == OVNHA_YES;
 }
 
 enum ovnha_ocf ovnha_guard_check_promote(const struct ovnha_context *context,
@@ -108,6 +111,6 @@ enum ovnha_ocf ovnha_guard_check_promote(const struct ovnha_context *context,
                    ? "an unguarded instance cannot be promoted beside guarded ones: see "
                      "'ovnha doctor'"
                    : "cannot check whether other instances are guarded, because the CIB "
-                     "did not respond: check Pacemaker on this node");
+                     "cannot be read: check Pacemaker on this node");
     return OVNHA_OCF_ERR_GENERIC;
 }

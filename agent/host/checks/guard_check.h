@@ -16,9 +16,7 @@ enum ovnha_ocf ovnha_guard_check_start(const struct ovnha_context *context,
 enum ovnha_ocf ovnha_guard_check_promote(const struct ovnha_context *context,
                                          struct ovnha_err *err);
 
-/* Whether that check would refuse an instance that 1.4.0 has started.  Pacemaker must not
- * even try it, because it stops the instance after the failure. */
-bool ovnha_guard_check_rules_out(const struct ovnha_context *context,
-                                 const struct ovnha_memory *memory);
+/* Whether the CIB shows that guarded instances exist. */
+bool ovnha_guard_check_finds_guarded(const struct ovnha_context *context);
 
 #endif

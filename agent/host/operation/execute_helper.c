@@ -5,13 +5,11 @@
 
 #include <stdio.h>
 
-#include <ovnha/eligibility.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
 #include "agent/base/helper_client.h"
 #include "agent/cluster/publish.h"
-#include "agent/host/checks/guard_check.h"
 
 /* Of what is left: a hung helper must leave time for what comes after it, publishing and
  * remembering. */
@@ -65,9 +63,7 @@ enum ovnha_result ovnha_step_settle_copies(struct execution *x, struct ovnha_err
 
 enum ovnha_result ovnha_step_publish_score(struct execution *x, struct ovnha_err *err)
 {
-    const bool is_ruled_out = x->memory.role != OVNHA_ROLE_ACTIVE &&
-                              ovnha_guard_check_rules_out(x->context, &x->memory);
-    const int score = is_ruled_out ? OVNHA_SCORE_NEVER : x->step->number;
+    const int score = x->step->number;
     const enum ovnha_result result =
         ovnha_publish_score(x->context, score, x->context->deadline, err);
 

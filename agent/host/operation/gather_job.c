@@ -8,6 +8,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/memory.h"
+#include "agent/host/checks/guard_check.h"
 #include "agent/host/database/open_file.h"
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/listeners/listener_probe.h"
@@ -279,6 +280,8 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
         facts->db[i].resync = ovnha_feeder_gather(context, facts, i);
     }
     ovnha_gather_schemas(context, deadline, facts);
+    facts->has_guarded_peers =
+        ovnha_job_wants_guarded_peers(facts) && ovnha_guard_check_finds_guarded(context);
     gather_barred(context, daemon, facts);
     gather_promotion(context, facts);
     ovnha_reinit_gather(context, facts);

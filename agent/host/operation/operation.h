@@ -15,12 +15,6 @@
  * in between: it decides there whether the next part follows.  Without a helper, or when
  * it is being stopped, the OCF program does all of it at once. */
 
-/* Pacemaker sets this variable for every action.  `crm_resource --force-*`, which is
- * behind `pcs resource debug-*`, does not. */
-#define OVNHA_NODE_VARIABLE "OCF_RESKEY_CRM_meta_on_node"
-/* Scripts that imitate Pacemaker set the former, but have no use for this one. */
-#define OVNHA_ORDER_VARIABLE "OCF_RESKEY_CRM_meta_on_node_uuid"
-
 /* How far that has come. */
 struct ovnha_parts {
     size_t n_done;            /* of the plan's steps */

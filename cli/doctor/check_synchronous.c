@@ -179,16 +179,23 @@ void ovnha_check_synchronous(const struct ovnha_doctor_facts *facts,
     ovnha_find_pending_restarts(findings, facts->all);
 }
 
+static void report_if_requested(const struct ovnha_cli_resource *db, const char *name,
+                                struct ovnha_findings *findings)
+{
+    const char *value = ovnha_cli_pairs_get(&db->params, name);
+
+    if (value && ovnha_cli_is_true(value)) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "%s has no effect, because no database is synchronous", name);
+        ovnha_advise(findings, "turn synchronous mode on, or remove %s", name);
+    }
+}
+
 void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
                                    struct ovnha_findings *findings)
 {
-    const struct ovnha_cli_cluster *cluster = facts->cluster;
-
-    if (!is_synchronous(facts) &&
-        ovnha_cli_is_true(ovnha_doctor_parameter(cluster->db, "synchronous_strict"))) {
-        ovnha_say(findings, OVNHA_WARNING,
-                  "synchronous_strict has no effect, because no database is "
-                  "synchronous");
-        ovnha_advise(findings, "turn synchronous mode on, or remove synchronous_strict");
+    if (!is_synchronous(facts)) {
+        report_if_requested(facts->cluster->db, "synchronous_strict", findings);
+        report_if_requested(facts->cluster->db, "synchronous_durable", findings);
     }
 }

@@ -165,7 +165,8 @@ const struct ovnha_check ovnha_checks[] = {
      "promoted-max of the bundle is not 1, or a guarded bundle has replicas-per-host "
      "above 1.",
      CLUSTER, ovnha_check_bundle_replicas},
-    {"synchronous-guard", "synchronous_strict is set, but no database is synchronous.",
+    {"synchronous-guard",
+     "synchronous_strict or synchronous_durable is set, but no database is synchronous.",
      CLUSTER, ovnha_check_synchronous_guard},
     {"synchronous-fencing",
      "Synchronous mode runs on two nodes that have neither fencing nor a quorum device.",

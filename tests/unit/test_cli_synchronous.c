@@ -474,6 +474,13 @@ static void test_doctor(void **state)
     assert_non_null(strstr(examine(SYNCHRONOUS, 3, 3000), "info synchronous-durable;"));
     assert_string_equal(examine(NONE PARAMETER("synchronous_strict", "yes"), 3, 3000),
                         "warning synchronous-guard; ");
+    assert_string_equal(examine(NONE PARAMETER("synchronous_durable", "yes"), 3, 3000),
+                        "warning synchronous-guard; ");
+    assert_string_equal(
+        examine(PARAMETER("guard", "no") PARAMETER("synchronous_durable", "on"), 3, 3000),
+        "warning synchronous-guard; ");
+    assert_string_equal(examine(NONE PARAMETER("synchronous_durable", "no"), 3, 3000),
+                        "");
     assert_string_equal(examine(PARAMETER("inactive_probe_interval", "5000"), 3, 3000),
                         "warning synchronous-probes; info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");

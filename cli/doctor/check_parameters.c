@@ -20,13 +20,6 @@ const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
     return value && *value ? value : ovnha_params_fallback(name);
 }
 
-static const char *get_parameter(const char *name, void *aux)
-{
-    const struct ovnha_cli_resource *resource = aux;
-
-    return ovnha_cli_pairs_get(&resource->params, name);
-}
-
 void ovnha_by_meta(struct ovnha_findings *findings,
                    const struct ovnha_doctor_facts *facts, const char *name,
                    const char *value)
@@ -77,20 +70,19 @@ static void question_seconds(const struct ovnha_cli_resource *db, const char *na
 void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
                             struct ovnha_findings *findings)
 {
-    struct ovnha_cli_resource db = *facts->cluster->db;
-    struct ovnha_params params;
+    const struct ovnha_cli_resource *db = facts->cluster->db;
     struct ovnha_err err;
 
-    question_seconds(&db, "undo_history", 0.1, 168, "h", findings);
-    question_seconds(&db, "undo_history", 169, 3599, "min", findings);
-    question_seconds(&db, "max_lag", 500, 3600, "ms", findings);
-    if (ovnha_params_parse(get_parameter, &db, &params, &err) != OVNHA_OK) {
+    question_seconds(db, "undo_history", 0.1, 168, "h", findings);
+    question_seconds(db, "undo_history", 169, 3599, "min", findings);
+    question_seconds(db, "max_lag", 500, 3600, "ms", findings);
+    if (ovnha_cli_params_check(db, &err) != OVNHA_OK) {
         ovnha_say(
             findings, OVNHA_CRITICAL,
             "%s; an instance cannot be started or promoted unless it has an earlier "
             "value to keep",
             err.text);
-        ovnha_by_parameter(findings, db.id, "NAME", "VALUE");
+        ovnha_by_parameter(findings, db->id, "NAME", "VALUE");
     }
 }
 

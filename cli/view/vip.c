@@ -78,6 +78,14 @@ struct ovnha_params ovnha_cli_params_of(const struct ovnha_cli_resource *resourc
     return params;
 }
 
+enum ovnha_result ovnha_cli_params_check(const struct ovnha_cli_resource *resource,
+                                         struct ovnha_err *err)
+{
+    struct ovnha_params params;
+
+    return ovnha_params_parse(get_parameter, (void *)resource, &params, err);
+}
+
 unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource)
 {
     return ovnha_cli_params_of(resource).databases;

@@ -33,6 +33,10 @@ const char *ovnha_cli_vip_address(const struct ovnha_cli_cluster *cluster);
  * absent. */
 struct ovnha_params ovnha_cli_params_of(const struct ovnha_cli_resource *resource);
 
+/* Fails if the agent would reject them. */
+[[nodiscard]] enum ovnha_result
+ovnha_cli_params_check(const struct ovnha_cli_resource *resource, struct ovnha_err *err);
+
 /* Which of ovnha_databases the resource serves, a bit each, by its parameter `databases`:
  * those that are known, if it has others, too. */
 unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource);

@@ -485,6 +485,27 @@ expect 1 stop 0 "${both[@]}"
 plan start 1 "[Cc]orosync" # at the daemon, after the servers have started
 is "the forwarder listens" "$(owner_of /run/ovn/ovnnb_db.sock)" ovnha-forwarder
 refused "[data-loss] a retry does not find the row" retry lost
+
+expecting="only the forwarder runs a replaced program"
+replaced_programs() { # as a monitor reports them
+	rm -f "$work/replaced"
+	host_path=$work/recording:$host_path run 1 monitor "${both[@]}" "${probe[@]}"
+	cat "$work/replaced" 2>/dev/null || true
+}
+mkdir "$work/recording"
+cat >"$work/recording/attrd_updater" <<END
+#!/bin/sh
+[ "\$2" != ovnha-ovndb-replaced ] || printf %s "\$4" >$work/replaced
+END
+chmod 755 "$work/recording/attrd_updater"
+cp "$OVNHA_BUILDDIR/gate/ovnha-gate" "$work/ovnha-gate"
+pid=$(<"$state/nb-forwarder.pid")
+kill -9 "$pid"
+wait_for 30 gone "$pid"
+plan update-sockets 0 OVNHA_GATE="$work/ovnha-gate"
+is "nothing is reported at first" "$(replaced_programs)" ""
+install "$OVNHA_BUILDDIR/gate/ovnha-gate" "$work/ovnha-gate"
+is "a monitor reports the upgrade" "$(replaced_programs)" ovnha-gate
 promote
 
 expecting="version 1.4.0 has attached the backends"

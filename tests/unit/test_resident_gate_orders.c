@@ -31,11 +31,12 @@ static struct gate_link {
     void *aux;
     bool is_asked;
     const char *send_error;
-    char await[64], release[24]; /* the arguments of the last such command, or "none" */
+    /* The arguments of the last such command, or "none". */
+    char await[64], release[24], exempt[24];
 
     /* Its status. */
     json_int_t epoch, session, confirmed;
-    bool awaited, caught_up, releases, durable;
+    bool awaited, caught_up, releases, durable, owes_flush;
 } gate;
 
 struct gate_link *ovnha_gate_link_open(const struct resident *resident, size_t i,
@@ -70,6 +71,9 @@ bool ovnha_gate_link_send(struct gate_link *link,
         ovnha_text_copy(link->await, sizeof link->await, argument);
     } else if (strcmp(command->method, "gate/release") == 0) {
         ovnha_text_copy(link->release, sizeof link->release, argument);
+    } else if (strcmp(command->method, "gate/exempt") == 0) {
+        ovnha_text_copy(link->exempt, sizeof link->exempt, argument);
+        link->owes_flush = false;
     }
     return true;
 }
@@ -101,11 +105,11 @@ MOCK(struct gate_task *, ovnha_gate_task_start, const struct resident *resident,
 static void reply(void)
 {
     json_t *status = json_pack(
-        "{s:I,s:b,s:b,s:[{s:I,s:s,s:i,s:s,s:i,s:I,s:b,s:b}]}", "epoch", gate.epoch,
+        "{s:I,s:b,s:b,s:[{s:I,s:s,s:i,s:s,s:i,s:I,s:b,s:b,s:b}]}", "epoch", gate.epoch,
         "releases", gate.releases, "durable", gate.durable, "replicas", "id",
         gate.session, "peer_address", "192.0.2.2", "peer_port", 40000, "local_address",
         "192.0.2.1", "local_port", 6643, "confirmed", gate.confirmed, "awaited",
-        gate.awaited, "caught_up", gate.caught_up);
+        gate.awaited, "caught_up", gate.caught_up, "owes_flush", gate.owes_flush);
     char *text = json_dumps(status, 0);
 
     gate.is_asked = false;
@@ -148,6 +152,7 @@ static int set_up(void **state)
     ovnha_text_copy(replica->lag.entry, sizeof replica->lag.entry, "attachment");
     gate = (struct gate_link){.await = "none",
                               .release = "none",
+                              .exempt = "none",
                               .epoch = 2,
                               .session = SESSION,
                               .confirmed = 1,
@@ -450,6 +455,56 @@ static void a_gate_that_does_not_flush_is_replaced(void **state)
     assert_int_equal(n_restarts, 1);
 }
 
+/* A heartbeat of node b.  Version 1.4.0 sends no `durable`, which is then null here. */
+static void hear_replica(bool is_flushed, json_t *durable)
+{
+    json_auto_t *message =
+        json_pack("{s:{s:i,s:b,s:[],s:{},s:b,s:o*}}", "beat", "at", 1, "serves", false,
+                  "streams", "late", "flushed", is_flushed, "durable", durable);
+    struct ovnha_group group = {.self = 1};
+
+    replica->nodeid = 2;
+    r->peers->group = &group;
+    assert_true(ovnha_resident_hear_beat(r, replica->nodeid, message));
+    r->peers->group = nullptr;
+    poll_gate();
+}
+
+static void connect_without_flushes(void)
+{
+    r->core->context.params.synchronous_durable = gate.durable = true;
+    poll_gate();
+    gate.owes_flush = true;
+}
+
+static void only_a_replica_that_is_not_durable_is_exempted(void **state)
+{
+    (void)state;
+    connect_without_flushes();
+    hear_replica(false, json_integer(1));
+    assert_string_equal(gate.exempt, "none");
+    hear_replica(true, json_integer(2)); /* only its other database */
+    assert_string_equal(gate.exempt, "7");
+}
+
+static void a_replica_of_1_4_0_that_never_flushes_is_exempted(void **state)
+{
+    (void)state;
+    connect_without_flushes();
+    hear_replica(false, nullptr);
+    assert_string_equal(gate.exempt, "7");
+}
+
+static void a_durable_replica_of_1_4_0_is_not_exempted(void **state)
+{
+    (void)state;
+    connect_without_flushes();
+    hear_replica(true, nullptr);
+    assert_string_equal(gate.exempt, "none");
+    hear_replica(false, nullptr); /* a flush is pending */
+    assert_string_equal(gate.exempt, "none");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 /*
@@ -551,6 +606,9 @@ int main(void)
         TEST(nothing_is_released_during_a_removal),
         TEST(a_switchover_proves_no_flush),
         TEST(a_gate_that_does_not_flush_is_replaced),
+        TEST(only_a_replica_that_is_not_durable_is_exempted),
+        TEST(a_replica_of_1_4_0_that_never_flushes_is_exempted),
+        TEST(a_durable_replica_of_1_4_0_is_not_exempted),
         TEST(a_leak_ends_the_confirmation_for_the_generation),
         TEST(a_new_daemon_cannot_rule_out_an_earlier_leak),
         TEST(the_cause_of_a_lost_connection_is_logged_once),

@@ -10,9 +10,9 @@
 # shellcheck disable=SC2154 # the sandbox sets state and name
 
 readonly WATCHDOG_TICK=0.25 TICKS_PER_SECOND=4
-# What Pacemaker allows for a reset, and how long a host then takes to boot.
+# How long a host takes to boot after a reset.
 # shellcheck disable=SC2034 # for the sandbox
-readonly WATCHDOG_FENCING=10s RESET_SECONDS=12
+readonly RESET_SECONDS=12
 # Where the kernel's procfs is if /proc consists of links, and how many process IDs such a host has.
 readonly KERNEL_PROC=.kernel N_LINKED_PIDS=4096
 
@@ -117,6 +117,12 @@ start_watchdog() { # HOST
 
 stop_watchdog() { # HOST: this also cancels the boot after a reset
 	kill_recorded "$state/hosts/$1/watchdog/init"
+}
+
+set_watchdog_timeout() { # HOST SECONDS: before its first boot
+	local directory=$state/hosts/$1/upper/etc/default
+	mkdir -p "$directory"
+	sed "s/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT=$2/" "$(setting root)/etc/default/sbd" >"$directory/sbd"
 }
 
 watchdog_timeout() { # HOST: prints the seconds that sbd would set on a device

@@ -367,6 +367,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/bookkeeping.c \
 	tests/simulation/bookkeeping.h \
 	tests/simulation/busy_stories.c \
+	tests/simulation/cable_stories.c \
 	tests/simulation/client_stories.c \
 	tests/simulation/client_stories.h \
 	tests/simulation/clients.c \

@@ -167,6 +167,10 @@ int ovnha_peers_recovery_ms(const struct resident *r);
 
 /* The group has changed or sessions have ended: peers need `ms` to report that. */
 void ovnha_peers_expect_reports(struct resident *r, int ms);
+/* Whether every database is synchronous, or is rebuilt from one that is. */
+bool ovnha_peers_lag_never_bars(const struct resident *r);
+/* The last time at which this node's own heartbeat was overdue, or 0. */
+ovnha_msec ovnha_peers_silent_at(const struct resident *r);
 /* How the history of peer `i` relates to this node's.  Call it after each report. */
 void ovnha_peers_set_relation(struct resident *r, size_t i, enum ovnha_relation relation);
 /* The Corosync membership has changed.  Nodes outside it no longer count as serving. */

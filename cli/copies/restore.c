@@ -413,7 +413,7 @@ static size_t count_in_sync(const struct ovnha_overview *view)
     size_t n = 0;
 
     for (size_t i = 0; i < view->n_nodes; i++) {
-        n += view->node[i].in_sync;
+        n += ovnha_repl_is_current(&view->cluster.record, view->node[i].name);
     }
     return n;
 }

@@ -29,6 +29,31 @@ static bool a_replica_keeps_up(const struct ovnha_gate_coverage_facts *facts,
     return false;
 }
 
+/* Then this node has kept a part of the cluster. */
+static bool has_left_the_others(const struct ovnha_gate_coverage_facts *facts, size_t p)
+{
+    for (size_t other = 0; other < facts->n_replicas; other++) {
+        if (facts->is_present[other]) {
+            return !facts->is_present[p];
+        }
+    }
+    return false;
+}
+
+/* While Corosync is silent, the fault may be in this node's own cable.  It could not
+ * commit a removal then, and the replica would obey it later, when it is needed most. */
+static bool has_waited(const struct ovnha_gate_coverage_facts *facts, size_t p,
+                       ovnha_msec since)
+{
+    const int limit_ms =
+        facts->max_lag_ms > OVNHA_GATE_LATE_MS ? facts->max_lag_ms : OVNHA_GATE_LATE_MS;
+
+    if (facts->silent_at > since && !has_left_the_others(facts, p)) {
+        since = facts->silent_at;
+    }
+    return ovnha_deadline_passed(since + limit_ms, facts->now);
+}
+
 /* Without the last replica, no failover is possible, so clients wait up to max_lag for
  * it.  In strict mode, excluding it would release no client. */
 static bool is_late(const struct ovnha_gate_coverage_facts *facts,
@@ -44,7 +69,7 @@ static bool is_late(const struct ovnha_gate_coverage_facts *facts,
         return false;
     }
     return !facts->in_sync[p] || a_replica_keeps_up(facts, gate, replicas) ||
-           (session->late_ms >= facts->max_lag_ms && !facts->strict);
+           (!facts->strict && has_waited(facts, p, facts->now - session->late_ms));
 }
 
 static bool delays_clients(const struct ovnha_gate_coverage_facts *facts,
@@ -125,17 +150,13 @@ static bool is_overdue(const struct ovnha_gate_coverage_facts *facts,
                        const struct ovnha_gate_facts *gate,
                        const struct ovnha_replica_coverage *replicas, size_t p)
 {
-    const int limit_ms =
-        facts->max_lag_ms > OVNHA_GATE_LATE_MS ? facts->max_lag_ms : OVNHA_GATE_LATE_MS;
-
     if (a_replica_keeps_up(facts, gate, replicas)) {
         return true;
     }
     if (facts->strict) {
         return false;
     }
-    return !facts->is_returning[p] ||
-           ovnha_deadline_passed(replicas[p].missed_since + limit_ms, facts->now);
+    return !facts->is_returning[p] || has_waited(facts, p, replicas[p].missed_since);
 }
 
 /* A replica without a session keeps its place until a client waits for a write that it

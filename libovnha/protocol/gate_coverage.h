@@ -26,6 +26,7 @@ struct ovnha_session_facts {
 struct ovnha_gate_coverage_facts {
     ovnha_msec now;
     ovnha_msec assessed_at; /* when the coverage was last updated */
+    ovnha_msec silent_at;   /* when Corosync last failed to deliver messages, or 0 */
     int max_lag_ms;
     bool strict;
     bool is_serving;  /* even if a server is busy */
@@ -34,6 +35,7 @@ struct ovnha_gate_coverage_facts {
     size_t n_replicas;
     bool in_sync[OVNHA_NODES_MAX];      /* or lagging */
     bool is_returning[OVNHA_NODES_MAX]; /* nothing is known to keep it from connecting */
+    bool is_present[OVNHA_NODES_MAX];   /* its daemon */
     size_t n_gates;
     struct ovnha_gate_facts {
         bool has_status, is_holding;

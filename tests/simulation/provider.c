@@ -152,7 +152,7 @@ static void deliver(void *aux)
     struct message *message = aux;
     const struct simulated_group *group = message->to->group;
 
-    if (group && is_reached(message->from, message->to)) {
+    if (group && is_reached(message->from, message->to) && !is_away(message->to)) {
         here = message->to;
         group->callbacks->message(message->from->id, message->json, group->aux);
     }
@@ -185,7 +185,7 @@ static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
         struct message *message = malloc(sizeof *message);
 
         *message = (struct message){here, &hosts[i], json_incref(json)};
-        later_on(&hosts[i], MESSAGE_MS, deliver, message);
+        later_on(&hosts[i], corosync_silence_ms() + MESSAGE_MS, deliver, message);
     }
     json_decref(json);
     return OVNHA_OK;

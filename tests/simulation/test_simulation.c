@@ -38,6 +38,7 @@ static const struct {
     {"survivor", &survivor_stories},
     {"withdrawal", &withdrawal_stories},
     {"witness", &witness_stories},
+    {"cable", &cable_stories},
     {"dispute", &dispute_stories},
     {"choice", &choice_tests},
 };

@@ -13,6 +13,8 @@
 /* For a daemon to read no-quorum-policy, and to make its servers read-only. */
 #define NOTICED_MS 400
 
+#define FIRST_RETRANSMISSION_MS 200
+
 bool has_witness, requires_quorum;
 
 static struct link {
@@ -20,12 +22,14 @@ static struct link {
     ovnha_msec stale_until; /* 0: its Corosync has reported */
     ovnha_msec returned_at;
     ovnha_msec unclean_since;
+    ovnha_msec stuck_until; /* its replication */
     uint64_t session;
 } links[HOSTS_MAX];
 
 static bool is_witness_on;
 static const struct host *chosen; /* of two hosts that are apart */
 static uint64_t last_session;
+static ovnha_msec silent_until;
 
 static struct link *link_of(const struct host *host)
 {
@@ -42,6 +46,7 @@ void begin_witness(void)
     has_witness = requires_quorum = false;
     is_witness_on = true;
     chosen = NULL;
+    silent_until = 0;
     memset(links, 0, sizeof links);
 }
 
@@ -185,6 +190,37 @@ void isolate_host(struct host *host, int stale_ms)
         begin_stale_time(host, stale_ms);
     }
     regroup();
+}
+
+static void resume_replication(void *aux)
+{
+    struct host *host = aux;
+
+    host->is_stuck = ovnha_now() < link_of(host)->stuck_until;
+}
+
+void interrupt_cable(const struct host *host, int ms)
+{
+    int retransmission_ms = FIRST_RETRANSMISSION_MS;
+
+    while (retransmission_ms < ms) {
+        retransmission_ms += retransmission_ms + FIRST_RETRANSMISSION_MS;
+    }
+    silent_until = ovnha_now() + ms;
+    for (size_t i = 0; i < n_hosts; i++) {
+        const bool uses_cable = accepts_writes(host) != (&hosts[i] == host);
+
+        if (uses_cable) {
+            hosts[i].is_stuck = true;
+            links[i].stuck_until = ovnha_now() + retransmission_ms;
+            later(NULL, retransmission_ms, resume_replication, &hosts[i]);
+        }
+    }
+}
+
+int corosync_silence_ms(void)
+{
+    return ovnha_deadline_left(silent_until, ovnha_now());
 }
 
 void reconnect_hosts(void)

@@ -29,6 +29,11 @@ void wake_host(struct host *host, int stale_ms);
  * `stale_ms`.  cut_off() cuts only the link between the hosts, and heal() ends both. */
 void isolate_host(struct host *host, int stale_ms);
 
+/* The cable of `host` carries nothing for `ms`, and Corosync survives that.  It delivers
+ * the messages of all hosts afterwards.  TCP resumes at its next retransmission. */
+void interrupt_cable(const struct host *host, int ms);
+int corosync_silence_ms(void); /* that remain */
+
 bool is_paused(const struct host *host);
 bool is_away(const struct host *host);
 /* Likewise, or its daemon has had no time to act on its return. */

@@ -168,13 +168,16 @@ static void the_active_node_survives_a_cut_link(void **state)
     assert_recovers();
 }
 
-/* It begins to remove its replica after max_lag, while Corosync still reports quorum. */
+/* It begins to remove its late replica before it notices that Corosync is silent. */
 static void an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum(void **state)
 {
     (void)state;
     start_witness_site();
     fencing_fails = replica->managed.is_left_alone = true;
+    replica->is_stuck = true;
+    pass(4500);
     isolate_host(active, 30000);
+    replica->is_stuck = false;
     assert_false(acknowledges_within(29000));
     assert_true(accepts_writes(active));
     assert_non_null(

@@ -87,6 +87,27 @@ static void the_last_replica_has_max_lag_and_stays_in_strict_mode(void **state)
     assert_int_equal(after(10), OVNHA_GATE_COVERED);
 }
 
+static void the_time_of_the_last_replica_begins_when_corosync_delivers(void **)
+{
+    facts.in_sync[1] = false;
+    first->late_ms = 60000;
+    for (int is_present = 0; is_present < 2; is_present++) {
+        facts.is_present[0] = facts.is_present[1] = is_present;
+        facts.silent_at = facts.now;
+        assert_int_equal(after(4999), OVNHA_GATE_COVERED);
+        assert_int_equal(after(1), OVNHA_GATE_STALLED);
+    }
+}
+
+static void a_replica_that_has_left_the_others_gets_no_more_time(void **)
+{
+    facts.in_sync[1] = false;
+    facts.is_present[1] = true;
+    facts.silent_at = facts.now;
+    first->late_ms = 5000;
+    assert_int_equal(after(1), OVNHA_GATE_STALLED);
+}
+
 static void a_lost_session_counts_only_while_this_node_serves(void **state)
 {
     (void)state;
@@ -255,6 +276,10 @@ int main(void)
         cmocka_unit_test_setup(covered_needs_the_status_and_the_orders, set_up),
         cmocka_unit_test_setup(a_late_replica_is_excluded_if_another_keeps_up, set_up),
         cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode,
+                               set_up),
+        cmocka_unit_test_setup(the_time_of_the_last_replica_begins_when_corosync_delivers,
+                               set_up),
+        cmocka_unit_test_setup(a_replica_that_has_left_the_others_gets_no_more_time,
                                set_up),
         cmocka_unit_test_setup(a_lost_session_counts_only_while_this_node_serves, set_up),
         cmocka_unit_test_setup(clients_wait_max_lag_in_all_for_the_last_session, set_up),

@@ -483,6 +483,8 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         return true;
     }
     if (nodeid == r->peers->group->self) {
+        r->peers->beat.silent_at = ovnha_peers_silent_at(r);
+        r->peers->beat.unheard_since = 0;
         /* One that lay about says nothing of the membership as it is now. */
         if (!ovnha_deadline_passed(at + BEAT_MS, ovnha_now())) {
             check_absent_active(r);

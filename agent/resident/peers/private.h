@@ -13,11 +13,14 @@
 #define SLOW_MS ((ovnha_msec)2 * BEAT_MS)
 
 struct resident_beat {
-    ovnha_msec due;   /* of the next heartbeat */
-    json_t *told;     /* the urgent members of the last heartbeat */
-    bool told_lag;    /* the last heartbeat reported a replica's lag */
-    bool sampled;     /* the last sample succeeded */
-    bool sessionless; /* and a server had no connection, despite its sync-status */
+    ovnha_msec due; /* of the next heartbeat */
+    ovnha_msec
+        unheard_since;    /* when the first one was sent that has not returned, or 0 */
+    ovnha_msec silent_at; /* when one last returned late, or 0 */
+    json_t *told;         /* the urgent members of the last heartbeat */
+    bool told_lag;        /* the last heartbeat reported a replica's lag */
+    bool sampled;         /* the last sample succeeded */
+    bool sessionless;     /* and a server had no connection, despite its sync-status */
     struct resident_stream sample[OVNHA_DB_MAX];
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
@@ -77,8 +80,6 @@ void ovnha_peers_report_lags(const struct resident *r, json_t *beat);
 /* Peer `p` reports that its durable databases are on disk. */
 void ovnha_peers_note_flushed(struct resident *r, size_t p);
 enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
-/* Whether that effect is OVNHA_LAG_BARS for no database. */
-bool ovnha_peers_lag_never_bars(const struct resident *r);
 
 /* lag_file.c */
 void ovnha_peers_save_lags(const struct resident *r);

@@ -90,7 +90,18 @@ void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent)
     r->peers->beat.told_lag = has_lag_to_tell(r);
     json_decref(r->peers->beat.told);
     r->peers->beat.told = urgent;
+    if (!r->peers->beat.unheard_since) {
+        r->peers->beat.unheard_since = ovnha_now();
+    }
     r->cluster->ops->group_try_send(r->peers->group, message);
+}
+
+ovnha_msec ovnha_peers_silent_at(const struct resident *r)
+{
+    const ovnha_msec since = r->peers->beat.unheard_since;
+    const bool is_silent = since && ovnha_deadline_passed(since + BEAT_MS, ovnha_now());
+
+    return is_silent ? ovnha_now() : r->peers->beat.silent_at;
 }
 
 bool ovnha_peers_has_told(const struct resident *r, const json_t *urgent)

@@ -114,7 +114,8 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
     record(r, ovnha_resident_replace_record, &fresh, request);
 }
 
-/* After a restore, a replica is promotable only when it has all of the restored data. */
+/* A restore writes through the gates, so the listed replicas have it.  Without gates, a
+ * replica is promotable only when it has confirmed the restored data. */
 static void carry_replicas(struct resident *r, bool was_handed_over,
                            struct ovnha_repl_state *opened)
 {
@@ -125,6 +126,8 @@ static void carry_replicas(struct resident *r, bool was_handed_over,
 
     if (continues || ovnha_resident_is_promoting(r)) {
         ovnha_resident_carry_replicas(r, continues, barrier, opened);
+    } else if (ovnha_peers_lag_never_bars(r)) {
+        ovnha_resident_carry_replicas(r, false, "", opened);
     }
 }
 

@@ -107,6 +107,7 @@ static void gather(const struct resident *r, struct ovnha_gate_coverage_facts *f
     *facts = (struct ovnha_gate_coverage_facts){
         .now = ovnha_now(),
         .assessed_at = r->synchronous->assessed_at,
+        .silent_at = ovnha_peers_silent_at(r),
         .max_lag_ms = r->context->params.max_lag_ms,
         .strict = r->context->params.synchronous_strict,
         .is_serving = ovnha_resident_may_acknowledge(r),
@@ -119,6 +120,7 @@ static void gather(const struct resident *r, struct ovnha_gate_coverage_facts *f
     for (size_t p = 0; p < facts->n_replicas; p++) {
         facts->in_sync[p] = is_in_sync(r, p);
         facts->is_returning[p] = is_returning(ovnha_peers_at(r, p));
+        facts->is_present[p] = ovnha_peers_at(r, p)->state.present;
     }
     for (size_t g = 0; g < facts->n_gates; g++) {
         const struct resident_gate *gate = &r->synchronous->gate[g];

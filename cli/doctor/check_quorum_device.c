@@ -131,19 +131,35 @@ void ovnha_check_consensus(const struct ovnha_doctor_facts *facts,
  * The device.
  */
 
-/* The vote is then ready with the membership. */
-static void by_device_timers(struct ovnha_findings *f,
-                             const struct ovnha_doctor_host *host)
+/* A node with a bad cable can keep the witness waiting twice: for its new membership, and
+ * for its reply to the refusal. */
+#define WAITS_FOR_BAD_CABLE 2
+
+static bool has_watchdog(const struct ovnha_doctor_facts *facts)
 {
-    const long long timeout = larger(TIMEOUT_MS, membership_ms(host) * 5 / 6 / 250 * 250);
+    return ovnha_doctor_has_watchdog_fencing(facts) && facts->host.sbd.file;
+}
+
+/* The vote is then ready with the membership, and sync_timeout fits the watchdog. */
+static void by_device_timers(struct ovnha_findings *f,
+                             const struct ovnha_doctor_facts *facts)
+{
+    const long long watchdog_ms = facts->host.sbd.timeout_s * 1000;
+    long long vote = membership_ms(&facts->host);
+
+    if (has_watchdog(facts) && vote > watchdog_ms / WAITS_FOR_BAD_CABLE) {
+        vote = watchdog_ms / WAITS_FOR_BAD_CABLE;
+    }
+    const long long timeout = larger(TIMEOUT_MS, vote * 5 / 6 / 250 * 250);
+    const long long sync_timeout = WAITS_FOR_BAD_CABLE * timeout * 6 / 5;
 
     ovnha_advise(f, "while all nodes are online");
     ovnha_by_pcs(f, "pcs quorum device update timeout=%lld sync_timeout=%lld", timeout,
-                 SYNC_TIMEOUT_MS);
+                 sync_timeout);
     ovnha_by_crm(f,
                  "crm corosync set quorum.device.timeout %lld && crm corosync set "
                  "quorum.device.sync_timeout %lld && " CRM_RESTART_DEVICE,
-                 timeout, SYNC_TIMEOUT_MS);
+                 timeout, sync_timeout);
 }
 
 static void check_algorithm(const struct ovnha_doctor_facts *facts,
@@ -175,7 +191,7 @@ static bool sbd_distrusts_quorum(const struct ovnha_doctor_facts *facts)
 {
     const struct ovnha_doctor_host *host = &facts->host;
 
-    return ovnha_doctor_has_watchdog_fencing(facts) && host->sbd.file &&
+    return has_watchdog(facts) &&
            host->device.sync_timeout_ms / 1000 > host->sbd.timeout_s;
 }
 
@@ -192,6 +208,12 @@ static void check_device_timers(const struct ovnha_doctor_facts *facts,
                   "lost, but sync_timeout=%lld can end the wait earlier: the remaining "
                   "node then loses quorum too",
                   device->timeout_ms, vote_ms(host), device->sync_timeout_ms);
+    } else if (WAITS_FOR_BAD_CABLE * vote_ms(host) > device->sync_timeout_ms) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "with timeout=%lld, a cable that flaps or loses packets can delay the "
+                  "vote beyond sync_timeout=%lld: the healthy node then waits for the "
+                  "other one",
+                  device->timeout_ms, device->sync_timeout_ms);
     } else if (device->timeout_ms < TIMEOUT_MIN_MS) {
         ovnha_say(f, OVNHA_WARNING,
                   "the quorum device has timeout=%lld, below the tested minimum of %d "
@@ -205,7 +227,7 @@ static void check_device_timers(const struct ovnha_doctor_facts *facts,
     } else {
         return;
     }
-    by_device_timers(f, host);
+    by_device_timers(f, facts);
 }
 
 void ovnha_check_quorum_device(const struct ovnha_doctor_facts *facts,
@@ -320,7 +342,7 @@ static void check_distrust(const struct ovnha_doctor_facts *facts,
               "sbd then distrusts the quorum, and cannot fence reliably",
               host->device.sync_timeout_ms, host->sbd.timeout_s);
     if (host->sbd.timeout_s * 1000 >= SYNC_TIMEOUT_MS) {
-        by_device_timers(f, host);
+        by_device_timers(f, facts);
     } else {
         by_watchdog_timeout(f, facts, WATCHDOG_S);
     }

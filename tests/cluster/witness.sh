@@ -17,12 +17,13 @@ need_sbd() {
 }
 
 # The profiles are those of doc/pacemaker.md.
-witness_cluster_up() { # [fast|slow] [OPTIONS OF sandbox up...]
+witness_cluster_up() { # [fast|slow|tutorial] [OPTIONS OF sandbox up...]
 	local delay=400ms
 	local -a timers=(--token 1000 --consensus 250 --qdevice-poll 1250)
 	case ${1-} in
 	fast) timers=(--token 300 --consensus 60 --ping-timeout 1000 --qdevice-poll 500) delay=300ms && shift ;;
-	slow) timers=(--token 5000 --consensus 250 --qdevice-poll 4500) && shift ;;
+	slow) timers=(--token 5000 --consensus 250 --qdevice-poll 4500 --qdevice-timeout 15000 --watchdog-timeout 15) && shift ;;
+	tutorial) shift ;;
 	esac
 	need_sbd
 	cluster_up 2 --qdevice --watchdog --qdevice-timeout 3000 --heuristic "$HEURISTIC" "${timers[@]}" "$@"

@@ -257,7 +257,7 @@ static void test_sound_timers(void **state)
         {{WATCHDOG("\"5s\"")}, "", NULL},
         {{WATCHDOG("3")}, "", NULL},
         {{WATCHDOG("30"), WAITS("40s")}, "", NULL},
-        {{TOKEN("5000", "3000"), DEVICE("6250", "10000"), WATCHDOG("15"), WAITS("30s"),
+        {{TOKEN("5000", "3000"), DEVICE("6250", "15000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
          "info consensus; ",
          "pcs cluster stop --all && pcs quorum device update timeout=1250 && pcs cluster "
@@ -301,6 +301,10 @@ static void test_unsound_timers(void **state)
         {{TOKEN("8000", "600")}, "info consensus; warning watchdog; ", "TIMEOUT=16"},
         {{DEVICE("10000", "3000")}, "critical quorum-device; ", "timeout=1250"},
         {{DEVICE("1250", "100")}, "critical quorum-device; ", NULL},
+        {{TOKEN("5000", "250"), DEVICE("4500", "3000")},
+         "info consensus; warning quorum-device; ",
+         "update timeout=2000 sync_timeout=4800"},
+        {{TOKEN("5000", "250"), DEVICE("2000", "4800")}, "info consensus; ", NULL},
         {{DEVICE("200", "3000")}, "warning quorum-device; ", NULL},
         {{TOKEN("1000", "50")}, "critical consensus; ", "consensus=1200"},
     };

@@ -102,6 +102,7 @@ unit_tests = \
 	tests/unit/test_publication \
 	tests/unit/test_quorum \
 	tests/unit/test_quorum_site \
+	tests/unit/test_tie \
 	tests/unit/test_record \
 	tests/unit/test_record_file \
 	tests/unit/test_recovery \

@@ -7,7 +7,9 @@ agent_libagent_a_SOURCES += \
 	agent/cluster/nodes.c \
 	agent/cluster/nodes.h \
 	agent/cluster/publish.c \
-	agent/cluster/publish.h
+	agent/cluster/publish.h \
+	agent/cluster/witness_session.c \
+	agent/cluster/witness_session.h
 
 agent_libhelper_a_SOURCES += \
 	agent/cluster/admin_epoch.c \
@@ -37,8 +39,8 @@ agent_libhelper_a_SOURCES += \
 	agent/cluster/quorum.h \
 	agent/cluster/quorum_settings.c \
 	agent/cluster/quorum_settings.h \
-	agent/cluster/witness_session.c \
-	agent/cluster/witness_session.h \
+	agent/cluster/witness_vote.c \
+	agent/cluster/witness_vote.h \
 	agent/cluster/node_lookup.c \
 	agent/cluster/node_lookup.h \
 	agent/cluster/relocation.c \

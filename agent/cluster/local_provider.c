@@ -15,6 +15,7 @@
 #include "ring.h"
 #include "saved_cib.h"
 #include "witness_session.h"
+#include "witness_vote.h"
 
 /* Long enough for a resolver to try several unresponsive servers, several times. */
 #define REFRESH_MS "120000"
@@ -135,7 +136,7 @@ static bool local_ring_lacks_quorum(const struct ovnha_provider *p)
 static uint64_t local_witness_session(const struct ovnha_provider *p, uint16_t port)
 {
     (void)p;
-    return ovnha_witness_session(port);
+    return ovnha_witness_session(port).id;
 }
 
 static bool local_witness_has_voted(const struct ovnha_provider *p)

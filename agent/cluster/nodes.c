@@ -182,27 +182,29 @@ static bool read_node(json_t *json, struct ovnha_cluster_node *node)
     return ovnha_text_copy(node->name, sizeof node->name, name);
 }
 
-#define QUORUM_LAYOUT "{s:b,s:b,s:b,s:b,s:i}"
-
 static void read_quorum(json_t *json, struct ovnha_quorum_settings *quorum)
 {
     int device, algorithm, exception, votes, port;
+    json_int_t tie_breaker = OVNHA_TIE_LOWEST;
 
-    if (json_unpack(json, QUORUM_LAYOUT, "device", &device, "other-algorithm", &algorithm,
-                    "exception", &exception, "other-votes", &votes, "port", &port) == 0) {
+    if (json_unpack(json, "{s:b,s:b,s:b,s:b,s:i,s?I}", "device", &device,
+                    "other-algorithm", &algorithm, "exception", &exception, "other-votes",
+                    &votes, "port", &port, "tie-breaker", &tie_breaker) == 0) {
         *quorum = (struct ovnha_quorum_settings){.has_device = device,
                                                  .has_other_algorithm = algorithm,
                                                  .has_exception = exception,
                                                  .has_other_votes = votes,
-                                                 .port = (uint16_t)port};
+                                                 .port = (uint16_t)port,
+                                                 .tie_breaker = (uint32_t)tie_breaker};
     }
 }
 
 static json_t *write_quorum(const struct ovnha_quorum_settings *quorum)
 {
-    return json_pack(QUORUM_LAYOUT, "device", quorum->has_device, "other-algorithm",
-                     quorum->has_other_algorithm, "exception", quorum->has_exception,
-                     "other-votes", quorum->has_other_votes, "port", quorum->port);
+    return json_pack("{s:b,s:b,s:b,s:b,s:i,s:I}", "device", quorum->has_device,
+                     "other-algorithm", quorum->has_other_algorithm, "exception",
+                     quorum->has_exception, "other-votes", quorum->has_other_votes,
+                     "port", quorum->port, "tie-breaker", (json_int_t)quorum->tie_breaker);
 }
 
 static bool read_nodes(json_t *json, struct ovnha_cluster_nodes *nodes)

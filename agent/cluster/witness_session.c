@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Identifies this host's TCP connection to the witness, and finds whether it votes. */
+/* Identifies this host's TCP connection to the witness. */
 #include "witness_session.h"
 
 #include <stdio.h>
@@ -7,14 +7,8 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include <corosync/votequorum.h>
-
-#include "agent/loop/task.h"
 #include "agent/state/record_file.h"
 #include "libovnha/base/socket_diag.h"
-
-#define VOTE_MS      200
-#define VOTE_LIMIT_S 5
 
 #define DEVICE_PIDFILE "/run/corosync-qdevice/corosync-qdevice.pid"
 #define DEVICE_COMM    "corosync-qdevic" /* the kernel keeps 15 characters */
@@ -22,7 +16,7 @@
 struct search {
     pid_t device; /* 0: unknown */
     uint16_t port;
-    uint64_t session;
+    struct ovnha_witness_session session;
 };
 
 /* Returns 0 if corosync-qdevice is not running, or has another lock file. */
@@ -53,12 +47,13 @@ static bool add_socket(const struct ovnha_socket *socket, void *aux)
         return true;
     }
     if (!search->device || ovnha_diag_may_own(search->device, socket)) {
-        search->session += (uint64_t)cookie[1] << 32U | cookie[0];
+        search->session.id += (uint64_t)cookie[1] << 32U | cookie[0];
+        memcpy(search->session.address, socket->remote, sizeof socket->remote);
     }
     return true;
 }
 
-uint64_t ovnha_witness_session(uint16_t port)
+struct ovnha_witness_session ovnha_witness_session(uint16_t port)
 {
     static const unsigned char families[] = {AF_INET, AF_INET6};
     struct search search = {.device = find_device(), .port = port};
@@ -71,41 +66,4 @@ uint64_t ovnha_witness_session(uint16_t port)
         ovnha_diag_query(&question, add_socket, &search);
     }
     return search.session;
-}
-
-static enum ovnha_result ask_for_vote(const struct ovnha_task_call *call)
-{
-    struct votequorum_info info = {0};
-    votequorum_handle_t votequorum;
-
-    (void)call;
-    if (votequorum_initialize(&votequorum, NULL) != CS_OK) {
-        return OVNHA_ERR_UNAVAILABLE;
-    }
-    const cs_error_t error = votequorum_getinfo(votequorum, 0, &info);
-
-    votequorum_finalize(votequorum);
-    if (error != CS_OK) {
-        return OVNHA_ERR_UNAVAILABLE;
-    }
-    return info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE ? OVNHA_OK : OVNHA_ERR_MISSING;
-}
-
-/* A call to Corosync has no time limit, so a child makes it. */
-bool ovnha_witness_has_voted(void)
-{
-    static const struct ovnha_task_class class = {
-        .name = "ovnha-votes", .run = ask_for_vote, .limit_s = VOTE_LIMIT_S};
-    struct ovnha_task task = {0};
-    struct ovnha_task_outcome outcome;
-
-    if (ovnha_task_start(&task, &class, NULL, NULL) != OVNHA_OK) {
-        return false;
-    }
-    (void)ovnha_task_wait(&task, VOTE_MS);
-    if (!ovnha_task_take(&task, &outcome, NULL)) {
-        ovnha_task_kill(&task);
-        return false;
-    }
-    return outcome.result == OVNHA_OK;
 }

@@ -2,6 +2,7 @@
 # This host's servers and files, from the highest layer to the lowest.
 
 include agent/host/operation/automake.mk
+include agent/host/witness/automake.mk
 include agent/host/verify/automake.mk
 include agent/host/repair/automake.mk
 include agent/host/listeners/automake.mk

@@ -1,44 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ovnha-heuristic, which tells Corosync's quorum device whether this node should win a
- * tie.
- *
- * The device knows only success and failure.  A replica must therefore fail while another
- * node may be serving, or the lowest node ID would decide between the two. */
+ * tie. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sysexits.h>
 
 #include "agent/base/env.h"
+#include "agent/cluster/witness_session.h"
 #include "agent/host/checks/tie_rank.h"
+#include "agent/host/witness/own_path.h"
+#include "libovnha/protocol/quorum_site.h"
+#include "libovnha/protocol/tie.h"
 
 static const char usage[] =
     "usage: ovnha-heuristic [RESOURCE]\n"
-    "Exits with 0 if this node serves, or if it can be promoted and no node serves.\n"
+    "Exits with 0 if this node needs the quorum device's vote, and could use it.\n"
     "Without RESOURCE, every ovndb-servers resource of this node counts.\n";
 
-static int answer(int code, const char *reason)
-{
-    puts(reason);
-    return code;
-}
-
-/* A resource that is served, here or elsewhere, outweighs one that is not. */
 static int judge(const char *root, const char *resource)
 {
-    const struct ovnha_tie_state state = ovnha_tie_state(root, resource, NULL);
+    const struct ovnha_tie_state state = ovnha_tie_state(root, resource, nullptr);
+    const struct ovnha_tie_witness *witness = &state.witness;
+    const struct ovnha_witness_session session =
+        ovnha_witness_session(witness->port ? witness->port : OVNHA_WITNESS_PORT);
+    const struct ovnha_tie_facts facts = {
+        .serves = state.has_rank[OVNHA_TIE_SERVES],
+        .is_promotable =
+            state.has_rank[OVNHA_TIE_PROMOTABLE] && !state.has_outdated_replica,
+        .has_no_successor = witness->has_no_successor,
+        .has_new_session = witness->shared && witness->shared != session.id,
+        .has_faulty_path = !ovnha_own_path_is_sound(root, session.address),
+        .wins_ties = witness->wins_ties};
+    const struct ovnha_tie_answer answer = ovnha_tie_answer(&facts);
 
-    if (state.has_rank[OVNHA_TIE_SERVES]) {
-        return answer(EXIT_SUCCESS, "pass: this node serves");
-    }
-    if (state.has_rank[OVNHA_TIE_REPLICATES]) {
-        return answer(EXIT_FAILURE, "fail: another node may be serving");
-    }
-    if (state.has_rank[OVNHA_TIE_PROMOTABLE]) {
-        return answer(EXIT_SUCCESS, "pass: this node can be promoted");
-    }
-    return answer(EXIT_FAILURE,
-                  "fail: this node has no running instance that is in sync");
+    printf("%s: %s\n", answer.passes ? "pass" : "fail", answer.reason);
+    return answer.passes ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 int main(int argc, char *argv[])

@@ -21,6 +21,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_UNBROKEN] = {"unbroken", RUNTIME, 0644, 0},
     [OVNHA_STATE_KEPT_POWER] = {"kept-power", RUNTIME, 0644, 0},
     [OVNHA_STATE_STANDING] = {"standing.json", RUNTIME, 0644, 1},
+    [OVNHA_STATE_OWN_PATH] = {".own-path.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_ATTACHMENT] = {"attachment.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_LAG] = {"lag.json", RUNTIME, 0644, 1},
     [OVNHA_STATE_LIVENESS] = {"liveness.json", RUNTIME, 0644, 1},

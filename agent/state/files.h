@@ -18,6 +18,7 @@ enum ovnha_state_file {
     OVNHA_STATE_UNBROKEN,
     OVNHA_STATE_KEPT_POWER,
     OVNHA_STATE_STANDING,
+    OVNHA_STATE_OWN_PATH, /* beside the directories of the resources */
     OVNHA_STATE_ATTACHMENT,
     OVNHA_STATE_LAG,
     OVNHA_STATE_LIVENESS,

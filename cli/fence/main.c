@@ -92,9 +92,7 @@ static struct ovnha_contender read_contender(const struct ovnha_fence_request *r
     const struct ovnha_tie_state state = ovnha_tie_state(
         ovnha_env_state_dir(ovnha_env_variable, NULL), NULL, request->target);
     struct ovnha_contender node = {.serves = state.has_rank[OVNHA_TIE_SERVES],
-                                   .is_promotable =
-                                       state.has_rank[OVNHA_TIE_PROMOTABLE] ||
-                                       state.has_rank[OVNHA_TIE_REPLICATES],
+                                   .is_promotable = state.has_rank[OVNHA_TIE_PROMOTABLE],
                                    .has_idle_instance = state.has_idle_instance,
                                    .follows_target = state.follows_peer};
 

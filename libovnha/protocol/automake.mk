@@ -42,5 +42,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/voters.h \
 	libovnha/protocol/withdrawal.c \
 	libovnha/protocol/withdrawal.h \
+	libovnha/protocol/tie.c \
+	libovnha/protocol/tie.h \
 	libovnha/protocol/witness.c \
 	libovnha/protocol/witness.h

@@ -79,12 +79,29 @@ void ovnha_quorum_settings_take(struct ovnha_quorum_settings *settings, const ch
         settings->has_other_algorithm |= strcmp(value, "ffsplit") != 0;
     } else if (strcmp(key, "quorum.device.net.port") == 0) {
         settings->port = (uint16_t)strtoul(value, NULL, 10);
+    } else if (strcmp(key, "quorum.device.net.tie_breaker") == 0) {
+        settings->tie_breaker = strcmp(value, "highest") == 0
+                                    ? OVNHA_TIE_HIGHEST
+                                    : (uint32_t)strtoul(value, nullptr, 10);
     } else if (strcmp(key, "quorum.expected_votes") == 0) {
         settings->has_other_votes |= strcmp(value, "3") != 0;
     } else if (is_vote(key)) {
         settings->has_other_votes |= strcmp(value, "1") != 0;
     } else if (is_exception(key)) {
         settings->has_exception |= strcmp(value, "0") != 0;
+    }
+}
+
+bool ovnha_quorum_wins_ties(const struct ovnha_quorum_settings *settings, uint32_t id,
+                            uint32_t other)
+{
+    switch (settings->tie_breaker) {
+    case OVNHA_TIE_LOWEST:
+        return id < other;
+    case OVNHA_TIE_HIGHEST:
+        return id > other;
+    default:
+        return id == settings->tie_breaker;
     }
 }
 

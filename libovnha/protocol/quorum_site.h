@@ -21,7 +21,15 @@ struct ovnha_quorum_settings {
     bool has_exception;       /* two_node, auto_tie_breaker, last_man_standing, ... */
     bool has_other_votes;     /* than one for each of two nodes, and one for the device */
     uint16_t port;            /* of the witness; 0: OVNHA_WITNESS_PORT */
+    uint32_t tie_breaker;     /* a node ID, or one of the next two */
 };
+
+#define OVNHA_TIE_LOWEST  0
+#define OVNHA_TIE_HIGHEST UINT32_MAX
+
+/* Whether the witness prefers node `id` to node `other` if their heuristics agree. */
+bool ovnha_quorum_wins_ties(const struct ovnha_quorum_settings *settings, uint32_t id,
+                            uint32_t other);
 
 /* Takes one key of Corosync's cmap, with its value as text.  Ignores unrelated keys. */
 void ovnha_quorum_settings_take(struct ovnha_quorum_settings *settings, const char *key,

@@ -1,63 +1,45 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The quorum device's heuristic: runtime files and real sockets in, an exit code and its reason out.
-# tests/field/test-witness covers the files that a real daemon writes.
+# The quorum device's heuristic: runtime files, sockets, carriers and pings in, an exit code and its reason out.
+# It runs in a network namespace of its own.  tests/field/test-cables covers the files that a real daemon writes.
 
 set -eu
+PATH=$PATH:/usr/sbin:/sbin
+isolate=(unshare --user --map-root-user --net)
+if [[ ${1-} != isolated ]] && "${isolate[@]}" true; then exec "${isolate[@]}" bash "$0" isolated; fi
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
+[[ ${1-} == isolated ]] || skip_all "there are no user namespaces"
+command -v nft >/dev/null || skip_all "nft is not installed"
 
 readonly HEURISTIC=$OVNHA_BUILDDIR/agent/ovnha-heuristic
 readonly SERVES='pass: this node serves, 0' PROMOTABLE='pass: this node can be promoted, 0'
-readonly REPLICATES='fail: another node may be serving, 1'
+readonly ALONE='pass: no other node can serve, 0'
+readonly YIELDS='fail: this node can be promoted, and wins a tie without passing, 1'
+readonly NEW_SESSION='fail: this node has lost its connection to the witness, 1'
+readonly FAULTY='fail: this node has recently lost packets or a carrier, 1'
 readonly CANNOT='fail: this node has no running instance that is in sync, 1'
+readonly LISTENER=6643 UNUSED=6644 WITNESS=5403 WITNESS6=5406
 
 export OVNHA_STATE_DIR
 OVNHA_STATE_DIR=$(mktemp -d)
 on_exit rm -rf "$OVNHA_STATE_DIR"
+readonly MEMORY=$OVNHA_STATE_DIR/.own-path.json
+ip link set lo up
 
-# Holds a port for each state of a socket, until its input ends.
+# Holds a replication listener and a session in each address family, until its input ends.
 coproc SOCKETS {
 	python3 -IS -c 'import socket, sys
-held = []
-def listen(family=socket.AF_INET, address="127.0.0.1"):
-    held.append(socket.create_server((address, 0), family=family, backlog=0))
-    return held[-1]
-def connect(server):
-    held.append(socket.create_connection(server.getsockname()[:2]))
-    return held[-1]
-def port(server):
-    return server.getsockname()[1]
-
-unused = socket.socket()
-unused.bind(("127.0.0.1", 0))
-idle, connected, closed, silent, stalled = (listen() for _ in range(5))
-connect(connected)
-connect(closed)
-closed.accept()[0].close()
-# A full queue drops the next SYN, and the client in that queue is gone.
-connect(silent).close()
-held.append(socket.socket())
-held[-1].setblocking(False)
-held[-1].connect_ex(silent.getsockname())
-# The FIN stays behind data that the peer does not read.
-client = connect(stalled)
-client.setblocking(False)
-try:
-    while True:
-        client.send(bytes(65536))
-except BlockingIOError:
-    client.close()
-try:
-    six = listen(socket.AF_INET6, "::1")
-    connect(six)
-except OSError:
-    six = connected
-print(*map(port, (unused, idle, connected, closed, silent, stalled, six)), flush=True)
-sys.stdin.read()'
+SO_COOKIE = 57
+listener, witness, witness6 = map(int, sys.argv[1:])
+held = [socket.create_server(("127.0.0.1", listener)), socket.create_server(("127.0.0.1", witness)),
+        socket.create_server(("::1", witness6), family=socket.AF_INET6)]
+sessions = [socket.create_connection(server.getsockname()[:2]) for server in held[1:]]
+print(int.from_bytes(sessions[0].getsockopt(socket.SOL_SOCKET, SO_COOKIE, 8), sys.byteorder), flush=True)
+sys.stdin.read()' "$LISTENER" "$WITNESS" "$WITNESS6"
 }
-read -r unused idle connected closed silent stalled six <&"${SOCKETS[0]}"
+read -r session <&"${SOCKETS[0]}"
 
 instance() { # RESOURCE ROLE current|behind|none NB-REMOTE [SB-REMOTE]
 	local directory=$OVNHA_STATE_DIR/$1
@@ -68,6 +50,10 @@ instance() { # RESOURCE ROLE current|behind|none NB-REMOTE [SB-REMOTE]
 	current) echo '{"format": 1}' >"$directory/standing.json" ;;
 	behind) echo '{"format": 1, "behind": true}' >"$directory/standing.json" ;;
 	esac
+}
+
+knows() { # MEMBERS: what the daemon knows about the witness
+	printf '{"format": 1, "witness": {%s}}' "$1" >"$OVNHA_STATE_DIR/ovndb/standing.json"
 }
 
 verdict() { # [ARGUMENT...]
@@ -82,28 +68,88 @@ expect() { # DESCRIPTION VERDICT ROLE STANDING REMOTE...
 }
 
 is "a node without an instance fails" "$(verdict)" "$CANNOT"
-is "so does one without the directory" "$(OVNHA_STATE_DIR=$OVNHA_STATE_DIR/missing verdict)" "$CANNOT"
 
-expect "the active node passes" "$SERVES" active current "ptcp:$idle:127.0.0.1"
-expect "also with TLS and IPv6" "$SERVES" active current "pssl:$six:[::1]"
-expect "also if it is unguarded" "$SERVES" active none "ptcp:$idle:127.0.0.1"
-expect "also if only one database listens" "$SERVES" active current "ptcp:$unused" "ptcp:$idle"
-expect "an active node that restarts its servers passes" "$PROMOTABLE" active current "ptcp:$unused"
-expect "one that has lost quorum fails" "$CANNOT" active none "ptcp:$unused"
+expect "the active node passes" "$SERVES" active current "ptcp:$LISTENER:127.0.0.1"
+expect "also with TLS and IPv6" "$SERVES" active current "pssl:$WITNESS6:[::1]"
+expect "also if it is unguarded" "$SERVES" active none "ptcp:$LISTENER:127.0.0.1"
+expect "also if only one database listens" "$SERVES" active current "ptcp:$UNUSED" "ptcp:$LISTENER"
+expect "an active node that restarts its servers passes" "$PROMOTABLE" active current "ptcp:$UNUSED"
+expect "one that has lost quorum fails" "$CANNOT" active none "ptcp:$UNUSED"
 expect "a listener without a port is none" "$CANNOT" active none ptcp:0
 
-expect "a connected replica fails" "$REPLICATES" backup current "tcp:127.0.0.1:$connected"
-expect "also with TLS and IPv6" "$REPLICATES" backup current "ssl:[::1]:$six"
-expect "also if only one database is connected" "$REPLICATES" backup current "tcp:127.0.0.1:$unused" "tcp:127.0.0.1:$connected"
-expect "also while it connects to a silent source" "$REPLICATES" backup current "tcp:127.0.0.1:$silent"
-expect "also if it has given up a silent source" "$REPLICATES" backup current "tcp:127.0.0.1:$stalled"
-expect "a replica whose source has closed the connection passes" "$PROMOTABLE" backup current "tcp:127.0.0.1:$closed"
-expect "so does one whose source does not listen" "$PROMOTABLE" backup current "tcp:127.0.0.1:$unused"
-expect "so does one without a source" "$PROMOTABLE" backup current unix:/run/ovn/none
+expect "an outdated replica fails" "$CANNOT" backup none "tcp:127.0.0.1:$LISTENER"
+expect "so does one that may lack writes" "$CANNOT" backup behind "tcp:127.0.0.1:$LISTENER"
+expect "so does a stopped instance, whatever uses its port" "$CANNOT" stopped current "ptcp:$LISTENER"
+expect "a replica that is in sync passes" "$PROMOTABLE" backup current "tcp:127.0.0.1:$LISTENER"
+knows '"wins-ties": true'
+is "unless it would beat a sound active node" "$(verdict)" "$YIELDS"
 
-expect "an outdated replica fails" "$CANNOT" backup none "tcp:127.0.0.1:$unused"
-expect "so does one that may lack writes" "$CANNOT" backup behind "tcp:127.0.0.1:$unused"
-expect "so does a stopped instance, whatever uses its port" "$CANNOT" stopped current "ptcp:$idle"
+# --- the session and the path -----------------------------------------------------------------
+
+lose_replies() { # [EVERY-NTH]
+	nft "flush ruleset; table inet loss { chain input { type filter hook input priority 0;
+		${1:+icmp type echo-reply numgen inc mod $1 0 drop; icmpv6 type echo-reply numgen inc mod $1 0 drop;} }; }"
+}
+
+pass_time() { # SECONDS
+	python3 -IS -c 'import json, pathlib, sys
+path = pathlib.Path(sys.argv[1])
+memory = json.loads(path.read_text())
+for event in "answered", "failed":
+    memory[event] = memory[event] and memory[event] - 1000 * int(sys.argv[2])
+path.write_text(json.dumps(memory))' "$MEMORY" "$1"
+}
+
+instance ovndb active current "ptcp:$LISTENER"
+knows "\"shared\": $session"
+is "the active node passes with the session that it has shared" "$(verdict)" "$SERVES"
+knows "\"shared\": $((session + 100))"
+is "it fails with another" "$(verdict)" "$NEW_SESSION"
+knows "\"shared\": $((session + 100)), \"no-successor\": true"
+is "unless no other node is in sync" "$(verdict)" "$ALONE"
+
+for port in "$WITNESS" "$WITNESS6"; do
+	knows "\"port\": $port"
+	lose_replies 10
+	is "port $port: one lost ping of ten is no fault" "$(verdict)" "$SERVES"
+	lose_replies 5
+	is "port $port: two are" "$(verdict)" "$FAULTY"
+	lose_replies
+	pass_time 10
+	is "port $port: the fault is remembered" "$(verdict)" "$FAULTY"
+	pass_time 10
+	is "port $port: for 20 s" "$(verdict)" "$SERVES"
+done
+
+lose_replies 1
+is "a witness that has stopped answering is a fault" "$(verdict)" "$FAULTY"
+pass_time 60
+is "one that stays connected all the same ignores pings" "$(verdict)" "$SERVES"
+rm "$MEMORY"
+is "so does one that has never answered" "$(verdict)" "$SERVES"
+lose_replies
+
+for name in unused port eth1; do
+	ip link add "$name" type veth peer name "$name-switch"
+	ip link set "$name" up
+done
+ip address add 192.0.2.1/25 dev unused
+ip address add 192.0.2.129/25 dev eth1
+ip link set port-switch up
+ip link set eth1-switch up
+has_carrier() { ip link show "$1" | grep -q 'state UP'; }
+wait_for 10 has_carrier eth1
+is "an interface that never had a carrier is no fault" "$(verdict)" "$SERVES"
+ip link set port-switch down
+wait_for 10 not has_carrier port
+is "neither is the loss of one without an address" "$(verdict)" "$SERVES"
+ip link set eth1-switch down
+wait_for 10 not has_carrier eth1
+is "the loss of a carrier is a fault, although the witness answers" "$(verdict)" "$FAULTY"
+echo '{"format": 1, "fail' >"$MEMORY"
+is "a damaged memory is replaced" "$(verdict)" "$SERVES"
+
+# --- other input ------------------------------------------------------------------------------
 
 for text in '' '{"format": 1, "role": "act' '[]' '{"format": 1}' '{"format": 2, "role": "backup"}'; do
 	instance ovndb backup current ''
@@ -115,13 +161,14 @@ echo '{"format": 2}' >"$OVNHA_STATE_DIR/ovndb/standing.json"
 is "an unknown standing fails" "$(verdict)" "$CANNOT"
 
 : >"$OVNHA_STATE_DIR/ovndb.degraded"
-instance ovndb backup current "tcp:127.0.0.1:$connected"
+instance ovndb backup none ''
 instance icdb backup current ''
-is "a resource that is served elsewhere outweighs one that is not served" "$(verdict)" "$REPLICATES"
-instance icdb active current "ptcp:$idle"
-is "one that is served here outweighs it" "$(verdict)" "$SERVES"
-is "a named resource alone decides" "$(verdict ovndb)" "$REPLICATES"
+is "a replica must be in sync for every resource" "$(verdict)" "$CANNOT"
+instance icdb active current "ptcp:$LISTENER"
+is "a resource that is served here outweighs that" "$(verdict)" "$SERVES"
+is "a named resource alone decides" "$(verdict ovndb)" "$CANNOT"
 is "an unknown resource fails" "$(verdict other)" "$CANNOT"
+is "so does a node without the directory" "$(OVNHA_STATE_DIR=$OVNHA_STATE_DIR/missing verdict)" "$CANNOT"
 is "an option is refused" "$(verdict -r)" "ovnha-heuristic: invalid argument '-r', 64"
 is "so is a second resource" "$(verdict ovndb icdb)" "ovnha-heuristic: invalid argument 'icdb', 64"
 

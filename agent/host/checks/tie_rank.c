@@ -1,16 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Ranks this node for a tie between the two halves of a cluster.
- *
- * The question comes when the other node has just become unreachable, so Corosync cannot
- * tell whether that node serves.  The replication connection can: an active node that
- * stops serving closes it, whereas a failed link leaves it open. */
+/* Reads what this node could do for the clients if it lost contact with the others. */
 #include "tie_rank.h"
 
 #include <dirent.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #include <jansson.h>
 
@@ -21,80 +15,38 @@
 #include "libovnha/base/socket_diag.h"
 #include "libovnha/rules/connections.h"
 
-/* When a connection has timed out, its socket still awaits the silent peer, and so does
- * the next attempt. */
-#define AWAITS_SOURCE                                                                    \
-    (1U << OVNHA_TCP_ESTABLISHED | 1U << OVNHA_TCP_FIN_WAIT1 | 1U << OVNHA_TCP_SYN_SENT)
-
-static bool note_socket(const struct ovnha_socket *socket, void *aux)
+static bool note_socket(const struct ovnha_socket *, void *found)
 {
-    enum ovnha_tristate *found = aux;
-
-    (void)socket;
-    *found = OVNHA_YES;
+    *(bool *)found = true;
     return false;
-}
-
-/* A port of 0 matches every socket. */
-static enum ovnha_tristate has_socket(unsigned states, uint16_t local_port,
-                                      uint16_t remote_port)
-{
-    static const unsigned char families[] = {AF_INET, AF_INET6};
-    enum ovnha_tristate found = OVNHA_NO;
-    int fd;
-
-    if (ovnha_diag_open(&fd, NULL) != OVNHA_OK) {
-        return OVNHA_UNKNOWN;
-    }
-    for (size_t i = 0; i < sizeof families && found == OVNHA_NO; i++) {
-        struct ovnha_diag_question question;
-
-        ovnha_diag_ask_for(&question, families[i], 0, NLM_F_DUMP);
-        question.request.idiag_states = states;
-        question.request.id.idiag_sport = htons(local_port);
-        question.request.id.idiag_dport = htons(remote_port);
-        if (ovnha_diag_put(fd, &question, note_socket, &found) != 0) {
-            found = OVNHA_UNKNOWN;
-        }
-    }
-    close(fd);
-    return found;
 }
 
 static bool is_listening(const char *remote)
 {
+    static const unsigned char families[] = {AF_INET, AF_INET6};
     struct ovnha_connection listener;
+    bool found = false;
 
     ovnha_connection_parse_target(remote, &listener);
-    if (!listener.port) {
-        return false;
+    for (size_t i = 0; i < sizeof families && listener.port; i++) {
+        struct ovnha_diag_question question;
+
+        ovnha_diag_ask_for(&question, families[i], OVNHA_TCP_LISTEN, NLM_F_DUMP);
+        question.request.id.idiag_sport = htons(listener.port);
+        ovnha_diag_query(&question, note_socket, &found);
     }
-    return has_socket(1U << OVNHA_TCP_LISTEN, listener.port, 0) == OVNHA_YES;
+    return found;
 }
 
-/* A replica without a source has a Unix socket in its place. */
-static bool may_be_connected(const char *remote)
-{
-    const bool is_tcp =
-        strncmp(remote, "tcp:", 4) == 0 || strncmp(remote, "ssl:", 4) == 0;
-
-    if (!is_tcp) {
-        return false;
-    }
-    const uint16_t port = (uint16_t)strtoul(strrchr(remote, ':') + 1, NULL, 10);
-
-    return has_socket(AWAITS_SOURCE, 0, port) != OVNHA_NO;
-}
-
-/* The active node has its replication listeners there, and a replica its sources. */
-static bool has_remote(json_t *memory, bool (*matches)(const char *remote))
+/* The remotes of the active node are its replication listeners. */
+static bool has_listener(json_t *memory)
 {
     const char *database;
     json_t *remote;
 
     json_object_foreach(json_object_get(memory, "remotes"), database, remote)
     {
-        if (json_is_string(remote) && matches(json_string_value(remote))) {
+        if (json_is_string(remote) && is_listening(json_string_value(remote))) {
             return true;
         }
     }
@@ -120,15 +72,7 @@ static json_t *load(const char *directory, enum ovnha_state_file file)
     return json;
 }
 
-/* Only such a node can be promoted without hearing from the others. */
-static bool is_current(const char *directory)
-{
-    json_auto_t *standing = load(directory, OVNHA_STATE_STANDING);
-
-    return standing && !json_object_get(standing, "behind");
-}
-
-static enum ovnha_tie_rank rank(const char *directory, json_t *memory)
+static enum ovnha_tie_rank rank(json_t *memory, const json_t *standing)
 {
     const bool is_active = has_role(memory, OVNHA_ROLE_ACTIVE);
     const bool has_instance = is_active || has_role(memory, OVNHA_ROLE_BACKUP);
@@ -136,14 +80,28 @@ static enum ovnha_tie_rank rank(const char *directory, json_t *memory)
     if (!has_instance) {
         return OVNHA_TIE_CANNOT_SERVE;
     }
-    if (is_active && has_remote(memory, is_listening)) {
+    if (is_active && has_listener(memory)) {
         return OVNHA_TIE_SERVES;
     }
-    if (!is_current(directory)) {
-        return OVNHA_TIE_CANNOT_SERVE;
+    /* Only such a node can be promoted without hearing from the others. */
+    const bool is_current = standing && !json_object_get(standing, "behind");
+
+    return is_current ? OVNHA_TIE_PROMOTABLE : OVNHA_TIE_CANNOT_SERVE;
+}
+
+static void add_witness(const json_t *witness, struct ovnha_tie_witness *sum)
+{
+    const json_int_t port = json_integer_value(json_object_get(witness, "port"));
+    const json_int_t shared = json_integer_value(json_object_get(witness, "shared"));
+
+    if (port) {
+        sum->port = (uint16_t)port;
     }
-    return has_remote(memory, may_be_connected) ? OVNHA_TIE_REPLICATES
-                                                : OVNHA_TIE_PROMOTABLE;
+    if (shared) {
+        sum->shared = (uint64_t)shared;
+    }
+    sum->wins_ties |= json_is_true(json_object_get(witness, "wins-ties"));
+    sum->has_no_successor |= json_is_true(json_object_get(witness, "no-successor"));
 }
 
 static void add_resource(const char *root, const char *resource, const char *peer,
@@ -152,11 +110,17 @@ static void add_resource(const char *root, const char *resource, const char *pee
     char directory[OVNHA_PATH_SIZE];
     json_auto_t *memory =
         load(ovnha_state_directory(root, resource, directory), OVNHA_STATE_MEMORY);
-    const enum ovnha_tie_rank result = rank(directory, memory);
+    json_auto_t *standing = load(directory, OVNHA_STATE_STANDING);
+    const enum ovnha_tie_rank result = rank(memory, standing);
 
     state->has_rank[result] = true;
     state->has_idle_instance |= memory && result != OVNHA_TIE_SERVES;
-    if (peer && result != OVNHA_TIE_CANNOT_SERVE) {
+    if (result == OVNHA_TIE_CANNOT_SERVE) {
+        state->has_outdated_replica |= has_role(memory, OVNHA_ROLE_BACKUP);
+        return;
+    }
+    add_witness(json_object_get(standing, "witness"), &state->witness);
+    if (peer) {
         state->follows_peer |=
             strcasecmp(ovnha_json_string_or_empty(memory, "promoted"), peer) == 0;
     }

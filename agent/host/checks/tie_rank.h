@@ -2,16 +2,27 @@
 #ifndef OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 #define OVNHA_AGENT_HOST_CHECKS_TIE_RANK_H
 
+#include <stdint.h>
+
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
 enum ovnha_tie_rank {
     OVNHA_TIE_CANNOT_SERVE, /* it is stopped or outdated, or its state is unknown */
-    OVNHA_TIE_REPLICATES,   /* it can be promoted, but another node may be serving */
-    OVNHA_TIE_PROMOTABLE,   /* it can be promoted, and its source no longer serves */
+    OVNHA_TIE_PROMOTABLE,
     OVNHA_TIE_SERVES,
 };
 
+/* What the daemons know about a quorum device. */
+struct ovnha_tie_witness {
+    uint16_t port;         /* or 0 */
+    uint64_t shared;       /* the session with which this node may continue alone, or 0 */
+    bool wins_ties;        /* by its node ID */
+    bool has_no_successor; /* the other node could not use the vote */
+};
+
 struct ovnha_tie_state {
+    struct ovnha_tie_witness witness;
+    bool has_outdated_replica;
     bool has_rank[OVNHA_TIE_SERVES + 1]; /* for any resource */
     bool has_idle_instance;              /* which does not serve, or is stopped */
     bool follows_peer; /* one that can be promoted has last heard that `peer` is active */

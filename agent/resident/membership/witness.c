@@ -2,6 +2,8 @@
 /* Passes the events of a site with a witness to protocol/witness. */
 #include "private.h"
 
+#include <string.h>
+
 #include <qb/qblog.h>
 
 #include <ovnha/text.h>
@@ -62,11 +64,16 @@ static bool can_be_outvoted(const struct resident *r)
            r->membership->witness.state.peer_follows;
 }
 
-static uint64_t find_session(const struct resident *r)
+static uint16_t witness_port(const struct resident *r)
 {
     const uint16_t port = r->membership->configured.quorum.port;
 
-    return r->cluster->ops->witness_session(r->cluster, port ? port : OVNHA_WITNESS_PORT);
+    return port ? port : OVNHA_WITNESS_PORT;
+}
+
+static uint64_t find_session(const struct resident *r)
+{
+    return r->cluster->ops->witness_session(r->cluster, witness_port(r));
 }
 
 /*
@@ -196,8 +203,28 @@ const struct ovnha_witness_state *ovnha_membership_witness(const struct resident
 }
 
 /*
- * The next daemon.
+ * The next daemon, and ovnha-heuristic.
  */
+
+static bool wins_ties(const struct resident *r)
+{
+    const struct ovnha_cluster_nodes *nodes = &r->membership->configured;
+
+    if (nodes->n != 2) {
+        return false;
+    }
+    const size_t self = strcmp(nodes->node[0].name, ovnha_instance_node(r)) == 0 ? 0 : 1;
+
+    return ovnha_quorum_wins_ties(&nodes->quorum, nodes->node[self].id,
+                                  nodes->node[1 - self].id);
+}
+
+/* A node that has a standing while it is alone has kept the vote. */
+static bool has_no_successor(const struct resident *r)
+{
+    return ovnha_membership_is_alone(r) ||
+           ovnha_repl_has_only(ovnha_sync_record(r), ovnha_instance_node(r));
+}
 
 json_t *ovnha_membership_witness_to_json(const struct resident *r)
 {
@@ -207,6 +234,9 @@ json_t *ovnha_membership_witness_to_json(const struct resident *r)
         {"ring", json_integer((json_int_t)state->ring)},
         {"shared", json_integer((json_int_t)state->shared)},
         {"peer-follows", json_boolean(state->peer_follows)},
+        {"port", json_integer(witness_port(r))},
+        {"wins-ties", json_boolean(wins_ties(r))},
+        {"no-successor", json_boolean(has_no_successor(r))},
         {NULL, NULL}});
 }
 

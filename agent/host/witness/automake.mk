@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: Apache-2.0
+# This host's path to the witness.
+
+agent_libagent_a_SOURCES += \
+	agent/host/witness/own_path.c \
+	agent/host/witness/own_path.h \
+	agent/host/witness/ping.c \
+	agent/host/witness/ping.h

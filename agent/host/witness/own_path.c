@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges this host's cables by their carriers, and by pings to the witness. */
+#include "own_path.h"
+
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <string.h>
+
+#include <ovnha/deadline.h>
+
+#include "agent/state/writer.h"
+#include "ping.h"
+
+#define N_PINGS      10
+#define N_LOST_PINGS 2 /* a sound path can lose one */
+#define PING_MS      250
+
+/* A flapping cable works between its faults. */
+#define DISTRUST_MS 20000
+
+/* A witness that stays connected without answering a ping for so long ignores pings. */
+#define IGNORING_MS 60000
+
+/* Times are 0 if there was no such event since the boot. */
+struct history {
+    json_int_t n_carriers;
+    json_int_t answered_at, failed_at;
+};
+
+#define LAYOUT "{s:i,s:I,s:I,s:I}"
+
+static struct history load(const char *path)
+{
+    json_auto_t *json = json_load_file(path, 0, nullptr);
+    struct history history;
+    int format;
+
+    if (json_unpack(json, LAYOUT, "format", &format, "carriers", &history.n_carriers,
+                    "answered", &history.answered_at, "failed",
+                    &history.failed_at) != 0) {
+        return (struct history){};
+    }
+    return history;
+}
+
+/* Without the file, only the present sample counts. */
+static void store(const char *path, const struct history *history)
+{
+    json_auto_t *json =
+        json_pack(LAYOUT, "format", OVNHA_STATE_FORMAT(OVNHA_STATE_OWN_PATH), "carriers",
+                  history->n_carriers, "answered", history->answered_at, "failed",
+                  history->failed_at);
+
+    (void)!ovnha_state_write_json(OVNHA_STATE_OWN_PATH, path, json, JSON_COMPACT,
+                                  nullptr);
+}
+
+/* Ports of virtual machines and containers have at most a link-local address. */
+static bool is_routable(const struct sockaddr *address)
+{
+    if (!address) {
+        return false;
+    }
+    if (address->sa_family == AF_INET6) {
+        return !IN6_IS_ADDR_LINKLOCAL(&((const struct sockaddr_in6 *)address)->sin6_addr);
+    }
+    return address->sa_family == AF_INET;
+}
+
+/* An IPv4 address can have a label, as "eth0:1". */
+static json_int_t count_carriers(void)
+{
+    json_auto_t *names = json_object();
+    struct ifaddrs *list = nullptr;
+
+    (void)!getifaddrs(&list);
+    for (const struct ifaddrs *entry = list; entry; entry = entry->ifa_next) {
+        if (is_routable(entry->ifa_addr) && entry->ifa_flags & IFF_RUNNING) {
+            json_object_setn_nocheck(names, entry->ifa_name,
+                                     strcspn(entry->ifa_name, ":"), json_true());
+        }
+    }
+    freeifaddrs(list);
+    return (json_int_t)json_object_size(names);
+}
+
+static bool is_within(ovnha_msec time, int ms)
+{
+    return time && !ovnha_deadline_passed(time + ms, ovnha_now());
+}
+
+static bool loses_packets(const char *witness, struct history *history)
+{
+    const int n_replies = ovnha_ping(witness, N_PINGS, PING_MS);
+
+    if (n_replies < 0) {
+        return false;
+    }
+    if (n_replies > 0) {
+        history->answered_at = ovnha_now();
+    }
+    return N_PINGS - n_replies >= N_LOST_PINGS &&
+           is_within(history->answered_at, IGNORING_MS);
+}
+
+bool ovnha_own_path_is_sound(const char *root, const char *witness)
+{
+    char path[OVNHA_PATH_SIZE];
+    struct history history =
+        load(ovnha_state_path(root, OVNHA_STATE_OWN_PATH, nullptr, path));
+    const json_int_t n_carriers = count_carriers();
+    const bool has_lost_carrier = n_carriers < history.n_carriers;
+
+    history.n_carriers = n_carriers;
+    if (has_lost_carrier || loses_packets(witness, &history)) {
+        history.failed_at = ovnha_now();
+    }
+    store(path, &history);
+    return !is_within(history.failed_at, DISTRUST_MS);
+}

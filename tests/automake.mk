@@ -362,6 +362,7 @@ simulation_tests = tests/simulation/test_simulation
 tests_simulation_test_simulation_SOURCES = \
 	tests/fault/model.c \
 	tests/fault/model.h \
+	tests/simulation/address_stories.c \
 	tests/simulation/answer_stories.c \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \

@@ -3,12 +3,14 @@
 #include "address.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>
 
 #include "agent/base/scalar.h"
 #include "constraints.h"
+#include "managed.h"
 #include "resources.h"
 #include "xml.h"
 
@@ -101,4 +103,47 @@ bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode 
                              true) &&
             ovnha_address_equal(ip, parameter(config, db, node, "master_ip"))) ||
            (is_running && is_colocated(config, resource, db));
+}
+
+static bool is_single_address(const xmlNode *resource)
+{
+    const char *type = ovnha_xml_get(ovnha_resource_agent(resource), "type");
+
+    if (strcmp(type, "IPaddr2") != 0 && strcmp(type, "IPaddr") != 0) {
+        return false;
+    }
+    const xmlNode *top = ovnha_resource_top(resource);
+
+    return top == resource || ovnha_xml_is(top, "group");
+}
+
+const xmlNode *ovnha_address_find(const struct ovnha_config *config, const char *db,
+                                  const char *node)
+{
+    const xmlNode *primitive = ovnha_resource_find(config->resources, db);
+
+    if (!primitive) {
+        return nullptr;
+    }
+    const char *wanted = parameter(config, primitive, node, "master_ip");
+
+    for (const xmlNode *one = ovnha_resource_next(config->resources, nullptr); one;
+         one = ovnha_resource_next(config->resources, one)) {
+        if (is_single_address(one) &&
+            ovnha_address_equal(parameter(config, one, node, "ip"), wanted)) {
+            return one;
+        }
+    }
+    return nullptr;
+}
+
+bool ovnha_address_needs_quorum(const struct ovnha_config *config, const xmlNode *address,
+                                const char *node)
+{
+    const char *requires = ovnha_config_meta(config, address, "requires");
+
+    if (requires && strcasecmp(requires, "nothing") == 0) {
+        return false;
+    }
+    return ovnha_managed_in_cib(config, ovnha_xml_get(address, "id"), node);
 }

@@ -14,4 +14,13 @@ bool ovnha_address_equal(const char *a, const char *b);
 bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode *resource,
                                const xmlNode *db, const char *node, bool is_running);
 
+/* The IPaddr or IPaddr2 resource that has the master_ip of the primitive `db` on `node`,
+ * or NULL.  A cloned one does not count, because it is meant to be on several nodes. */
+const xmlNode *ovnha_address_find(const struct ovnha_config *config, const char *db,
+                                  const char *node);
+
+/* Whether Pacemaker manages that resource on `node`, and runs it only with quorum. */
+bool ovnha_address_needs_quorum(const struct ovnha_config *config, const xmlNode *address,
+                                const char *node);
+
 #endif

@@ -11,6 +11,7 @@
 #include <crm/common/results.h>
 
 #include "admin_epoch.h"
+#include "agent/cib/address.h"
 #include "agent/cib/bans.h"
 #include "agent/cib/managed.h"
 #include "agent/cib/node_status.h"
@@ -134,6 +135,22 @@ enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
     const char *text = ovnha_config_attribute(&cib->copy.config, node, name);
 
     snprintf(value, size, "%s", text ? text : "");
+    return result;
+}
+
+enum ovnha_result ovnha_cib_address(struct ovnha_cib *cib, const char *node, char *value,
+                                    size_t size, struct ovnha_err *err)
+{
+    const enum ovnha_result result = read_config(cib, "the virtual IP", err);
+    const struct ovnha_config *config = &cib->copy.config;
+    const xmlNode *address = ovnha_address_find(config, cib->resource, node);
+
+    value[0] = '\0';
+    if (address) {
+        snprintf(value, size, "%s",
+                 ovnha_address_needs_quorum(config, address, node) ? "managed"
+                                                                   : "unmanaged");
+    }
     return result;
 }
 

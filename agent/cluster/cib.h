@@ -39,6 +39,11 @@ enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
                                       const char *name, char *value, size_t size,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* OVNHA_CIB_ADDRESS on that node. */
+[[nodiscard]] enum ovnha_result ovnha_cib_address(struct ovnha_cib *cib, const char *node,
+                                                  char *value, size_t size,
+                                                  struct ovnha_err *err);
+
 /* Whether Pacemaker manages the resource on `node`: not in maintenance, nor unmanaged.
  * *managed stays as it is after a failure. */
 enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,

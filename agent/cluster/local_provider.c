@@ -189,6 +189,10 @@ static enum ovnha_result local_get_property(const struct ovnha_provider *p,
 {
     char score[OVNHA_NODE_SIZE + 16];
 
+    if (strcmp(name, OVNHA_CIB_ADDRESS) == 0) {
+        return ovnha_cib_address(local_of(p)->cib, p->context->invocation->node, value,
+                                 size, err);
+    }
     snprintf(score, sizeof score, OVNHA_SCORE_ATTRIBUTE, resource_of(p));
     return strcmp(name, OVNHA_CIB_SCORE) == 0
                ? ovnha_cib_attribute(local_of(p)->cib, p->context->invocation->node,

@@ -67,6 +67,11 @@ typedef void ovnha_quorum_callback(bool quorate, uint64_t ring, const uint32_t *
 /* Likewise: its meta attribute "requires", or "". */
 #define OVNHA_CIB_REQUIRES "#requires"
 
+/* Likewise: "managed" if master_ip is a resource that Pacemaker stops on this host
+ * without quorum, "unmanaged" if it leaves that resource alone, and "" if there is none.
+ */
+#define OVNHA_CIB_ADDRESS "#address"
+
 /* The limit for one call to the CIB manager.  A busy one can take many seconds, and a
  * call that is given up and repeated only adds to its work. */
 #define OVNHA_CIB_CALL_MS 60000

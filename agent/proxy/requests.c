@@ -108,7 +108,8 @@ static enum ovnha_result get_property(struct call *call)
     if (!name ||
         (strcmp(name, "no-quorum-policy") != 0 && strcmp(name, "OVN_REPL_INFO") != 0 &&
          strcmp(name, OVNHA_CIB_VERSION) != 0 && strcmp(name, OVNHA_CIB_SCORE) != 0 &&
-         strcmp(name, OVNHA_CIB_PROMOTED_MAX) != 0)) {
+         strcmp(name, OVNHA_CIB_PROMOTED_MAX) != 0 &&
+         strcmp(name, OVNHA_CIB_ADDRESS) != 0)) {
         return invalid(call, "name");
     }
     const enum ovnha_result result = call->cluster->ops->get_property(

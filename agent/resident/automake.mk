@@ -123,6 +123,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/resident.h \
 	agent/resident/roles.h \
 	agent/resident/roles/accept.c \
+	agent/resident/roles/address.c \
 	agent/resident/roles/busy_servers.c \
 	agent/resident/roles/handover.c \
 	agent/resident/roles/manual.c \

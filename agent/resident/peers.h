@@ -35,6 +35,7 @@ struct resident_stream {
 /* A peer's last heartbeat, and what was derived from it. */
 struct resident_peer_beat {
     bool serves;
+    bool has_address;  /* it serves, and the virtual IP is there */
     bool clients_wait; /* for its address, a replica or a restart, although it serves */
     bool measures;     /* it reported this node's lag, so it may acknowledge writes */
     ovnha_msec lag_ms; /* that lag, or 0 */

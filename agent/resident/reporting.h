@@ -36,8 +36,6 @@ void ovnha_resident_leave_clients(struct resident *r);
 void ovnha_resident_keep_clients(struct resident *r);
 /* The same for the clients of relays, on every node. */
 void ovnha_relay_clients_run(struct resident *r);
-/* Repeats the announcement of the virtual IP while an unfenced peer may have it too. */
-void ovnha_reporting_defend_address(struct resident *r);
 /* Whether the virtual IP is here but the servers do not listen on it yet. */
 bool ovnha_resident_awaits_clients(const struct resident *r);
 /* The clients that the former active node had on `port`, until they have been woken. */

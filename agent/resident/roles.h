@@ -8,7 +8,7 @@
 /* Role changes: promotion, switchover, restart in place, and becoming read-only. */
 
 void ovnha_roles_destroy(struct resident_roles *roles);
-/* Refuses the requests that are still waiting. */
+/* Refuses the requests that are still waiting, and ends the filter of the virtual IP. */
 void ovnha_roles_stop(struct resident *r);
 
 /* State. */
@@ -33,6 +33,11 @@ bool ovnha_roles_recovery_postponed(const struct resident *r);
 /* Whether the active node is read-only because it lost quorum. */
 bool ovnha_roles_awaits_quorum(const struct resident *r);
 bool ovnha_roles_is_resuming(const struct resident *r);
+
+/* The virtual IP. */
+
+/* Call on every turn, after the decision. */
+void ovnha_roles_keep_address(struct resident *r);
 
 /* Promotion.  Each request is answered when enough voters have stored its record. */
 

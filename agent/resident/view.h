@@ -22,6 +22,13 @@ struct resident_maintenance {
     uint64_t file_version; /* 0: unknown */
 };
 
+/* Who provides master_ip on this node. */
+enum resident_address_owner {
+    RESIDENT_ADDRESS_EXTERNAL,  /* no resource that runs on one node at a time */
+    RESIDENT_ADDRESS_UNMANAGED, /* Pacemaker leaves it alone without quorum */
+    RESIDENT_ADDRESS_MANAGED,
+};
+
 struct resident_view {
     /* False if the last read has failed or is overdue.  The rest keeps its values. */
     bool is_known;
@@ -38,6 +45,7 @@ struct resident_view {
     char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
     bool promotes_several;               /* promoted-max is above 1 */
     bool requires_quorum;                /* its meta attribute "requires" is "quorum" */
+    enum resident_address_owner address;
     bool knows_score;
     long score; /* of this node, or 0 if it has none */
     size_t n_nodes;

@@ -101,6 +101,25 @@ unblock() { # HOST...
 	for host; do on "$host" nft 'add table inet clients; delete table inet clients' || return; done
 }
 
+# --- the virtual IP ---------------------------------------------------------------------------
+
+has_address() { answers "* $VIP/*" on "$1" ip -o address show; } # HOST
+
+mac_of() { on "$1" cat /sys/class/net/eth0/address; } # HOST
+
+# The client asks only that host, because the faster of two answers would hide the other.
+answers_for_address() { # HOST
+	local mac code=0
+	mac=$(mac_of "$1") || return
+	from_client nft "table netdev only { chain in { type filter hook ingress device eth0 priority 0; ether saddr != $mac drop; }; }"
+	from_client ip neighbor flush all
+	from_client ovn-nbctl --timeout=1 --db="tcp:$(url "$VIP"):6641" show >/dev/null 2>&1 || true
+	answers "*$mac*" from_client ip neighbor show "$VIP" || code=$?
+	from_client nft delete table netdev only
+	from_client ip neighbor flush all
+	return "$code"
+}
+
 # --- the role ---------------------------------------------------------------------------------
 
 find_roles() { # sets active and replicas

@@ -218,6 +218,8 @@ struct host {
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
     bool has_forced_quorum; /* of three hosts; it ends when another host joins */
+    bool has_unsettled_ring; /* Corosync reports nothing, but shows its members */
+    unsigned muted_in_life;  /* address_stories.c */
     uint64_t ring;
     struct ovnha_repl_state shared; /* in its CIB, ... */
     struct ovnha_repl_state before; /* ... there before the last change, and ... */
@@ -235,6 +237,7 @@ extern bool has_fencing, is_in_maintenance;
 extern uint64_t database_bytes;   /* of each one */
 extern uint64_t reload_bytes;     /* what each reload adds to a file */
 extern bool is_address_here;      /* false: no daemon finds the virtual IP */
+extern const char *address_owner; /* OVNHA_CIB_ADDRESS outside maintenance */
 extern const char *former_active; /* OVN_REPL_INFO */
 extern bool has_lost_link; /* the first of two that each host has; corosync goes on */
 

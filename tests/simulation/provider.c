@@ -268,7 +268,7 @@ static void tell_quorum(void *aux)
     const uint32_t n = list_members(here, members);
 
     (void)aux;
-    if (is_away(here)) {
+    if (is_away(here) || here->has_unsettled_ring) {
         return;
     }
     here->quorum_changed(is_quorate(here), here->ring, members, n, here->quorum_aux);
@@ -296,7 +296,6 @@ static enum ovnha_result quorum_dispatch(const struct ovnha_provider *p,
     return OVNHA_OK;
 }
 
-/* The simulated Corosync reports quorum together with each new ring. */
 static enum ovnha_result ring_track(const struct ovnha_provider *p, int *fd,
                                     struct ovnha_err *err)
 {
@@ -321,7 +320,7 @@ static bool ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
 static bool ring_lacks_quorum(const struct ovnha_provider *p)
 {
     (void)p;
-    return false;
+    return here->has_unsettled_ring && !is_quorate(here);
 }
 
 static uint64_t witness_session(const struct ovnha_provider *p, uint16_t port)
@@ -593,6 +592,8 @@ static uint64_t saved_version(const struct ovnha_provider *p)
 const char *former_active;
 
 /* What holds the address has not reached the CIB's file. */
+const char *address_owner;
+
 static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
                                       char *value, size_t size, struct ovnha_err *err)
 {
@@ -605,6 +606,11 @@ static enum ovnha_result get_property(const struct ovnha_provider *p, const char
     }
     if (strcmp(name, OVNHA_CIB_PROMOTED_MAX) == 0) {
         snprintf(value, size, "%d", promoted_max);
+    }
+    if (strcmp(name, OVNHA_CIB_ADDRESS) == 0 && address_owner[0]) {
+        const bool is_unmanaged = is_held || is_in_maintenance || here->is_in_maintenance;
+
+        ovnha_text_copy(value, size, is_unmanaged ? "unmanaged" : address_owner);
     }
     if (strcmp(name, OVNHA_CIB_REQUIRES) == 0 && requires_quorum) {
         ovnha_text_copy(value, size, "quorum");

@@ -52,7 +52,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
     power_stories, promotion_stories, client_stories, move_stories, command_stories,
     slow_disk_stories, reload_stories, evidence_stories, busy_stories, survivor_stories,
     dispute_stories;
-extern const struct stories return_stories;
+extern const struct stories address_stories, return_stories;
 extern const struct stories durable_stories, vote_stories, pair_tests;
 extern const struct stories withdrawal_stories, witness_stories, cable_stories;
 

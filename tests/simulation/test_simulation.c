@@ -34,6 +34,7 @@ static const struct {
     {"slow_disk", &slow_disk_stories},
     {"reload", &reload_stories},
     {"return", &return_stories},
+    {"address", &address_stories},
     {"evidence", &evidence_stories},
     {"survivor", &survivor_stories},
     {"withdrawal", &withdrawal_stories},

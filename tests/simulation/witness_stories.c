@@ -3,7 +3,6 @@
  * a host that serves has every write that a gate has acknowledged. */
 #include "stories.h"
 
-#include "agent/host/listeners/announce.h"
 #include "bookkeeping.h"
 #include "disks.h"
 #include "person_stories.h"
@@ -15,16 +14,6 @@
 #define STALE_MS    1200
 
 static struct host *active, *replica;
-static int n_announcements;
-
-MOCK(enum ovnha_result, ovnha_announce_address, const char *address,
-     struct ovnha_err *err)
-{
-    (void)address;
-    (void)err;
-    n_announcements++;
-    return OVNHA_OK;
-}
 
 static void start_site(enum synchronous_mode mode, bool requires_only_quorum)
 {
@@ -75,27 +64,6 @@ static void assert_recovers(void)
 /*
  * The loss of one machine or cable.
  */
-
-static int count_announcements(int ms)
-{
-    n_announcements = 0;
-    pass(ms);
-    return n_announcements;
-}
-
-static void the_survivor_announces_its_address_for_some_time(void **state)
-{
-    (void)state;
-    start_witness_site();
-    pass(40000);
-    assert_int_equal(count_announcements(5000), 0);
-    power_off(replica);
-    assert_serves_soon(active);
-    assert_in_range(count_announcements(10000), 5, 11);
-    pass(30000);
-    assert_int_equal(count_announcements(5000), 0);
-    assert_recovers();
-}
 
 static void either_host_is_lost_and_never_fenced(void **state)
 {
@@ -577,7 +545,6 @@ static const struct CMUnitTest stories[] = {
     STORY_IN(NONDURABLE, either_host_is_lost_and_never_fenced),
     STORY_IN(NONDURABLE, the_survivor_keeps_its_score_until_it_is_promoted),
     STORY_IN(NONDURABLE, the_survivor_postpones_its_attributes),
-    STORY_IN(NONDURABLE, the_survivor_announces_its_address_for_some_time),
     STORY_IN(NONDURABLE, the_loss_of_the_witness_pauses_nothing),
     STORY_IN(NONDURABLE, the_active_node_survives_a_cut_link),
     STORY_IN(NONDURABLE, an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum),

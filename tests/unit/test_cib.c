@@ -289,6 +289,43 @@ static void test_startup_fencing_is_on_by_default(void **state)
     assert_true(read_status("b").lacks_boot_fencing);
 }
 
+#define SET(KIND, PAIRS) "<" KIND "_attributes id='set'>" PAIRS "</" KIND "_attributes>"
+#define ADDRESS(TYPE, IP, META)                                                          \
+    "<primitive id='vip' type='" TYPE "'>" SET("instance", PROPERTY("ip", IP))           \
+        SET("meta", META) "</primitive>"
+#define VIP(META) ADDRESS("IPaddr2", "fd00::10", META)
+
+static void test_only_a_single_address_resource_is_the_virtual_ip(void **state)
+{
+    static const struct {
+        const char *properties, *resources, *expected;
+    } examples[] = {
+        {"", VIP(""), "managed"},
+        {"", ADDRESS("IPaddr", "FD00:0::10", ""), "managed"},
+        {"", "<group id='g'>" VIP("") "</group>", "managed"},
+        {"", VIP(PROPERTY("is-managed", "false")), "unmanaged"},
+        {"", VIP(PROPERTY("requires", "nothing")), "unmanaged"},
+        {PROPERTY("maintenance-mode", "true"), VIP(""), "unmanaged"},
+        {"", "", ""},
+        {"", ADDRESS("IPaddr2", "fd00::11", ""), ""},
+        {"", ADDRESS("IPsrcaddr", "fd00::10", ""), ""},
+        {"", "<clone id='c'>" VIP("") "</clone>", ""},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
+        char value[16];
+
+        SET_CIB("<configuration><crm_config><cluster_property_set id='p'>%s"
+                "</cluster_property_set></crm_config><resources><primitive id='ovndb'>%s"
+                "</primitive>%s</resources></configuration><status/>",
+                examples[i].properties, SET("instance", PROPERTY("master_ip", "fd00::10")),
+                examples[i].resources);
+        assert_int_equal(ovnha_cib_address(cib, "a", value, sizeof value, NULL), OVNHA_OK);
+        assert_string_equal(value, examples[i].expected);
+    }
+}
+
 #define CONTAINER(NUMBER, NAME, CODE) OPERATION("id='dbs-podman-" NUMBER "' type='podman'", NAME, CODE)
 
 /* The containers outlive the proxy, and a refresh can erase the result of one of them. */
@@ -425,6 +462,8 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_a_bundle_is_stopped_when_each_container_is,
                                         set_up, tear_down),
+        cmocka_unit_test_setup_teardown(
+            test_only_a_single_address_resource_is_the_virtual_ip, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_failure_says_what_was_asked, set_up,
                                         tear_down),
     };

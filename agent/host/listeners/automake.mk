@@ -2,6 +2,8 @@
 # Ports, Connection rows and sockets; the relay.
 
 agent_libagent_a_SOURCES += \
+	agent/host/listeners/address_mute.c \
+	agent/host/listeners/address_mute.h \
 	agent/host/listeners/announce.c \
 	agent/host/listeners/announce.h \
 	agent/host/listeners/client_listeners.c \

@@ -103,7 +103,6 @@ static void keep_servers(struct resident *r)
     ovnha_resident_watch_servers(r);
     ovnha_resident_keep_clients(r);
     ovnha_relay_clients_run(r);
-    ovnha_reporting_defend_address(r);
     ovnha_resident_recover(r);
     ovnha_resident_restart_replica(r);
     ovnha_resident_resume(r);
@@ -143,6 +142,7 @@ static bool keep_record(struct resident *r)
     ovnha_messages_tell_changes(r);
     ovnha_resident_tell_where(r);
     ovnha_resident_publish_if_changed(r);
+    ovnha_roles_keep_address(r);
     const bool busy = ovnha_resident_keep_service(r) || ovnha_resident_keep_up(r);
 
     ovnha_resident_restore_marker(r);

@@ -9,6 +9,8 @@
 
 #include <ovnha/log_line.h>
 
+#include "agent/host/listeners/client_wake.h"
+
 static void set_quorate(struct resident *r, bool quorate)
 {
     r->membership->quorate = quorate ? OVNHA_YES : OVNHA_NO;
@@ -121,11 +123,17 @@ static void watch_ring(struct resident *r)
     }
 }
 
-/* Only an active node is in a hurry.  Corosync's report on this ring, or on a later one,
- * is still to come and replaces the conclusion. */
+static bool may_attract_clients(const struct resident *r)
+{
+    return ovnha_resident_may_write(r) ||
+           ovnha_client_address_is_here(r->context->params.settings.master_ip);
+}
+
+/* No other node is in a hurry.  Corosync's report on this ring, or on a later one, is
+ * still to come and replaces the conclusion. */
 void ovnha_resident_check_ring(struct resident *r)
 {
-    if (r->membership->quorate == OVNHA_YES && ovnha_resident_may_write(r) &&
+    if (r->membership->quorate == OVNHA_YES && may_attract_clients(r) &&
         r->cluster->ops->ring_lacks_quorum(r->cluster)) {
         set_quorate(r, false);
     }

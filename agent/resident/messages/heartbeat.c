@@ -3,6 +3,7 @@
 #include "agent/host/database/durable.h"
 #include "agent/resident/messages.h"
 
+#include "agent/host/listeners/client_wake.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -46,6 +47,12 @@ static unsigned durable_databases(const struct resident *r)
     return databases;
 }
 
+static bool serves_at_address(const struct resident *r)
+{
+    return ovnha_resident_may_acknowledge(r) &&
+           ovnha_client_address_is_here(ovnha_instance_settings(r)->master_ip);
+}
+
 /* The members of a heartbeat that cannot wait for the next one. */
 static json_t *make_urgent(const struct resident *r)
 {
@@ -79,6 +86,7 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},
         {"clients-wait",
          json_boolean(ovnha_clients_wait(r) != OVNHA_CLIENTS_DO_NOT_WAIT)},
+        {"has-address", json_boolean(serves_at_address(r))},
         {"rival", json_boolean(ovnha_view_has_rival(r))},
         {NULL, NULL}});
 

@@ -448,6 +448,7 @@ static void take_role(struct resident *r, struct resident_peer *peer, const json
     }
     peer->beat.at = ovnha_now();
     peer->beat.serves = serves;
+    peer->beat.has_address = json_is_true(json_object_get(beat, "has-address"));
     peer->beat.clients_wait = json_is_true(json_object_get(beat, "clients-wait"));
     peer->beat.holds_role = holds_role;
     peer->beat.changes_ports = changes_ports;

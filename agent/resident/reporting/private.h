@@ -150,7 +150,6 @@ struct resident_reporting {
     struct resident_changes changes;
     struct resident_clients clients;
     struct resident_relay_clients relay_clients;
-    ovnha_msec announce_at; /* the virtual IP is not announced again before then */
     struct resident_admission admission;
     struct resident_where where;
     struct resident_inquiry inquiry;

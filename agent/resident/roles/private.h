@@ -52,6 +52,14 @@ struct resident_resume {
     ovnha_msec quorate_since; /* 0: no quorum yet */
 };
 
+struct resident_address {
+    bool is_contested;        /* it is here, but this node must not answer for it */
+    bool is_muted;            /* false if that has failed */
+    int filter;               /* while it is muted */
+    unsigned n_announcements; /* since it was last contested */
+    ovnha_msec announce_at;
+};
+
 struct resident_roles {
     struct ovnha_repl_state promotion;
     struct ovnha_request *promoting;  /* answered when enough voters store `promotion` */
@@ -61,6 +69,7 @@ struct resident_roles {
     struct resident_handover handover;
     struct resident_restart restart;
     struct resident_resume resume;
+    struct resident_address address;
 };
 
 /* Lists the rows after the barrier from the local files, which must be read-only.
@@ -77,6 +86,12 @@ void ovnha_proofs_end(struct resident *r);
 void ovnha_proofs_reset(struct resident_handover *handover);
 /* On a replica: finds out whether it has all writes of another node's switchover. */
 void ovnha_proofs_answer(struct resident *r);
+
+/* address.c */
+
+void ovnha_roles_unmute_address(struct resident *r);
+/* For a read-only node whose daemon ends because Corosync is gone. */
+void ovnha_roles_abandon_address(struct resident *r);
 
 /* busy_servers.c */
 

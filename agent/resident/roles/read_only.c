@@ -89,6 +89,7 @@ void ovnha_resident_stop_without_corosync(struct resident *r)
         if (ovnha_decision(r)->outlasts_daemon) {
             ovnha_resident_withdraw(r, OVNHA_WITHDRAWN_CLUSTER_STOPPED);
         }
+        ovnha_roles_abandon_address(r);
         qb_loop_stop(r->loop);
     } else {
         qb_log(LOG_WARNING, "corosync is gone: this copy stays writable, since it is not "

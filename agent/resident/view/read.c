@@ -2,6 +2,7 @@
 /* Reads the cluster view, and swaps the replication state, through a provider. */
 #include "private.h"
 
+#include <string.h>
 #include <strings.h>
 
 #include <ovnha/text.h>
@@ -84,6 +85,19 @@ static bool requires_quorum(const struct ovnha_provider *p)
     return strcasecmp(value, "quorum") == 0;
 }
 
+/* The proxy of 1.4.0 refuses the question. */
+static enum resident_address_owner find_address_owner(const struct ovnha_provider *p)
+{
+    char value[16] = "";
+
+    (void)!p->ops->get_property(p, OVNHA_CIB_ADDRESS, value, sizeof value, NULL);
+    if (!value[0]) {
+        return RESIDENT_ADDRESS_EXTERNAL;
+    }
+    return strcmp(value, "managed") == 0 ? RESIDENT_ADDRESS_MANAGED
+                                         : RESIDENT_ADDRESS_UNMANAGED;
+}
+
 /* The versions are read first, so that they are not newer than the rest. */
 static enum ovnha_result read_view(const struct ovnha_provider *p,
                                    const struct view_request *request,
@@ -119,6 +133,7 @@ static enum ovnha_result read_view(const struct ovnha_provider *p,
     (void)!p->ops->get_property(p, OVNHA_CIB_PROMOTED_MAX, max, sizeof max, NULL);
     view->promotes_several = ovnha_parse_score(max) > 1;
     view->requires_quorum = requires_quorum(p);
+    view->address = find_address_owner(p);
     view->maintenance.is_on = view->node[0].is_unmanaged;
     view->maintenance.is_in_file = is_in_file(p, &request->view.maintenance, view);
     return read_record(p, view, err);

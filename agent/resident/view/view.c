@@ -101,7 +101,7 @@ static bool differs(const struct resident_view *a, const struct resident_view *b
            a->maintenance.is_on != b->maintenance.is_on ||
            a->is_unmanaged != b->is_unmanaged ||
            a->promotes_several != b->promotes_several ||
-           a->requires_quorum != b->requires_quorum ||
+           a->requires_quorum != b->requires_quorum || a->address != b->address ||
            strcmp(a->no_quorum_policy, b->no_quorum_policy) != 0 || nodes_differ(a, b);
 }
 

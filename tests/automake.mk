@@ -386,6 +386,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/disputes.h \
 	tests/simulation/durable_stories.c \
 	tests/simulation/evidence_stories.c \
+	tests/simulation/false_fencing_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
 	tests/simulation/reload_stories.c \

@@ -245,6 +245,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_run_northd_look \
 	-Wl,--wrap=ovnha_run_northd_send \
 	-Wl,--wrap=ovnha_scrubber_start \
+	-Wl,--wrap=ovnha_sentry_notify \
 	-Wl,--wrap=ovnha_set_aside_populated \
 	-Wl,--wrap=ovnha_spawn_capture \
 	-Wl,--wrap=ovnha_tls_first_end \

@@ -7,6 +7,7 @@
 #include <glib.h>
 
 #include "agent/base/scalar.h"
+#include "libovnha/base/json_member.h"
 #include "resources.h"
 #include "xml.h"
 
@@ -151,6 +152,8 @@ struct ovnha_node_status ovnha_node_status_read(const struct ovnha_config *confi
         .entry = OVNHA_NODE_UNSEEN,
         .is_offline = true,
         .lacks_fencing = !is_fencing_enabled(config),
+        .has_watchdog =
+            ovnha_boolean_or(ovnha_config_property(config, "have-watchdog"), false),
         .lacks_boot_fencing =
             !ovnha_boolean_or(ovnha_config_property(config, "startup-fencing"), true)};
 
@@ -183,6 +186,25 @@ static void add_fencing(json_t *fencings, const xmlNode *event)
     json_object_set_new(fencings, target, json_integer(add_result(id, event, identity)));
 }
 
+/* Of two events at the same time, a confirmation counts. */
+static void note_confirmation(json_t *fencings, json_t *latest, const xmlNode *event)
+{
+    const char *target = ovnha_xml_get(event, "target");
+    const char *time = ovnha_xml_get(event, "completed");
+    const int order = strcmp(time, ovnha_json_string_or_empty(latest, target));
+    g_autofree char *key = g_strconcat(target, OVNHA_CONFIRMED_SUFFIX, nullptr);
+
+    if (order < 0) {
+        return;
+    }
+    json_object_set_new(latest, target, json_string(time));
+    if (ovnha_xml_attribute_is(event, "delegate", "a human")) {
+        json_object_set_new(fencings, key, json_true());
+    } else if (order > 0) {
+        json_object_del(fencings, key);
+    }
+}
+
 json_t *ovnha_fencings_read(const char *xml)
 {
     xmlDoc *doc = ovnha_xml_parse(xml);
@@ -193,11 +215,13 @@ json_t *ovnha_fencings_read(const char *xml)
         return NULL;
     }
     json_t *fencings = json_object();
+    json_auto_t *latest = json_object();
 
     for (const xmlNode *event = ovnha_xml_find(root, "fence_event"); event;
          event = ovnha_xml_next(event)) {
         if (has_stopped_target(event)) {
             add_fencing(fencings, event);
+            note_confirmation(fencings, latest, event);
         }
     }
     xmlFreeDoc(doc);

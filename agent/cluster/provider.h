@@ -195,7 +195,8 @@ struct ovnha_provider_class {
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
     /* The nodes that the fencer has fenced, as a new object {NODE: ID}; NULL on failure.
-     * The ID changes with each success.  Call it in a child process. */
+     * The ID changes with each success.  If the last one is an administrator's, the key
+     * with OVNHA_CONFIRMED_SUFFIX is true.  Call it in a child process. */
     json_t *(*get_fencings)(const struct ovnha_provider *p, struct ovnha_err *err);
 
     /* Pacemaker's copy of the CIB on disk, which is readable after Pacemaker has stopped.

@@ -19,6 +19,9 @@ json_t *ovnha_node_status_to_json(const struct ovnha_node_status *status)
         status->is_started, "offline", status->is_offline, "no-fencing",
         status->lacks_fencing, "no-boot-fencing", status->lacks_boot_fencing);
 
+    if (status->has_watchdog) {
+        json_object_set_new(details, "watchdog", json_true());
+    }
     return json_pack("{s:o}", "status", details);
 }
 
@@ -45,6 +48,7 @@ bool ovnha_node_status_from_json(json_t *reply, struct ovnha_node_status *status
                                            .is_offline = is_offline,
                                            .lacks_fencing = lacks_fencing,
                                            .lacks_boot_fencing = lacks_boot_fencing};
+            status->has_watchdog = json_is_true(json_object_get(details, "watchdog"));
             return true;
         }
     }

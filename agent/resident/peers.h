@@ -221,6 +221,10 @@ void ovnha_peers_recall_evidence(struct resident *r);
 void ovnha_peers_gather_evidence(struct resident *r);
 /* By the evidence so far (protocol/liveness.h), even if its daemon has stayed to vote. */
 bool ovnha_peers_instance_is_off(const struct resident *r, const char *node);
+/* A probe has found a server on the recorded active node, or its ports closed. */
+void ovnha_peers_note_probe(struct resident *r, bool has_answered);
+/* The recorded active node if it was declared fenced but may still serve; or "". */
+const char *ovnha_peers_falsely_fenced(const struct resident *r);
 /* Whether the CIB or the fencer may be about to show that an unknown node is off. */
 bool ovnha_peers_awaits_evidence(const struct resident *r);
 /* A new object {NODE: REASON} of the voters that are neither running nor off. */

@@ -33,6 +33,8 @@ bool ovnha_roles_recovery_postponed(const struct resident *r);
 /* Whether the active node is read-only because it lost quorum. */
 bool ovnha_roles_awaits_quorum(const struct resident *r);
 bool ovnha_roles_is_resuming(const struct resident *r);
+/* Whether the daemon ends with Corosync, and leaves the servers writable. */
+bool ovnha_roles_needs_sentry(const struct resident *r);
 
 /* The virtual IP. */
 

@@ -82,6 +82,24 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
                      : "");
 }
 
+static bool find_false_fencing(const struct ovnha_overview *o, const char *name,
+                               struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (strcmp(o->node[i].falsely_fenced, name) == 0) {
+            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_FALSE_FENCING, name,
+                               "%s was declared fenced, but may still be serving", name);
+            ovnha_advise(f,
+                         "if it is running, restore its network and start its cluster");
+            ovnha_run(f, OVNHA_START_CLUSTER, name);
+            ovnha_then(f, "or verify that it is powered off, and then run");
+            ovnha_run(f, OVNHA_CONFIRM_OFF, name);
+            return true;
+        }
+    }
+    return false;
+}
+
 /* By Pacemaker's word. */
 static void judge_instance(const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node,
@@ -92,12 +110,13 @@ static void judge_instance(const struct ovnha_overview *o,
 
     /* If fencing works, a node is unclean only for seconds.  Pacemaker reports it in its
      * last role until then. */
-    (void)ovnha_find_absence(f,
-                             (seen->unclean || (!seen->online && !node->serving)) &&
-                                     seen->role == OVNHA_CLI_PROMOTED
-                                 ? OVNHA_CRITICAL
-                                 : OVNHA_WARNING,
-                             &o->cluster, seen);
+    const bool is_lost = seen->unclean || (!seen->online && !node->serving);
+    const enum ovnha_severity severity =
+        is_lost && seen->role == OVNHA_CLI_PROMOTED ? OVNHA_CRITICAL : OVNHA_WARNING;
+
+    if (!find_false_fencing(o, name, f)) {
+        (void)ovnha_find_absence(f, severity, &o->cluster, seen);
+    }
     (void)ovnha_find_failures(f, OVNHA_WARNING, &o->cluster, seen);
     (void)ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, seen);
     if (is_missing(o, node)) {

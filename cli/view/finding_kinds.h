@@ -49,6 +49,7 @@ enum ovnha_finding_trait {
     X(CANNOT_FENCE, "cannot-fence", 0, "WARNING. Fencing is enabled, but no usable device could power off that node, or it relies on a watchdog and sbd is not running there.") \
     X(DOUBTFUL_FENCING, "doubtful-fencing", 0, "WARNING. A fencing device for that node is not shown to work from the node that would use it, or to finish within its time limit and the delay of the race.") \
     X(FENCING_PENDING, "fencing-pending", 0, "WARNING. That node is online, but a request to fence it is still under way.") \
+    X(FALSE_FENCING, "false-fencing", 0, "CRITICAL. The active node was declared fenced, but has answered since or had no watchdog, so no other node is promoted.") \
     X(SEVERAL_PROMOTED, "several-promoted", 0, "CRITICAL. More than one node is promoted (split brain).") \
     X(PROMOTED_MAX, "promoted-max", 0, "WARNING. promoted-max is above 1, so the replicas have no promotion score while a node is active.") \
     X(UNCLEAN, "unclean", 0, "CRITICAL for the active node, otherwise WARNING. A node is waiting to be fenced, or has left the Corosync membership before Pacemaker has noticed.") \

@@ -24,6 +24,10 @@ static const struct {
         "may be running: its daemon has exited, but its servers have not reported a stop"},
     [OVNHA_EVIDENCE_UNSUPPORTED] = {OVNHA_LIVENESS_UNKNOWN, "unsupported",
         "may be running: its version of ovnha is not supported"},
+    [OVNHA_EVIDENCE_LEFT_SERVING] = {OVNHA_LIVENESS_UNKNOWN, "left-serving",
+        "may be running: its cluster was stopped while it served, so no watchdog resets it"},
+    [OVNHA_EVIDENCE_FALSE_FENCING] = {OVNHA_LIVENESS_UNKNOWN, "false-fencing",
+        "may be running: it was declared fenced, but has answered since or had no watchdog"},
     [OVNHA_EVIDENCE_HEARD] = {OVNHA_LIVENESS_RUNNING, "heard",
         "is running: its daemon reports"},
     [OVNHA_EVIDENCE_FENCED] = {OVNHA_LIVENESS_OFF, "fenced",
@@ -153,6 +157,33 @@ static bool has_left_cluster(const struct ovnha_node_knowledge *node,
            node->status.entry == OVNHA_NODE_SHUT_DOWN;
 }
 
+/* sbd stops with the cluster.  Pacemaker does not know that, and reports a fencing when
+ * the watchdog would have expired. */
+static bool has_left_serving(const struct ovnha_node_knowledge *node, bool is_active)
+{
+    if (!is_active || !is_unknown(node->evidence) || !node->status.has_watchdog) {
+        return false;
+    }
+    return node->status.entry == OVNHA_NODE_SHUT_DOWN && node->status.is_started;
+}
+
+static bool escapes_fencing(const struct ovnha_node_knowledge *node)
+{
+    return node->evidence == OVNHA_EVIDENCE_LEFT_SERVING ||
+           node->evidence == OVNHA_EVIDENCE_FALSE_FENCING;
+}
+
+/* The history does not tell a device from the watchdog's timer. */
+static void take_fencing(struct ovnha_node_knowledge *node)
+{
+    if (escapes_fencing(node) && node->status.has_watchdog && !node->is_confirmed) {
+        spend_fencing(node);
+        node->evidence = OVNHA_EVIDENCE_FALSE_FENCING;
+    } else {
+        node->evidence = OVNHA_EVIDENCE_FENCED;
+    }
+}
+
 /* A daemon reports its stop before Pacemaker records it, so only evidence that came from
  * Pacemaker is known to be older than the start that Pacemaker shows now. */
 static bool was_started_again(const struct ovnha_node_knowledge *node)
@@ -213,8 +244,15 @@ void ovnha_liveness_status_read(struct ovnha_node_knowledge *node,
         return;
     }
     if (controller_records_success(node, before) || fencer_reports_success(node)) {
-        node->evidence = OVNHA_EVIDENCE_FENCED;
+        take_fencing(node);
         return;
+    }
+    if (escapes_fencing(node)) {
+        if (status->entry == OVNHA_NODE_EXPECTED && is_member == OVNHA_YES) {
+            node->evidence = OVNHA_EVIDENCE_SILENT; /* its cluster runs again */
+        }
+    } else if (has_left_serving(node, is_active)) {
+        node->evidence = OVNHA_EVIDENCE_LEFT_SERVING;
     }
     if (node->evidence == OVNHA_EVIDENCE_UNREACHABLE) {
         /* Its daemon ran until it was lost, so its last result is older than that. */
@@ -254,6 +292,27 @@ void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fen
     node->knows_fencing = true;
 }
 
+void ovnha_liveness_confirmation_read(struct ovnha_node_knowledge *node,
+                                      bool is_confirmed)
+{
+    node->is_confirmed = is_confirmed;
+}
+
+void ovnha_liveness_answered(struct ovnha_node_knowledge *node)
+{
+    if (node->evidence == OVNHA_EVIDENCE_FENCED) {
+        spend_fencing(node);
+        node->evidence = OVNHA_EVIDENCE_FALSE_FENCING;
+    }
+}
+
+void ovnha_liveness_found_closed(struct ovnha_node_knowledge *node)
+{
+    if (node->evidence == OVNHA_EVIDENCE_FALSE_FENCING) {
+        node->evidence = OVNHA_EVIDENCE_FENCED;
+    }
+}
+
 /* The generation of the active node, the token of a replica, or "". */
 static const char *find_id(const struct ovnha_repl_state *record, const char *name)
 {
@@ -276,7 +335,8 @@ void ovnha_liveness_record_stored(struct ovnha_node_knowledge *node, const char 
         return;
     }
     ovnha_text_copy(node->recorded_as, sizeof node->recorded_as, id);
-    if (is_off(node->evidence) || node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED) {
+    if (is_off(node->evidence) || escapes_fencing(node) ||
+        node->evidence == OVNHA_EVIDENCE_DAEMON_EXITED) {
         node->evidence = OVNHA_EVIDENCE_SILENT;
     }
 }
@@ -286,7 +346,7 @@ void ovnha_liveness_daemon_restarted(struct ovnha_node_knowledge *node)
     node->status = (struct ovnha_node_status){.entry = OVNHA_NODE_UNSEEN};
     node->fencing = 0;
     node->knows_fencing = false;
-    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED) {
+    if (node->evidence == OVNHA_EVIDENCE_UNSUPPORTED || escapes_fencing(node)) {
         return;
     }
     if (!is_off(node->evidence) && node->evidence != OVNHA_EVIDENCE_NONE) {

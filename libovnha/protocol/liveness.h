@@ -32,6 +32,9 @@ enum ovnha_evidence {
     OVNHA_EVIDENCE_UNREACHABLE,   /* its daemon was running when its node was lost */
     OVNHA_EVIDENCE_DAEMON_EXITED, /* its daemon ended, but its servers may run */
     OVNHA_EVIDENCE_UNSUPPORTED,   /* its daemon was too old when it was last heard */
+    OVNHA_EVIDENCE_LEFT_SERVING,  /* its cluster was stopped, and with it its watchdog */
+    OVNHA_EVIDENCE_FALSE_FENCING, /* it was declared fenced, but answered or had left so
+                                   */
     /* Running. */
     OVNHA_EVIDENCE_HEARD,
     /* Off, until it may be running again. */
@@ -65,7 +68,11 @@ struct ovnha_node_status {
     bool is_offline;     /* it is no member */
     bool lacks_fencing;  /* stonith-enabled is false */
     bool lacks_boot_fencing; /* startup-fencing is false */
+    bool has_watchdog;       /* a fencing can succeed because a time has passed */
 };
+
+/* After a node's name, the key with which a list of fencings marks a confirmation. */
+#define OVNHA_CONFIRMED_SUFFIX " confirmed"
 
 /* All zero is a node of which nothing is known. */
 struct ovnha_node_knowledge {
@@ -78,6 +85,7 @@ struct ovnha_node_knowledge {
     /* These end with the daemon. */
     struct ovnha_node_status status; /* as last read */
     uint32_t fencing;                /* the ID of its fencing results, as last read */
+    bool is_confirmed;               /* the last of them is an administrator's word */
     bool knows_fencing;              /* they were read after it was first heard */
 };
 
@@ -106,6 +114,15 @@ void ovnha_liveness_status_failed(struct ovnha_node_knowledge *node);
 
 /* The fencer's history was read.  `fencing` is 0 if it has no success for the node. */
 void ovnha_liveness_fencing_read(struct ovnha_node_knowledge *node, uint32_t fencing);
+
+/* The last success in that history is a confirmation, or is not. */
+void ovnha_liveness_confirmation_read(struct ovnha_node_knowledge *node,
+                                      bool is_confirmed);
+
+/* A probe of the recorded active node's servers has begun and ended since the evidence
+ * last changed.  It found a server, or the host has refused its connections. */
+void ovnha_liveness_answered(struct ovnha_node_knowledge *node);
+void ovnha_liveness_found_closed(struct ovnha_node_knowledge *node);
 
 /* This node's replication state is `record`.  It may not have changed. */
 void ovnha_liveness_record_stored(struct ovnha_node_knowledge *node, const char *name,

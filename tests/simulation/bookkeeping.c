@@ -2,6 +2,7 @@
 /* Pacemaker's records of each node: its entry, its last result, and its fencings. */
 #include "bookkeeping.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/text.h>
@@ -18,6 +19,7 @@ struct node_state {
 struct fencings {
     unsigned version;
     uint32_t id; /* 0: none */
+    bool is_confirmed;
     char target[OVNHA_NODE_SIZE];
 };
 
@@ -28,6 +30,8 @@ static struct books {
 
 /* The source of all versions and IDs. */
 static unsigned counter;
+
+bool has_watchdogs;
 
 bool runs_pacemaker(const struct host *host)
 {
@@ -109,23 +113,35 @@ static bool can_fence(const struct host *host)
     return runs_pacemaker(host) && is_quorate(host);
 }
 
-static void write_fencing(const struct host *at, const struct host *target)
+static void write_fencing(const struct host *at, const struct host *target,
+                          bool is_confirmed)
 {
     struct fencings *fencings = &books[at - hosts].fencings[target - hosts];
 
     fencings->id = fencings->version = ++counter;
+    fencings->is_confirmed = is_confirmed;
     ovnha_text_copy(fencings->target, sizeof fencings->target, target->name);
     write_state(at, target, OVNHA_NODE_RESET, (struct operation_result){0});
 }
 
-void record_fencing(const struct host *target)
+static void record_success(const struct host *target, bool is_confirmed)
 {
     for (size_t i = 0; i < n_hosts; i++) {
         if (&hosts[i] != target && can_fence(&hosts[i])) {
-            write_fencing(&hosts[i], target);
+            write_fencing(&hosts[i], target, is_confirmed);
             return;
         }
     }
+}
+
+void record_fencing(const struct host *target)
+{
+    record_success(target, false);
+}
+
+void record_confirmation(const struct host *target)
+{
+    record_success(target, true);
 }
 
 bool is_expected_by(const struct host *at, const struct host *target)
@@ -161,7 +177,7 @@ void update_bookkeeping(void)
     for (size_t i = 0; i < n_hosts; i++) {
         for (size_t j = 0; j < n_hosts && can_fence(&hosts[i]); j++) {
             if (is_fenced_at_once(&hosts[i], &hosts[j])) {
-                write_fencing(&hosts[i], &hosts[j]);
+                write_fencing(&hosts[i], &hosts[j], false);
             }
         }
     }
@@ -200,8 +216,10 @@ void drop_bookkeeping(const struct host *host)
 
 struct ovnha_node_status read_node_status(const struct host *node)
 {
-    struct ovnha_node_status status = {
-        .entry = OVNHA_NODE_UNSEEN, .is_offline = true, .lacks_fencing = !has_fencing};
+    struct ovnha_node_status status = {.entry = OVNHA_NODE_UNSEEN,
+                                       .is_offline = true,
+                                       .lacks_fencing = !has_fencing,
+                                       .has_watchdog = has_watchdogs || has_witness};
 
     if (!node) {
         return status;
@@ -227,6 +245,12 @@ json_t *read_fencing_history(void)
 
         if (fencings->id) {
             json_object_set_new(history, fencings->target, json_integer(fencings->id));
+        }
+        if (fencings->is_confirmed) {
+            char key[OVNHA_NODE_SIZE + sizeof OVNHA_CONFIRMED_SUFFIX];
+
+            snprintf(key, sizeof key, "%s" OVNHA_CONFIRMED_SUFFIX, fencings->target);
+            json_object_set_new(history, key, json_true());
         }
     }
     return history;

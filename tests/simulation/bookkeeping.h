@@ -18,8 +18,10 @@ void update_bookkeeping(void);
 void record_result(struct host *host, bool shows_stopped);
 /* Call it while Pacemaker still runs on the host. */
 void record_shutdown(const struct host *host);
-/* A fencing device has succeeded, or an administrator has confirmed that it is off. */
+/* A fencing device or a watchdog's timer has succeeded; or an administrator has confirmed
+ * that it is off. */
 void record_fencing(const struct host *target);
+void record_confirmation(const struct host *target);
 
 /* Whether the Pacemaker of `at` would fence `target` if that were absent. */
 bool is_expected_by(const struct host *at, const struct host *target);

@@ -683,7 +683,7 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
     watch_all = watch;
     has_fencing = true;
     former_active = "";
-    is_in_maintenance = has_lost_link = false;
+    is_in_maintenance = has_lost_link = has_watchdogs = false;
     address_owner = "managed";
     database_bytes = reload_bytes = 0;
     for (uint32_t i = 0; i < n_hosts; i++) {

@@ -217,7 +217,7 @@ struct host {
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
-    bool has_forced_quorum; /* of three hosts; it ends when another host joins */
+    bool has_forced_quorum;  /* of three hosts; it ends when another host joins */
     bool has_unsettled_ring; /* Corosync reports nothing, but shows its members */
     unsigned muted_in_life;  /* address_stories.c */
     uint64_t ring;
@@ -233,7 +233,7 @@ struct host {
 extern struct host hosts[HOSTS_MAX];
 extern size_t n_hosts;
 extern struct host *here; /* whose code runs; NULL: nobody's */
-extern bool has_fencing, is_in_maintenance;
+extern bool has_fencing, has_watchdogs, is_in_maintenance;
 extern uint64_t database_bytes;   /* of each one */
 extern uint64_t reload_bytes;     /* what each reload adds to a file */
 extern bool is_address_here;      /* false: no daemon finds the virtual IP */

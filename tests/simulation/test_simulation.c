@@ -36,6 +36,7 @@ static const struct {
     {"return", &return_stories},
     {"address", &address_stories},
     {"evidence", &evidence_stories},
+    {"false_fencing", &false_fencing_stories},
     {"survivor", &survivor_stories},
     {"withdrawal", &withdrawal_stories},
     {"witness", &witness_stories},

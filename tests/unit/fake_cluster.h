@@ -99,6 +99,8 @@ static enum ovnha_result fake_get_node(const struct ovnha_provider *p, const cha
                                              .stop = UINT32_MAX,
                                              .lacks_fencing = true,
                                              .lacks_boot_fencing = true};
+    } else if (strcmp(node, "watched") == 0) {
+        status->has_watchdog = true;
     }
     return OVNHA_OK;
 }

@@ -328,6 +328,49 @@ static void test_each_success_changes_the_id_of_the_history(void **state)
     assert_null(ovnha_fencings_read("Could not connect to fencer"));
 }
 
+#define CONFIRMATION(TIME)                                                               \
+    "<fence_event action='off' target='b' status='success' delegate='a human' "          \
+    "completed='" TIME "'/>"
+
+static bool is_confirmed(const char *events)
+{
+    char xml[1024];
+
+    snprintf(xml, sizeof xml, "<pacemaker-result>%s</pacemaker-result>", events);
+    json_auto_t *fencings = ovnha_fencings_read(xml);
+
+    return json_is_true(json_object_get(fencings, "b" OVNHA_CONFIRMED_SUFFIX));
+}
+
+static void test_only_the_last_success_can_be_a_confirmation(void **state)
+{
+    (void)state;
+    assert_false(is_confirmed(EVENT("reboot", "b", "success", "1")));
+    assert_true(is_confirmed(CONFIRMATION("2") EVENT("reboot", "b", "success", "1")));
+    assert_true(is_confirmed(EVENT("reboot", "b", "success", "1") CONFIRMATION("2")));
+    assert_false(is_confirmed(CONFIRMATION("1") EVENT("reboot", "b", "success", "2")));
+    assert_false(is_confirmed(EVENT("reboot", "b", "success", "2") CONFIRMATION("1")));
+    assert_true(is_confirmed(CONFIRMATION("1") EVENT("reboot", "b", "failed", "2")));
+}
+
+static void test_a_watchdog_counts_again_when_the_cluster_has_started(void **state)
+{
+    struct ovnha_node_status left = left_running, returned = running, timed_out = reset;
+
+    (void)state;
+    left.has_watchdog = returned.has_watchdog = timed_out.has_watchdog = is_active = true;
+    lose_node(true);
+    read_status(&left);
+    assert_evidence("left-serving");
+    membership.is_absent = false;
+    read_status(&returned);
+    assert_evidence("silent");
+    membership.is_absent = true;
+    ovnha_liveness_fencing_read(&node, NEW_RESULT);
+    read_status(&timed_out);
+    assert_evidence("fenced");
+}
+
 #define TEST(NAME) cmocka_unit_test_setup(NAME, set_up)
 
 int main(void)
@@ -348,6 +391,8 @@ int main(void)
         TEST(test_the_configuration_counts_while_it_lasts),
         TEST(test_startup_fencing_exempts_only_nodes_that_were_never_heard),
         TEST(test_each_success_changes_the_id_of_the_history),
+        TEST(test_only_the_last_success_can_be_a_confirmation),
+        TEST(test_a_watchdog_counts_again_when_the_cluster_has_started),
     };
 
     return cmocka_run_group_tests_name("liveness", tests, NULL, NULL);

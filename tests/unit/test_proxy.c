@@ -409,7 +409,17 @@ static void test_evidence(void **state)
     assert_int_equal(ops->get_node(&client, "stopped", &status, &err), OVNHA_OK);
     assert_int_equal(status.stop, UINT32_MAX);
     assert_true(status.lacks_fencing && status.lacks_boot_fencing);
-    assert_false(status.is_started || status.is_offline);
+    assert_false(status.is_started || status.is_offline || status.has_watchdog);
+}
+
+/* The proxy of 1.4.0 does not report it. */
+static void test_watchdog(void **state)
+{
+    struct ovnha_node_status status;
+
+    (void)state;
+    assert_int_equal(ops->get_node(&client, "watched", &status, &err), OVNHA_OK);
+    assert_true(status.has_watchdog);
 }
 
 static void test_properties(void **)
@@ -798,6 +808,7 @@ int main(void)
         TEST(test_properties),
         TEST(test_own_guest_counts_as_its_host),
         TEST(test_wire_format),
+        TEST(test_watchdog),
         TEST(test_event_behind_a_reply_wakes_the_client),
         TEST(test_only_own_groups),
         TEST(test_group_outlives_the_listener),

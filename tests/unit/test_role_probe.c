@@ -21,20 +21,22 @@ static const struct example {
     struct ovnha_role_probe expected;
 } examples[] =
     {
-        {SERVES, SERVES, CLOSED, OVNHA_PATIENCE_NONE, {OVNHA_YES, true}},
-        {UNREACHABLE, UNREACHABLE, SERVES, OVNHA_PATIENCE_FULL, {OVNHA_NO, false}},
-        {UNREACHABLE, SERVES, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, true}},
-        {HANGS, HANGS, CLOSED, OVNHA_PATIENCE_NONE, {OVNHA_NO, false}},
-        {HANGS, HANGS, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, false}},
-        {REFUSES, REFUSES, CLOSED, OVNHA_PATIENCE_FULL, {OVNHA_UNKNOWN, true}},
-        {PROXY_ONLY, PROXY_ONLY, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_NO, false}},
-        {CLOSED, CLOSED, SERVES, OVNHA_PATIENCE_NONE, {OVNHA_YES, true}},
-        {CLOSED, CLOSED, HANGS, OVNHA_PATIENCE_NONE, {OVNHA_NO, false}},
-        {CLOSED, CLOSED, UNREACHABLE, OVNHA_PATIENCE_NONE, {OVNHA_NO, false}},
-        {CLOSED, CLOSED, SERVES, OVNHA_PATIENCE_SOME, {OVNHA_YES, true}},
-        {CLOSED, CLOSED, HANGS, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, false}},
-        {CLOSED, CLOSED, REFUSES, OVNHA_PATIENCE_SOME, {OVNHA_NO, false}},
-        {CLOSED, CLOSED, REFUSES, OVNHA_PATIENCE_FULL, {OVNHA_UNKNOWN, true}},
+        {SERVES, SERVES, CLOSED, OVNHA_PATIENCE_NONE, {OVNHA_YES, true, false}},
+        {UNREACHABLE, UNREACHABLE, SERVES, OVNHA_PATIENCE_FULL, {OVNHA_NO, false, false}},
+        {UNREACHABLE, SERVES, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, true, false}},
+        {HANGS, HANGS, CLOSED, OVNHA_PATIENCE_NONE, {OVNHA_NO, false, false}},
+        {HANGS, HANGS, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, false, false}},
+        {REFUSES, REFUSES, CLOSED, OVNHA_PATIENCE_FULL, {OVNHA_UNKNOWN, true, false}},
+        {PROXY_ONLY, PROXY_ONLY, CLOSED, OVNHA_PATIENCE_SOME, {OVNHA_NO, false, true}},
+        {CLOSED, CLOSED, SERVES, OVNHA_PATIENCE_NONE, {OVNHA_YES, true, false}},
+        {CLOSED, CLOSED, HANGS, OVNHA_PATIENCE_NONE, {OVNHA_NO, false, false}},
+        {CLOSED, CLOSED, UNREACHABLE, OVNHA_PATIENCE_NONE, {OVNHA_NO, false, false}},
+        {CLOSED, CLOSED, UNREACHABLE, OVNHA_PATIENCE_FULL, {OVNHA_NO, false, true}},
+        {CLOSED, UNREACHABLE, CLOSED, OVNHA_PATIENCE_FULL, {OVNHA_NO, false, false}},
+        {CLOSED, CLOSED, SERVES, OVNHA_PATIENCE_SOME, {OVNHA_YES, true, false}},
+        {CLOSED, CLOSED, HANGS, OVNHA_PATIENCE_SOME, {OVNHA_UNKNOWN, false, false}},
+        {CLOSED, CLOSED, REFUSES, OVNHA_PATIENCE_SOME, {OVNHA_NO, false, true}},
+        {CLOSED, CLOSED, REFUSES, OVNHA_PATIENCE_FULL, {OVNHA_UNKNOWN, true, false}},
 },
   *example;
 
@@ -83,7 +85,8 @@ static void test_examples(void **state)
             ovnha_probe_active_node(&context, &facts, &record, example->patience);
 
         if (found.answers != example->expected.answers ||
-            found.responds != example->expected.responds) {
+            found.responds != example->expected.responds ||
+            found.is_closed != example->expected.is_closed) {
             fail_msg("example %zu: answers %d, responds %d", i, found.answers,
                      found.responds);
         }

@@ -164,7 +164,9 @@ static void attempt(const struct ovnha_client_probe *probe,
                     const struct ovnha_tls_files *tls, ovnha_msec deadline,
                     struct ovnha_probe_result *out)
 {
-    json_t *operations = make_query(probe), *results = NULL;
+    json_t *operations =
+        probe->operations ? json_incref(probe->operations) : make_query(probe);
+    json_t *results = NULL;
     const ovnha_msec began_at = ovnha_now();
 
     out->attempt = OVNHA_ATTEMPT_FAILED;

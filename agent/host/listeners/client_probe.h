@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_HOST_CLIENT_PROBE_H
 #define OVNHA_AGENT_HOST_CLIENT_PROBE_H
 
+#include <jansson.h>
+
 #include "agent/base/params.h"
 #include "libovnha/rules/reachability.h"
 
@@ -16,7 +18,8 @@ struct ovnha_client_probe {
     bool is_relay, tries_large_packets;
     const char *local[OVNHA_DB_MAX]; /* this node's servers, for their rows; or NULL */
     const char *generation;
-    int stop_fd; /* ends an attempt over TLS when it becomes readable; 0: none */
+    json_t *operations; /* an array with one to send instead of the query, or NULL */
+    int stop_fd;        /* ends an attempt over TLS when it becomes readable; 0: none */
 };
 
 /* What the replicated Connection and SSL tables say about a port. */

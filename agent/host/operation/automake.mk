@@ -39,5 +39,7 @@ agent_libagent_a_SOURCES += \
 agent_libhelper_a_SOURCES += \
 	agent/host/operation/role_probe.c \
 	agent/host/operation/role_probe.h \
+	agent/host/operation/sentry.c \
+	agent/host/operation/sentry.h \
 	agent/host/operation/worker.c \
 	agent/host/operation/worker.h

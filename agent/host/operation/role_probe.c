@@ -101,11 +101,15 @@ struct ovnha_role_probe ovnha_probe_active_node(const struct ovnha_context *cont
         }
     }
     const bool responds = n[SERVES] || n[REFUSES];
+    const bool is_open = responds || n[SILENT];
+    /* Without patience, a slow server counts as none. */
+    const bool is_closed = is_patient && !is_open && n[NO_SERVER] == settings->n_dbs;
 
     return (struct ovnha_role_probe){.answers = n[SERVES] == settings->n_dbs ? OVNHA_YES
-                                                : responds || n[SILENT] ? OVNHA_UNKNOWN
-                                                                        : OVNHA_NO,
-                                     .responds = responds};
+                                                : is_open ? OVNHA_UNKNOWN
+                                                          : OVNHA_NO,
+                                     .responds = responds,
+                                     .is_closed = is_closed};
 }
 
 enum ovnha_result ovnha_reprobe_if_forgotten(const struct ovnha_context *context,

@@ -15,7 +15,8 @@ struct ovnha_role_probe {
     /* OVNHA_YES if all servers answer, and OVNHA_UNKNOWN if one may still accept writes.
      */
     enum ovnha_tristate answers;
-    bool responds; /* at least one answers or refuses, so it does not hang */
+    bool responds;  /* at least one answers or refuses, so it does not hang */
+    bool is_closed; /* none answers, and its host has refused each connection */
 };
 
 /* Asks the servers of the recorded active node.  Blocks. */

@@ -8,6 +8,7 @@
 #include <qb/qblog.h>
 
 #include "agent/base/helper_lock.h"
+#include "agent/host/operation/sentry.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/messages.h"
@@ -161,6 +162,12 @@ int ovnha_resident_run(const struct ovnha_invocation *invocation,
         return EXIT_FAILURE;
     }
     qb_loop_run(r->loop);
+    const bool needs_sentry = ovnha_roles_needs_sentry(r);
+    const bool has_address = ovnha_view(r)->address != RESIDENT_ADDRESS_EXTERNAL;
+
     ovnha_resident_free(r);
+    if (needs_sentry) {
+        ovnha_sentry_start(invocation, has_address);
+    }
     return EXIT_SUCCESS;
 }

@@ -7,27 +7,61 @@
 #include <ovnha/text.h>
 
 #include "agent/host/operation/role_probe.h"
+#include "agent/host/operation/sentry.h"
 #include "agent/resident/peers.h"
 
 #define PROBE_EVERY_MS 900
 
-static enum ovnha_result probe(const struct ovnha_task_call *call)
+/* A lost host must be recognized before Corosync reports it, but an unmanaged one that
+ * has outlived its daemon may only be busy. */
+static enum ovnha_patience choose_patience(const struct resident *r)
 {
-    const struct resident *r = call->aux;
     const struct resident_peer *peer =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
     const bool is_overdue = peer && peer->beat.at && !ovnha_peer_was_heard_lately(peer);
-    /* A lost host must be recognized before Corosync reports it, but an unmanaged one
-     * that has outlived its daemon may only be busy. */
-    const enum ovnha_patience patience =
-        !r->decision->memory.holder_is_unmanaged ? OVNHA_PATIENCE_NONE
-        : r->decision->holder.alive_at           ? OVNHA_PATIENCE_FULL
-        : is_overdue                             ? OVNHA_PATIENCE_NONE
-                                                 : OVNHA_PATIENCE_SOME;
 
-    *(struct ovnha_role_probe *)call->data = ovnha_probe_active_node(
-        r->context, ovnha_instance_facts(r), ovnha_sync_record(r), patience);
+    if (*ovnha_peers_falsely_fenced(r)) {
+        return OVNHA_PATIENCE_FULL;
+    }
+    if (!r->decision->memory.holder_is_unmanaged) {
+        return OVNHA_PATIENCE_NONE;
+    }
+    if (r->decision->holder.alive_at) {
+        return OVNHA_PATIENCE_FULL;
+    }
+    return is_overdue ? OVNHA_PATIENCE_NONE : OVNHA_PATIENCE_SOME;
+}
+
+static enum ovnha_result probe(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    struct ovnha_role_probe *found = call->data;
+
+    *found = ovnha_probe_active_node(r->context, ovnha_instance_facts(r),
+                                     ovnha_sync_record(r), choose_patience(r));
+    if (found->answers != OVNHA_NO && *ovnha_peers_falsely_fenced(r)) {
+        ovnha_sentry_notify(r->context, ovnha_sync_record(r),
+                            ovnha_peers_active(r)->knowledge.spent_fencing);
+    }
     return OVNHA_OK;
+}
+
+static enum ovnha_evidence find_evidence(const struct resident *r)
+{
+    const struct resident_peer *peer = ovnha_peers_active(r);
+
+    return peer ? peer->knowledge.evidence : OVNHA_EVIDENCE_NONE;
+}
+
+/* An answer from before a fencing says nothing about that fencing. */
+static void pass_on_evidence(struct resident *r, const struct ovnha_role_probe *found)
+{
+    if (find_evidence(r) != r->decision->holder.evidence) {
+        return;
+    }
+    if (found->answers != OVNHA_NO || found->is_closed) {
+        ovnha_peers_note_probe(r, !found->is_closed);
+    }
 }
 
 static void take_probe(void *aux)
@@ -45,6 +79,7 @@ static void take_probe(void *aux)
         } else if (found.responds || !self->alive_at) {
             self->alive_at = self->asked_at;
         }
+        pass_on_evidence(r, &found);
         ovnha_resident_wake(r);
     }
 }
@@ -68,5 +103,6 @@ void ovnha_decision_probe_holder(struct resident *r)
         ovnha_task_start_watched(&self->probe, &task, r, r->loop, QB_LOOP_HIGH,
                                  take_probe, NULL) == OVNHA_OK) {
         self->probe_due = ovnha_deadline_after(ovnha_now(), PROBE_EVERY_MS);
+        self->evidence = find_evidence(r);
     }
 }

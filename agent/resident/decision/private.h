@@ -10,6 +10,7 @@ struct resident_holder {
     char node[OVNHA_NODE_SIZE];
     struct ovnha_task probe;
     ovnha_msec probe_due, asked_at; /* the next probe, and the last with a result */
+    enum ovnha_evidence evidence;   /* when the running probe began */
     enum ovnha_tristate answers;
     /* The start of the last probe with a response, or else of the first with an open
      * port; 0 if there is no server. */

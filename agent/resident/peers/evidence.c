@@ -2,6 +2,7 @@
 /* Passes the events that concern other nodes to protocol/liveness, and its result on. */
 #include "private.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -210,9 +211,12 @@ static enum ovnha_result ask_fencer(const struct ovnha_task_call *call)
     }
     answer->n = r->peers->n_peers;
     for (size_t i = 0; i < answer->n; i++) {
-        const json_t *id = json_object_get(fencings, r->peers->peer[i].state.node);
+        const char *name = r->peers->peer[i].state.node;
+        char key[OVNHA_NODE_SIZE + sizeof OVNHA_CONFIRMED_SUFFIX];
 
-        answer->id[i] = (uint32_t)json_integer_value(id);
+        snprintf(key, sizeof key, "%s" OVNHA_CONFIRMED_SUFFIX, name);
+        answer->id[i] = (uint32_t)json_integer_value(json_object_get(fencings, name));
+        answer->is_confirmed[i] = json_is_true(json_object_get(fencings, key));
     }
     json_decref(fencings);
     return OVNHA_OK;
@@ -254,6 +258,8 @@ static void take_fencings(void *aux)
     pause_fencer(fencer);
     for (size_t i = 0; i < answer.n && !has_failed; i++) {
         take_fencing(r, &r->peers->peer[i], answer.id[i]);
+        ovnha_liveness_confirmation_read(&r->peers->peer[i].knowledge,
+                                         answer.is_confirmed[i]);
     }
     ovnha_resident_wake(r);
 }
@@ -331,6 +337,34 @@ void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
     ovnha_liveness_lost(&peer->knowledge, has_exited);
     peer->status_since = ovnha_now();
     judge_all(r);
+}
+
+void ovnha_peers_note_probe(struct resident *r, bool has_answered)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    if (!active) {
+        return;
+    }
+    struct ovnha_node_knowledge *knowledge =
+        &r->peers->peer[active - r->peers->peer].knowledge;
+
+    if (has_answered) {
+        ovnha_liveness_answered(knowledge);
+    } else {
+        ovnha_liveness_found_closed(knowledge);
+    }
+    judge_all(r);
+}
+
+const char *ovnha_peers_falsely_fenced(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_peers_active(r);
+
+    if (!active || active->knowledge.evidence != OVNHA_EVIDENCE_FALSE_FENCING) {
+        return "";
+    }
+    return ovnha_evidence_is_final(active->state.evidence) ? "" : active->state.node;
 }
 
 /* A read that began before the node was lost may describe an earlier absence. */

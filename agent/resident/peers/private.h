@@ -42,6 +42,7 @@ struct resident_placement {
 struct resident_fencings {
     size_t n;
     uint32_t id[OVNHA_NODES_MAX];
+    bool is_confirmed[OVNHA_NODES_MAX];
 };
 
 struct resident_fencer {

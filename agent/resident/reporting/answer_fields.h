@@ -87,6 +87,9 @@
     X(FLAG, gave_way_for_good, "gave-way.final", nullptr)                                \
     /* It is eligible again, but has not served since. */                                \
     X(FLAG, gave_way_earlier, "gave-way.expired", nullptr)                               \
+    /* The active node, if it was declared fenced but may still serve. */                \
+    X(TEXT, falsely_fenced, "falsely-fenced",                                            \
+      json_string(ovnha_peers_falsely_fenced(r)))                                        \
     X(MESSAGE, stays, "stays", ovnha_reporting_reason_to_stay(r))                        \
     X(TEXT, spare_port, "spare-port", ovnha_reachability_describe_spare(r))              \
     X(TEXT, lost_port, "lost-port", ovnha_reachability_describe_loss(r))                 \

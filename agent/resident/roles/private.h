@@ -70,6 +70,7 @@ struct resident_roles {
     struct resident_restart restart;
     struct resident_resume resume;
     struct resident_address address;
+    bool needs_sentry;
 };
 
 /* Lists the rows after the barrier from the local files, which must be read-only.

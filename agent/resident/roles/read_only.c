@@ -99,6 +99,7 @@ void ovnha_resident_stop_without_corosync(struct resident *r)
                                 "fails, clients are blocked until the cluster is started "
                                 "on this node");
         }
+        r->roles->needs_sentry = ovnha_membership_nodes(r)->n > 1;
         qb_loop_stop(r->loop);
     }
 }

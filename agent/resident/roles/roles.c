@@ -66,6 +66,11 @@ bool ovnha_roles_is_resuming(const struct resident *r)
     return r->roles->resume.under_way;
 }
 
+bool ovnha_roles_needs_sentry(const struct resident *r)
+{
+    return r->roles->needs_sentry;
+}
+
 void ovnha_roles_stop(struct resident *r)
 {
     ovnha_roles_unmute_address(r);

@@ -71,6 +71,7 @@ static bool statuses_differ(const struct ovnha_node_status *a,
                                 a->result_time != b->result_time;
     const bool presence_differs = a->entry != b->entry || a->is_offline != b->is_offline;
     const bool fencing_differs = a->lacks_fencing != b->lacks_fencing ||
+                                 a->has_watchdog != b->has_watchdog ||
                                  a->lacks_boot_fencing != b->lacks_boot_fencing;
 
     return result_differs || presence_differs || fencing_differs;

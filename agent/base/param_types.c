@@ -309,6 +309,9 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         *(uint16_t *)value = (uint16_t)number;
         return NULL;
     case OVNHA_PARAM_PROTOCOL:
+        if (!*text) {
+            return NULL; /* the default depends on another parameter */
+        }
         return find_choice(&protocols, text, value) ? NULL : "is not a valid protocol";
     case OVNHA_PARAM_BOOLEAN:
         return ovnha_parse_boolean(text, value) ? NULL : "is not a valid boolean";

@@ -119,12 +119,12 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .name = "protocol",
         .protects = true,
         .type = OVNHA_PARAM_PROTOCOL,
-        .fallback = "tcp",
+        .fallback = "",
         .offset = AT(protocol),
         .shortdesc = "Protocol for clients",
         .longdesc =
-            "Protocol for clients: tcp, or ssl for TLS. With ssl, the relay uses the "
-            "files given by the parameters privkey, cert and cacert.",
+            "Protocol for clients: tcp, or ssl for TLS; by default, that of the database "
+            "address. With ssl, the relay uses privkey, cert and cacert.",
     },
     {
         .name = "privkey",
@@ -163,8 +163,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(rbac_role),
         .shortdesc = "RBAC role of clients",
         .longdesc =
-            "Restricts clients to this role, normally ovn-controller, and keeps them from "
-            "changing the relay's listeners. A relay cannot fully enforce RBAC; see "
+            "Restricts clients to this role, normally ovn-controller. "
+            "A relay cannot fully enforce RBAC; see "
             "doc/security.md. Requires protocol=ssl and the Southbound database. By "
             "default, clients are unrestricted.",
     },
@@ -288,6 +288,16 @@ static enum ovnha_result check_client_resume(const struct ovnha_relay_params *pa
     return OVNHA_OK;
 }
 
+/* An empty protocol leaves its field unchanged, so a second reading keeps this default.
+ */
+static void read_with_default_protocol(ovnha_params_get *get, void *aux,
+                                       struct ovnha_relay_params *params)
+{
+    params->protocol = strstr(params->source, "ssl:") ? OVNHA_SSL : OVNHA_TCP;
+    (void)!ovnha_params_read(ovnha_relay_params_table, ovnha_n_relay_params, true, get,
+                             aux, params, NULL);
+}
+
 /* The address of the database that is not relayed may be invalid. */
 enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
                                            struct ovnha_relay_params *params,
@@ -318,6 +328,7 @@ void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,
     params->database =
         ovnha_database_find(params->relayed == OVNHA_RELAYED_SB ? "sb" : "nb");
     memcpy(params->source, params->remotes[params->relayed], sizeof params->source);
+    read_with_default_protocol(get, aux, params);
 }
 
 bool ovnha_relay_address_is_any(const char *address)

@@ -184,6 +184,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         report_programs(&relay);
     }
     if (state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) {
+        ovnha_run_relay_restore_probe(&relay);
         report_state(&relay, state);
     }
     switch (state) {

@@ -229,8 +229,7 @@ static void check_relay(const struct database *sb, const char *vip,
     if (!role || !role[0]) {
         ovnha_say(
             findings, OVNHA_WARNING,
-            "relay %s has no rbac_role, so its clients can change its listeners and have "
-            "all the write access of the relay",
+            "relay %s has no rbac_role, so its clients have all the write access of the relay",
             relay->id);
         ovnha_advise(findings, "set rbac_role=%s and protocol=ssl on %s", sb->access.role,
                      relay->id);

@@ -114,9 +114,33 @@ wait_for 30 gone "$pid" || bail_out "pid $pid outlives SIGSEGV"
 expect 1 monitor 0
 refused "its own monitor has started another one" gone "$(relay_pid)"
 
+change_listeners() { # OPERATIONS: as a client
+	ovsdb-client --timeout=30 transact tcp:127.0.0.1:16642 "[\"Local_Config\",$1]"
+}
+
+expecting="a client changes the listeners"
+opens bystander tcp:127.0.0.1:16642
+for row in '"target":"ptcp:16650"' '"target":"punix:/run/ovn/other"' '"read_only":true' '"role":"other"'; do
+	ok "$row is refused" answers '*constraint violation*' \
+		change_listeners '{"op":"update","table":"Connection","where":[],"row":{'"$row"'}}'
+done
+ovsdb-client get-schema tcp:127.0.0.1:16642 Local_Config >listener.schema
+sed 's/"enum":"ptcp:[^"]*"/"enum":["set",["ptcp:16642:0.0.0.0","ptcp:16650"]]/' listener.schema >wider.schema
+refused "another schema would admit a second port" cmp listener.schema wider.schema
+refused "its conversion is refused" ovsdb-client --timeout=30 convert tcp:127.0.0.1:16642 wider.schema
+is "the schema is unchanged" "$(ovsdb-client get-schema tcp:127.0.0.1:16642 Local_Config)" "$(<listener.schema)"
+is "another client has kept its session" "$(session_word bystander OVN_Southbound "$(insert bystander)")" ok
+ok "a client deletes the row" answers '*"count":1*' change_listeners '{"op":"delete","table":"Config","where":[]}'
+ok "the port stays open" has second
+touch -d '1 minute ago' /run/ovn/relay-sb.pid
+expect 1 monitor 0
+ok "the monitor has restored the probe interval" answers '*"inactivity_probe":60000*' \
+	change_listeners '{"op":"select","table":"Connection","where":[]}'
+
 # A restarted relay answers before it publishes its port.  Without its listener, it stays in that state.
 expecting="no port"
 has_no_port() { ! ovsdb-client dump unix:/run/ovn/relay-sb.sock Local_Config Connection | grep bound_port; }
+ovs-appctl -t /run/ovn/relay-sb.ctl ovsdb-server/remove-remote ptcp:16642:0.0.0.0
 ovsdb-client transact unix:/run/ovn/relay-sb.sock \
 	'["Local_Config",{"op":"delete","table":"Config","where":[]}]' >/dev/null
 wait_for 30 has_no_port || bail_out "the relay still has its listener"
@@ -339,6 +363,20 @@ expect 1 start 0 "${tls[@]}" "${resumes[@]}" OCF_RESKEY_sb_db="ssl:$vip:6645"
 ok_within 30 "a client writes" answers '*"uuid"*' \
 	transact OVN_Southbound '{"op":"insert","table":"Address_Set","row":{"name":"encrypted"}}'
 ok "the database has it" grep -q encrypted tls.db
+expect 1 stop 0 "${tls[@]}"
+
+plain_write() { ovsdb-client --timeout=10 transact tcp:127.0.0.1:16644 "[\"OVN_Southbound\",$(insert plain | tr -d '[]')]"; }
+
+expecting="the default protocol with a TLS database"
+expect 1 start 0 "${tls[@]}" OCF_RESKEY_protocol= OCF_RESKEY_sb_db="ssl:$vip:6645"
+ok_within 30 "a client with a certificate writes" answers '*"uuid"*' \
+	transact OVN_Southbound '{"op":"insert","table":"Address_Set","row":{"name":"default"}}'
+refused "a client without one is refused" plain_write
+refused "the database lacks its row" grep -q '"plain"' tls.db
+expect 1 stop 0 "${tls[@]}"
+expecting="protocol=tcp with a TLS database"
+expect 1 start 0 "${tls[@]}" OCF_RESKEY_protocol=tcp OCF_RESKEY_sb_db="ssl:$vip:6645"
+ok_within 30 "a plain client writes" answers '*"uuid"*' plain_write
 expect 1 stop 0 "${tls[@]}"
 kill "$(<tls.pid)"
 

@@ -49,6 +49,38 @@ static void a_relay_checks_only_the_remotes_that_it_uses(void **state)
     assert_string_equal(params.source, "");
 }
 
+static void the_protocol_of_a_relay_follows_its_database(void **state)
+{
+    static const struct {
+        const char *database, *sb_db, *nb_db, *protocol;
+        enum ovnha_protocol expected;
+    } cases[] = {
+        {"", "tcp:a:1", "ssl:a:1", "", OVNHA_TCP},
+        {"", "ssl:a:1", "", "", OVNHA_SSL},
+        {"", " ssl:[::1]:1", "", " ", OVNHA_SSL},
+        {"", "tcp:a:1,ssl:b:1", "", "", OVNHA_SSL},
+        {"OVN_Northbound", "tcp:a:1", "ssl:a:1", "", OVNHA_SSL},
+        {"", "ssl:a:1", "", "tcp", OVNHA_TCP},
+        {"", "tcp:a:1", "", "ssl", OVNHA_SSL},
+    };
+    struct ovnha_relay_params params;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(
+            ovnha_relay_params_parse(get,
+                                     GIVEN("database", cases[i].database, "sb_db",
+                                           cases[i].sb_db, "nb_db", cases[i].nb_db,
+                                           "protocol", cases[i].protocol),
+                                     &params, NULL),
+            OVNHA_OK);
+        assert_int_equal(params.protocol, cases[i].expected);
+    }
+    ovnha_relay_params_parse_leniently(get, GIVEN("sb_db", "ssl:a:1", "protocol", "tls"),
+                                       &params);
+    assert_int_equal(params.protocol, OVNHA_SSL);
+}
+
 static void an_invalid_choice_lists_the_valid_ones(void **state)
 {
     struct ovnha_params params;
@@ -86,6 +118,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_relay_checks_only_the_remotes_that_it_uses),
+        cmocka_unit_test(the_protocol_of_a_relay_follows_its_database),
         cmocka_unit_test(an_invalid_choice_lists_the_valid_ones),
         cmocka_unit_test(northd_takes_any_remote_that_is_not_an_option),
     };

@@ -39,6 +39,9 @@
 
 #define TERM_MS 500
 
+/* A busy relay is left to the next monitor. */
+#define RESTORE_MS 500
+
 /* Room for chassis that are woken faster than they resume.  With much more, clients that
  * all download the database would wait for each other until their probes expire. */
 #define BACKLOG 128
@@ -113,6 +116,13 @@ static json_t *answer(const json_t *results, const char *column)
         json_array_get(json_object_get(json_array_get(results, 0), "rows"), 0), column);
 }
 
+/* A client without a role can erase the status, so the kernel has the last word. */
+static bool is_listening(const struct ovnha_relay *relay, const json_t *listener)
+{
+    return ovnha_json_map_value(answer(listener, "status"), "bound_port") ||
+           ovnha_run_relay_queue(relay).inode;
+}
+
 enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                             ovnha_msec deadline, pid_t *pid)
 {
@@ -141,9 +151,7 @@ enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                      "==", relay->params.database->schema, "columns",
                                      "connected"),
                            &source, deadline, NULL) == OVNHA_OK) {
-        /* The port is in a map, where the server has bound it. */
-        state = !ovnha_json_map_value(answer(listener, "status"), "bound_port")
-                    ? OVNHA_RELAY_DEAF
+        state = !is_listening(relay, listener)               ? OVNHA_RELAY_DEAF
                 : !json_is_true(answer(source, "connected")) ? OVNHA_RELAY_CUT_OFF
                                                              : OVNHA_RELAY_SERVES;
     }
@@ -290,23 +298,59 @@ static const char *role_of(const struct ovnha_relay_params *params)
                                                          : params->rbac_role;
 }
 
+static const char *method_of(const struct ovnha_relay_params *params,
+                             char method[OVNHA_METHOD_SIZE])
+{
+    ovnha_method_passive(method, params->protocol, address_of(params), params->port);
+    return method;
+}
+
+/* The caller frees its rows. */
+static struct ovnha_listener_db make_listener(const struct ovnha_relay_params *params)
+{
+    char method[OVNHA_METHOD_SIZE];
+    json_t *row = ovnha_listener_db_row(json_string(method_of(params, method)),
+                                        params->client_probe_ms, role_of(params), false);
+
+    return (struct ovnha_listener_db){.name = LISTENER_SCHEMA,
+                                      .rows = json_pack("[o]", row)};
+}
+
+/* The schema admits no other listener, but a client without a role may convert it.  A
+ * conversion fails if the server cannot create FILE.tmp. */
+static enum ovnha_result prevent_conversion(const char *file, struct ovnha_err *err)
+{
+    char path[OVNHA_RELAY_PATH_SIZE + sizeof ".tmp"];
+
+    snprintf(path, sizeof path, "%s.tmp", file);
+    (void)remove(path);
+    return mkdir(path, 0700) == 0
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot create %s", path);
+}
+
 static enum ovnha_result write_listener(const struct ovnha_relay *relay,
                                         const struct ovnha_server_user *user,
                                         struct ovnha_err *err)
 {
-    const struct ovnha_relay_params *params = &relay->params;
-    char method[OVNHA_METHOD_SIZE];
-
-    ovnha_method_passive(method, params->protocol, address_of(params), params->port);
-    json_t *row = ovnha_listener_db_row(json_string(method), params->client_probe_ms,
-                                        role_of(params), false);
-    const struct ovnha_listener_db db = {.name = LISTENER_SCHEMA,
-                                         .rows = json_pack("[o]", row)};
+    const struct ovnha_listener_db db = make_listener(&relay->params);
     const enum ovnha_result result =
         ovnha_listener_db_create(&db, relay->listener, user->uid, user->gid, err);
 
     json_decref(db.rows);
-    return result;
+    return result == OVNHA_OK ? prevent_conversion(relay->listener, err) : result;
+}
+
+void ovnha_run_relay_restore_probe(const struct ovnha_relay *relay)
+{
+    const struct ovnha_listener_db db = make_listener(&relay->params);
+    char server[OVNHA_RELAY_PATH_SIZE + sizeof "unix:"];
+    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), RESTORE_MS);
+
+    snprintf(server, sizeof server, "unix:%s", relay->socket);
+    (void)!ovnha_listener_db_update(&db, server,
+                                    ovnha_deadline_earlier(limit, relay->deadline), NULL);
+    json_decref(db.rows);
 }
 
 /*
@@ -321,10 +365,15 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
 {
     const struct ovnha_relay_params *params = &relay->params;
     struct ovnha_words args = {0};
+    char method[OVNHA_METHOD_SIZE];
 
     ovnha_words_add_list(&args, "ovsdb-server --detach --monitor --no-chdir "
                                 "-vconsole:emer -vsyslog:err -vfile:info");
     ovnha_words_add(&args, "--remote=%s", OVNHA_LISTENER_DB_REMOTE(LISTENER_SCHEMA));
+    /* The server merges the two, so the port stays open if a client deletes the row. */
+    if (!role_of(params)[0]) {
+        ovnha_words_add(&args, "--remote=%s", method_of(params, method));
+    }
     ovnha_words_add(&args, "--remote=punix:%s", relay->socket);
     ovnha_words_add(&args, "--log-file=%s", relay->log);
     ovnha_words_add(&args, "--pidfile=%s", relay->pidfile);

@@ -77,6 +77,9 @@ void ovnha_run_relay_withdraw(const struct ovnha_relay *relay);
 /* For a relay with client_resume=yes.  After a failure, it keeps its own backlog. */
 void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid);
 
+/* A client without an RBAC role can change the probe interval in the listener's row. */
+void ovnha_run_relay_restore_probe(const struct ovnha_relay *relay);
+
 /* Returns when it listens to clients, whether it has the database by then or not. */
 [[nodiscard]] enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                                       struct ovnha_err *err);

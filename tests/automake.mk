@@ -106,7 +106,7 @@ unit_tests = \
 	tests/unit/test_record \
 	tests/unit/test_record_file \
 	tests/unit/test_recovery \
-	tests/unit/test_redact \
+	tests/unit/test_report_filter \
 	tests/unit/test_reinit \
 	tests/unit/test_relocation \
 	tests/unit/test_replace \
@@ -233,7 +233,7 @@ tests_integration_test_managed_real_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_forecast_real_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_outage_real_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_reinit_LDADD = $(cli_libs) $(LDADD)
-tests_unit_test_redact_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_report_filter_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_program_wait_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \

@@ -90,7 +90,7 @@ void ovnha_check_old_settings(const struct ovnha_doctor_facts *facts,
     if (facts->host.old_file[0]) {
         ovnha_say(findings, OVNHA_WARNING,
                   "%s sets options that apply only to the distribution's systemd units "
-                  "and have no effect on this resource: %s",
+                  "and have no effect on this resource: '%s'",
                   facts->host.old_file, facts->host.old_options);
         ovnha_by_pcs(findings,
                      "set the equivalent parameters (pcs resource describe "

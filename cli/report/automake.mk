@@ -2,10 +2,11 @@
 # The archive for a support ticket.
 
 cli_libcli_a_SOURCES += \
-	cli/report/redact.c \
-	cli/report/redact.h \
-	cli/report/redact_cib.c \
-	cli/report/redact_log.c
+	cli/report/filter.c \
+	cli/report/filter.h \
+	cli/report/filter_cib.c \
+	cli/report/filter_corosync.c \
+	cli/report/filter_log.c
 
 cli_ovnha_SOURCES += \
 	cli/report/collect.c \

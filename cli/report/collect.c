@@ -11,6 +11,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include <glib.h>
+
 #include <ovnha/text.h>
 
 #include "agent/cib/xml.h"
@@ -19,11 +21,11 @@
 #include "cli/timeline/local_logs.h"
 #include "cli/view/bundle.h"
 #include "cli/view/relay.h"
+#include "filter.h"
 #include "libovnha/base/cleanup.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
 #include "libovnha/base/subprocess.h"
-#include "redact.h"
 
 #define MIB ((off_t)1024 * 1024)
 
@@ -44,7 +46,6 @@ struct report {
     const struct ovnha_report_order *order;
     FILE *index;
     bool is_complete; /* every write has succeeded */
-    json_t *secrets;
     bool has_live_cib;
     struct ovnha_cli_cluster cluster; /* `db` is NULL if it is unknown */
     const char *resource;             /* or NULL */
@@ -58,7 +59,7 @@ struct report {
 static void list(struct report *r, const char *name, const char *remark)
 {
     fprintf(r->index, "%s%s", name, remark[0] ? ": " : "");
-    ovnha_redact_line(r->index, r->secrets, remark, SIZE_MAX);
+    ovnha_filter_own_line(r->index, remark);
     fflush(r->index);
 }
 
@@ -81,28 +82,37 @@ static void finish(struct report *r, FILE *file, const char *name, const char *r
     list(r, name, remark);
 }
 
-static void copy_lines(struct report *r, FILE *from, FILE *to)
+typedef void line_filter(FILE *out, const char *line);
+
+/* For a program whose input is already filtered, or that prints no configuration. */
+static void include_line(FILE *out, const char *line)
+{
+    ovnha_filter_write(out, line, strlen(line));
+}
+
+static void copy_lines(FILE *from, FILE *to, line_filter *filter)
 {
     OVNHA_AUTO_FREE char *line = NULL;
     size_t size = 0;
 
     while (ftello(to) < OUTPUT_LIMIT && getline(&line, &size, from) > 0) {
         line[strcspn(line, "\n")] = '\0';
-        ovnha_redact_line(to, r->secrets, line, SIZE_MAX);
+        filter(to, line);
     }
 }
 
-/* JSON remains valid. */
-static void copy(struct report *r, FILE *from, const char *name, const char *remark)
+/* JSON is ovnha's own, and remains valid. */
+static void copy(struct report *r, FILE *from, const char *name, line_filter *filter,
+                 const char *remark)
 {
     json_auto_t *json = strstr(name, ".json") ? json_loadf(from, 0, NULL) : NULL;
     FILE *to = create(r, name);
 
     if (to && json) {
-        ovnha_redact_json(r->secrets, json);
+        ovnha_filter_own_json(json);
         ovnha_cli_json_print(to, json_incref(json));
     } else if (to && fseeko(from, 0, SEEK_SET) == 0) {
-        copy_lines(r, from, to);
+        copy_lines(from, to, filter);
     } else if (to) {
         r->is_complete = false;
     }
@@ -111,7 +121,8 @@ static void copy(struct report *r, FILE *from, const char *name, const char *rem
     }
 }
 
-static void add_file(struct report *r, const char *name, const char *path)
+static void add_file(struct report *r, const char *name, const char *path,
+                     line_filter *filter)
 {
     FILE *from = fopen(path, "re");
     struct ovnha_err err;
@@ -121,7 +132,7 @@ static void add_file(struct report *r, const char *name, const char *path)
         list(r, name, err.text);
         return;
     }
-    copy(r, from, name, "");
+    copy(r, from, name, filter, "");
     fclose(from);
 }
 
@@ -166,10 +177,10 @@ static void run(struct report *r, const char *const *argv, int ms, FILE *spool,
 
 /* Closes `spool`. */
 static void add_spool(struct report *r, const char *name, FILE *spool,
-                      struct ovnha_err *err)
+                      line_filter *filter, struct ovnha_err *err)
 {
     if (ovnha_spool_rewind(spool, err) == OVNHA_OK) {
-        copy(r, spool, name, err->text);
+        copy(r, spool, name, filter, err->text);
     } else {
         r->is_complete = false;
     }
@@ -185,14 +196,14 @@ static FILE *open_spool(struct report *r)
 }
 
 static void add_output(struct report *r, const char *name, const char *const *argv,
-                       int ms)
+                       int ms, line_filter *filter)
 {
     struct ovnha_err err = {""};
     FILE *spool = open_spool(r);
 
     if (spool) {
         run(r, argv, ms, spool, &err);
-        add_spool(r, name, spool, &err);
+        add_spool(r, name, spool, filter, &err);
     }
 }
 
@@ -208,7 +219,7 @@ static void add_command(struct report *r, const char *name, const char *command,
         argv[n++] = r->resource;
     }
     argv[n] = option;
-    add_output(r, name, argv, COMMAND_MS);
+    add_output(r, name, argv, COMMAND_MS, ovnha_filter_own_line);
 }
 
 static void write_version(struct report *r, FILE *spool, pid_t container,
@@ -244,11 +255,11 @@ static void add_versions(struct report *r)
     for (size_t i = 0; i < 2 && container; i++) { /* OVN's */
         write_version(r, spool, container, programs[i]);
     }
-    add_spool(r, "versions.txt", spool, &err);
+    add_spool(r, "versions.txt", spool, include_line, &err);
 }
 
 /*
- * The CIB.  It comes first, because it names the secrets.
+ * The CIB.  It comes first, because it names the resource.
  */
 
 static xmlDoc *query_cib(struct report *r, struct ovnha_err *err)
@@ -269,22 +280,6 @@ static xmlDoc *query_cib(struct report *r, struct ovnha_err *err)
     return cib;
 }
 
-/* Pacemaker keeps earlier configurations, whose passwords the logs may still contain. */
-static void learn_saved_secrets(struct report *r)
-{
-    glob_t found = {0};
-
-    if (glob("/var/lib/pacemaker/cib/cib{.xml,-*.raw}", GLOB_BRACE, NULL, &found) == 0) {
-        for (size_t i = 0; i < found.gl_pathc; i++) {
-            xmlDoc *cib = ovnha_xml_read(found.gl_pathv[i], nullptr);
-
-            ovnha_cib_find_secrets(r->secrets, cib);
-            xmlFreeDoc(cib);
-        }
-    }
-    globfree(&found);
-}
-
 static void learn_resource(struct report *r, xmlDoc *cib)
 {
     struct ovnha_err err;
@@ -303,7 +298,6 @@ static void add_cib(struct report *r)
     xmlDoc *cib = query_cib(r, &err);
 
     r->has_live_cib = cib != nullptr;
-    learn_saved_secrets(r);
     if (!cib) {
         struct ovnha_err cause;
 
@@ -318,12 +312,11 @@ static void add_cib(struct report *r)
         list(r, "cib.xml", err.text);
         return;
     }
-    ovnha_cib_find_secrets(r->secrets, cib);
     learn_resource(r, cib);
     FILE *file = create(r, "cib.xml");
 
     if (file) {
-        ovnha_redact_cib(file, r->secrets, cib);
+        ovnha_filter_cib(file, cib);
         finish(r, file, "cib.xml", err.text);
     }
     xmlFreeDoc(cib);
@@ -333,26 +326,19 @@ static void add_cib(struct report *r)
  * Logs.
  */
 
-struct log_copy {
-    const json_t *secrets;
-    FILE *to;
-};
-
-static void copy_log_line(void *aux, char *line, time_t written)
+static void copy_log_line(void *to, char *line, time_t written)
 {
-    const struct log_copy *copy = aux;
-
-    ovnha_redact_log_line(copy->to, copy->secrets, line, written);
+    ovnha_filter_log_line(to, line, written);
 }
 
 /* Empties `logs`. */
 static void add_log(struct report *r, const char *name, struct ovnha_log_set *logs)
 {
-    struct log_copy copy = {r->secrets, logs->n ? create(r, name) : NULL};
+    FILE *to = logs->n ? create(r, name) : NULL;
 
-    if (copy.to) {
-        ovnha_log_set_visit(logs, copy_log_line, &copy);
-        finish(r, copy.to, name, "");
+    if (to) {
+        ovnha_log_set_visit(logs, copy_log_line, to);
+        finish(r, to, name, "");
     } else {
         list(r, name, "missing: there is no such log, or it cannot be read");
     }
@@ -469,9 +455,10 @@ static void add_local_state(struct report *r)
     if (r->resource || ovnha_cli_find_resources(OVNHA_STATE_RECORD, resource) == 1) {
         add_file(r, "record.json",
                  ovnha_cli_state_path(r->resource ? r->resource : resource,
-                                      OVNHA_STATE_RECORD, path));
+                                      OVNHA_STATE_RECORD, path),
+                 ovnha_filter_own_line);
     }
-    add_file(r, "corosync.conf", OVNHA_COROSYNC_CONF);
+    add_file(r, "corosync.conf", OVNHA_COROSYNC_CONF, ovnha_filter_corosync_line);
     add_command(r, "history.txt", "history", NULL);
     add_command(r, "kept.txt", "kept", NULL);
 }
@@ -481,13 +468,42 @@ static void add_cluster_state(struct report *r)
     add_command(r, "status.txt", "status", "--all");
     add_command(r, "doctor.txt", "doctor", r->has_live_cib ? NULL : "--cib=" SAVED_CIB);
     add_command(r, "status.json", "status", "--json");
-    add_output(r, "crm_mon.txt", (const char *const[]){"crm_mon", "-1Arf", NULL},
-               TOOL_MS);
     add_output(r, "quorum.txt", (const char *const[]){"corosync-quorumtool", "-s", NULL},
-               TOOL_MS);
+               TOOL_MS, include_line);
     add_output(r, "links.txt", (const char *const[]){"corosync-cfgtool", "-s", NULL},
-               TOOL_MS);
-    add_command(r, "timeline.txt", "timeline", "--all");
+               TOOL_MS, include_line);
+}
+
+/* These programs quote the CIB and the logs, so they read the report's own copies. */
+static void add_summaries(struct report *r)
+{
+    static const char *const logs[] = {"pacemaker.log", "corosync.log", "containers.log",
+                                       "journal.log"};
+    const char *directory = r->order->directory;
+    g_autofree char *cib = g_build_filename(directory, "cib.xml", nullptr);
+    g_autoptr(GStrvBuilder) timeline = g_strv_builder_new();
+
+    if (r->has_live_cib) {
+        add_output(r, "crm_mon.txt",
+                   (const char *const[]){"crm_mon", "-1Arf", "--xml-file", cib, NULL},
+                   TOOL_MS, include_line);
+    }
+    g_strv_builder_add_many(timeline, SELF, "timeline", "--all", "--cib", cib, nullptr);
+    if (r->resource) {
+        g_strv_builder_add_many(timeline, "--resource", r->resource, nullptr);
+    }
+    /* Without any log, the command would read this host's. */
+    g_strv_builder_add(timeline, "/dev/null");
+    for (size_t i = 0; i < G_N_ELEMENTS(logs); i++) {
+        g_autofree char *log = g_build_filename(directory, logs[i], nullptr);
+
+        if (access(log, R_OK) == 0) {
+            g_strv_builder_add(timeline, log);
+        }
+    }
+    g_auto(GStrv) argv = g_strv_builder_end(timeline);
+
+    add_output(r, "timeline.txt", (const char *const *)argv, COMMAND_MS, include_line);
 }
 
 bool ovnha_report_collect(const struct ovnha_report_order *order)
@@ -499,9 +515,8 @@ bool ovnha_report_collect(const struct ovnha_report_order *order)
         return false;
     }
     (void)prctl(PR_SET_CHILD_SUBREAPER, 1);
-    r.secrets = json_array();
-    fputs("Passwords, keys and database contents are replaced with \"" OVNHA_REDACTED
-          "\".\n"
+    fputs("Whatever could be a password, a key or database contents is replaced with "
+          "\"" OVNHA_OMITTED "\".\n"
           "A remark follows each file that is incomplete, or whose command found a "
           "problem.\n\n",
           r.index);
@@ -511,7 +526,7 @@ bool ovnha_report_collect(const struct ovnha_report_order *order)
     add_versions(&r);
     add_cluster_state(&r);
     add_journal(&r);
-    json_decref(r.secrets);
+    add_summaries(&r);
     ovnha_cli_cluster_free(&r.cluster);
     return fclose(r.index) == 0 && r.is_complete;
 }

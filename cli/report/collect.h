@@ -14,7 +14,7 @@ struct ovnha_report_order {
 };
 
 /* Writes the files of a report, and lists them in OVNHA_REPORT_INDEX with whatever went
- * wrong.  A file is redacted as it is written, so the directory never holds a secret.
+ * wrong.  A file is filtered as it is written, so the directory never holds a secret.
  * Returns false if a file could not be written. */
 bool ovnha_report_collect(const struct ovnha_report_order *order);
 

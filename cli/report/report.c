@@ -223,8 +223,8 @@ int ovnha_cli_report(const struct ovnha_cli *cli)
         return EXIT_CRITICAL;
     }
     printf("%s\n"
-           "Passwords, keys and database contents were removed; host names and addresses "
-           "were not.\n" OVNHA_REPORT_INDEX
+           "It has host names, addresses and paths, but no passwords, keys or database "
+           "contents.\n" OVNHA_REPORT_INDEX
            " in the archive lists what is missing. The logs "
            "are those of this node only.\n",
            job.path);

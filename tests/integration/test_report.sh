@@ -14,6 +14,29 @@ for tool in ovsdb-server ovsdb-tool ovsdb-client cibadmin; do
 	command -v $tool >/dev/null || skip_all "$tool is not installed"
 done
 
+# The report reads /etc, of which the test gets its own copies.
+if [[ ${1-} != isolated ]]; then
+	unshare --map-root-user --mount true 2>/dev/null || skip_all "there are no user namespaces"
+	exec unshare --map-root-user --mount bash "$0" isolated
+fi
+[[ -d /etc/corosync ]] || skip_all "corosync is not installed"
+mount -t tmpfs tmpfs /etc/corosync
+mount -t tmpfs tmpfs /etc/default
+cat >/etc/corosync/corosync.conf <<'END'
+# The controllers have XX-comment.
+totem {
+    token: 3000
+}
+quorum {
+    device {
+        heuristics {
+            exec_bmc: /usr/bin/ipmitool -U fence -y XX-heuristic power status
+        }
+    }
+}
+END
+echo 'OVN_CTL_OPTS="--site=XX-environment"' >/etc/default/ovn-central
+
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 on_exit kill_jobs
@@ -29,6 +52,7 @@ chmod +x bin/journalctl
 
 sed -e 's|<resources>|&<primitive id="bmc" class="stonith" type="fence_x"><instance_attributes id="b"><nvpair id="b1" name="password" value="XX-now"/></instance_attributes></primitive>|' \
 	-e "s|<instance_attributes id=\"ovndb-instance_attributes\">|&<nvpair id=\"l\" name=\"ovn_logdir\" value=\"$work/ovn\"/>|" \
+	-e 's|<instance_attributes id="ovndb-instance_attributes">|&<nvpair id="x" name="server_args" value="XX-argument"/>|' \
 	"$OVNHA_SRCDIR/tests/data/pacemaker/plain.cib.xml" >cib.xml
 
 line() { # TEXT
@@ -59,7 +83,8 @@ ok "a report into a directory" unpack out/
 is "only its owner can read it" "$(stat -c %a out/ovnha-report-*.tar.gz)" 600
 refused "it has no password and no row" grep -r XX- report
 for wanted in "status.txt:started by node3" "doctor.txt:check" "versions.txt:ovsdb-server (Open vSwitch)" \
-	cib.xml:10.77.0.100 "pacemaker.log:promote: open-clients" "pacemaker.log:login with (removed) failed" \
+	cib.xml:10.77.0.100 "pacemaker.log:promote: open-clients" "pacemaker.log:info: (omitted)" "crm_mon.txt:ovndb-clone" \
+	"corosync.conf:exec_bmc: (omitted)" "corosync.conf:token: 3000" "doctor.txt:ovn-central sets options" \
 	"ovsdb-server-nb.log:opened log file" "contents.txt:history.txt: ovnha failed" "timeline.txt:opened nb to clients"; do
 	ok "$wanted" grep -qF "${wanted#*:}" "report/${wanted%%:*}"
 done

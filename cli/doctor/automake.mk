@@ -26,4 +26,6 @@ cli_libcli_a_SOURCES += \
 
 cli_ovnha_SOURCES += \
 	cli/doctor/doctor.c \
-	cli/doctor/doctor_host.c
+	cli/doctor/doctor_host.c \
+	cli/doctor/witness_probe.c \
+	cli/doctor/witness_probe.h

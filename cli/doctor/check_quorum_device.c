@@ -242,6 +242,34 @@ void ovnha_check_quorum_device(const struct ovnha_doctor_facts *facts,
     }
 }
 
+void ovnha_check_witness_tls(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *f)
+{
+    const struct ovnha_device_facts *device = &facts->host.device;
+
+    if (device->witness[0] && !device->requires_tls) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "this node does not require TLS of the witness: any host that takes "
+                  "the address of %s can give it a vote",
+                  device->witness);
+        ovnha_advise(f, "while all nodes are online, and have their certificates for the "
+                        "witness");
+        ovnha_by_pcs(f, "pcs quorum device update model tls=required --force");
+        ovnha_by_crm(
+            f, "crm corosync set quorum.device.net.tls required && " CRM_RESTART_DEVICE);
+    }
+    if (facts->host.witness_is_open) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "the witness %s admits a node without a certificate: any host that "
+                  "reaches it can take this cluster's vote",
+                  device->witness);
+        ovnha_advise(f,
+                     "once the nodes use TLS, and while all are online, add '-s req' to "
+                     "COROSYNC_QNETD_OPTIONS in /etc/default/corosync-qnetd on the "
+                     "witness, remove any '-c off', and restart corosync-qnetd");
+    }
+}
+
 /*
  * The heuristic.
  */

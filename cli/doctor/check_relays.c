@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Recommends relays from the number of Southbound clients and the size of the database.
- */
+/* Recommends relays for a large site, and checks their protocol. */
 #include "doctor.h"
+
+#include <string.h>
+
+#include "agent/base/relay_params.h"
+#include "cli/view/relay.h"
+#include "libovnha/base/text_match.h"
 
 /* After a role change, the active server sends the database to one client after the
  * other. Open vSwitch 3.1 needs about a minute for 1,000 MB if the clients monitor
@@ -65,5 +70,58 @@ void ovnha_check_relays(const struct ovnha_doctor_facts *facts,
         ovnha_advise(findings,
                      "add relays and connect the chassis to them, unless you need "
                      "RBAC: see \"Large sites\" in doc/topologies.md");
+    }
+}
+
+static const char *get_parameter(const char *name, void *pairs)
+{
+    return ovnha_cli_pairs_get(pairs, name);
+}
+
+static bool is_loopback(const char *address)
+{
+    return ovnha_starts_with(address, "127.") || strcmp(address, "::1") == 0;
+}
+
+/* The relay can also reach such a database through a plain listener on its own host. */
+static bool database_has_tls(const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_relay_params *relay)
+{
+    struct ovnha_params params;
+
+    ovnha_cli_params(cluster, &params);
+    for (size_t i = 0; i < params.settings.n_dbs; i++) {
+        const struct ovnha_db_settings *db = &params.settings.db[i];
+
+        if (db->database == relay->database && db->protocol == OVNHA_SSL) {
+            return true;
+        }
+    }
+    return strstr(relay->source, "ssl:") != nullptr;
+}
+
+void ovnha_check_relay_tls(const struct ovnha_doctor_facts *facts,
+                           struct ovnha_findings *findings)
+{
+    for (size_t i = 0; i < facts->cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *resource = &facts->cluster->resource[i];
+        struct ovnha_cli_pairs pairs = resource->params;
+        struct ovnha_relay_params relay;
+
+        if (!ovnha_cli_is_relay(resource)) {
+            continue;
+        }
+        ovnha_relay_params_parse_leniently(get_parameter, &pairs, &relay);
+        const bool is_open = relay.protocol == OVNHA_TCP && !is_loopback(relay.address);
+
+        if (is_open && database_has_tls(facts->cluster, &relay)) {
+            ovnha_say(findings, OVNHA_WARNING,
+                      "%s uses TLS, but relay %s does not: any host that reaches port %u "
+                      "can write without a certificate",
+                      relay.database->schema, resource->id, relay.port);
+            ovnha_advise(findings, "give its clients certificates, then");
+            ovnha_run(findings, OVNHA_RESTART_IN_TURN, "--resource", resource->id,
+                      "--set", "protocol=ssl");
+        }
     }
 }

@@ -134,6 +134,8 @@ const struct ovnha_check ovnha_checks[] = {
      "RBAC is enabled, but a Southbound relay has no rbac_role or bypasses the "
      "restricted port.",
      CLUSTER, ovnha_check_relay_rbac},
+    {"relay-tls", "A relay of a database with TLS admits plain clients from other hosts.",
+     CLUSTER, ovnha_check_relay_tls},
     {"bundle-guard", "A bundle is unguarded, and guard=no is not set.", CLUSTER,
      ovnha_check_bundle_guard},
     {"bundle-proxy",
@@ -236,6 +238,8 @@ const struct ovnha_check ovnha_checks[] = {
      "timeout is below 500 ms, or sync_timeout can end before the device votes; or that "
      "vote delays a failover (info).",
      NODE, ovnha_check_quorum_device},
+    {"witness-tls", "The witness or this node does not require TLS with certificates.",
+     NODE, ovnha_check_witness_tls},
     {"heuristic",
      "The quorum device of two nodes does not run ovnha-heuristic with mode=on, at least "
      "once in each second or token timeout.",

@@ -76,6 +76,7 @@ struct ovnha_doctor_host {
     bool knows_quorum;
     struct ovnha_quorum_settings quorum;
     struct ovnha_device_facts device;
+    bool witness_is_open; /* it says that it admits a node without a certificate */
     bool lacks_heuristic; /* device.heuristic is not executable */
     struct ovnha_sbd_facts sbd;
     long long database_bytes; /* of all files */
@@ -198,6 +199,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
     ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness,
     ovnha_check_consensus, ovnha_check_quorum_device, ovnha_check_heuristic,
+    ovnha_check_witness_tls, ovnha_check_relay_tls,
     ovnha_check_watchdog, ovnha_check_requires, ovnha_check_transition_delay,
     ovnha_check_throttling;
 

@@ -36,6 +36,7 @@
 #include "libovnha/base/env_file.h"
 #include "libovnha/base/subprocess.h"
 #include "cli/view/kept_list.h"
+#include "witness_probe.h"
 
 #define PROGRAM_MS 3000
 #define CONNECT_S  1
@@ -304,6 +305,7 @@ static void look_at_corosync(struct ovnha_doctor_host *host)
     host->knows_quorum = true;
     host->quorum = ovnha_cmap_quorum_settings(map);
     host->device = ovnha_device_facts_read(map);
+    host->witness_is_open = ovnha_witness_is_open(&host->device);
     host->lacks_heuristic =
         host->device.heuristic[0] && access(host->device.heuristic, X_OK) != 0;
 }

@@ -92,6 +92,18 @@ static void find_heuristic(const char *map, struct ovnha_device_facts *device)
     }
 }
 
+static void read_witness(const char *map, struct ovnha_device_facts *device)
+{
+    const char *host = find_value(map, DEVICE "net.host");
+    const char *tls = find_value(map, DEVICE "net.tls");
+    char word[16];
+
+    copy_word(device->witness, sizeof device->witness, host ? host : "");
+    device->port = read_number(map, DEVICE "net.port", 5403);
+    copy_word(word, sizeof word, tls ? tls : "");
+    device->requires_tls = strcmp(word, "required") == 0;
+}
+
 /* The defaults are those of corosync-qdevice(8). */
 struct ovnha_device_facts ovnha_device_facts_read(const char *map)
 {
@@ -107,6 +119,7 @@ struct ovnha_device_facts ovnha_device_facts_read(const char *map)
     device.sync_timeout_ms = read_number(map, DEVICE "sync_timeout", 30000);
     device.heuristics_interval_ms =
         read_number(map, DEVICE "heuristics.interval", 3 * device.timeout_ms);
+    read_witness(map, &device);
     read_mode(map, &device);
     find_heuristic(map, &device);
     return device;

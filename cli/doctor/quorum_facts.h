@@ -15,6 +15,10 @@ struct ovnha_device_facts {
     char algorithm[16];
     long long timeout_ms, sync_timeout_ms;
 
+    char witness[256]; /* its host name or address */
+    long long port;
+    bool requires_tls;
+
     char heuristics_mode[8]; /* "on", "sync" or "off" */
     long long heuristics_interval_ms;
     char heuristic[256]; /* the path of ovnha's, or "" if it is not configured */

@@ -44,6 +44,11 @@
     "<instance_attributes id=\"o\">" PARAMS                                              \
     "</instance_attributes></primitive>" RESOURCES_END
 
+#define TLS_RELAY(PARAMS)                                                                \
+    "<primitive id='relay' class='ocf' provider='ovnha' type='ovn-relay'>"               \
+    "<instance_attributes id='r'><nvpair id='d' name='sb_db' value='ssl:192.0.2.10:6642'/>" \
+    PARAMS "</instance_attributes></primitive>" RESOURCES_END
+
 /* Sets after the primitive's own.  Among equal scores, the last set wins. */
 #define SETS(SETS) PARAM_END "</instance_attributes>" SETS "<instance_attributes id='end'>"
 #define SET(SCORE, RULE, NAME, VALUE)                                                    \
@@ -69,6 +74,14 @@ static const struct configuration {
     {"a good one", "", "", "", NULL, NULL},
     {"hours without their unit", PARAM_END, PARAM("undo_history", "24"),
      "warning parameters; ", "undo_history=24h", "undo_history 24h"},
+    {"a relay that follows its TLS database", RESOURCES_END, TLS_RELAY(""), "", NULL, NULL},
+    {"a plain relay of a TLS database", RESOURCES_END,
+     TLS_RELAY("<nvpair id='p' name='protocol' value='tcp'/>"), "warning relay-tls; ", NULL,
+     NULL},
+    {"a plain relay for its own host", RESOURCES_END,
+     TLS_RELAY("<nvpair id='p' name='protocol' value='tcp'/>"
+               "<nvpair id='a' name='address' value='127.0.0.1'/>"),
+     "", NULL, NULL},
     {"a day in seconds", PARAM_END, PARAM("undo_history", "86400"), "", NULL, NULL},
     {"no history", PARAM_END, PARAM("undo_history", "0"), "", NULL, NULL},
     {"milliseconds without their unit", PARAM_END, PARAM("max_lag", "2000"),

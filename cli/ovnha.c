@@ -12,6 +12,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/base/program.h"
 #include "cli/base/spelling.h"
+#include "cli/base/terminal.h"
 #include "cli/view/cluster.h"
 
 static const struct {
@@ -523,6 +524,7 @@ int main(int argc, char *argv[])
     if (argc > 3 && strcmp(argv[1], OVNHA_CLI_LAUNCHER_OPTION) == 0) {
         return ovnha_cli_container_launch(argv + 2);
     }
+    ovnha_terminal_protect();
     complete_path();
     const int code = read_options(argc, argv, given);
 

@@ -573,6 +573,7 @@ script_tests = \
 	tests/unit/test_layout.sh \
 	tests/unit/test_library.sh \
 	tests/unit/test_logging.sh \
+	tests/unit/test_printed_commands.sh \
 	tests/unit/test_overwrites.sh \
 	tests/unit/test_promotions.sh \
 	tests/unit/test_tap.sh \
@@ -750,6 +751,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/unit/fake_peer.h \
 	tests/unit/layers.rules \
 	tests/unit/overwrites.allowed \
+	tests/unit/printed_commands.py \
 	tests/unit/pacemaker_data.h \
 	tests/unit/row_text.h \
 	tests/unit/switchover.cases

@@ -144,7 +144,7 @@ static const char *mount_command(const char *path, char command[OVNHA_ERR_SIZE])
     snprintf(command, OVNHA_ERR_SIZE,
              "pcs resource bundle update %.64s storage-map add source-dir=%.180s "
              "target-dir=%.180s options=rw",
-             bundle, OVNHA_SHELL(path), OVNHA_SHELL(path));
+             OVNHA_SHELL(bundle), OVNHA_SHELL(path), OVNHA_SHELL(path));
     return command;
 }
 
@@ -158,7 +158,7 @@ void ovnha_container_warn_unguarded(const struct ovnha_context *context)
                   "this bundle has no cluster proxy: to add it, run 'pcs resource create "
                   "%s-proxy ocf:ovnha:cluster-proxy resource=%s clone' and '%s'; see "
                   "ovnha_cluster-proxy(7)",
-                  resource, resource,
+                  OVNHA_SHELL(resource), OVNHA_SHELL(resource),
                   mount_command(context->invocation->state_dir, command));
     }
 }
@@ -175,7 +175,7 @@ static void warn_of_missing(const struct ovnha_context *context)
                       "the container lacks the capability %s, so %s: run 'pcs resource "
                       "bundle update %s container options=\"OPTIONS --cap-add=%s\"', "
                       "with its current OPTIONS",
-                      capabilities[i].name, capabilities[i].effect, bundle,
+                      capabilities[i].name, capabilities[i].effect, OVNHA_SHELL(bundle),
                       capabilities[i].name);
         }
     }
@@ -202,7 +202,7 @@ enum ovnha_ocf ovnha_container_check(const struct ovnha_context *context,
         ovnha_fail(err, OVNHA_ERR_INVALID,
                    "a guarded bundle keeps its scores on the hosts: run 'pcs resource "
                    "meta %s container-attribute-target=host'",
-                   invocation->resource);
+                   OVNHA_SHELL(invocation->resource));
         return OVNHA_OCF_ERR_CONFIGURED;
     }
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++) {

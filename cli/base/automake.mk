@@ -18,6 +18,8 @@ cli_libcli_a_SOURCES += \
 	cli/base/stamp.h \
 	cli/base/temporary.c \
 	cli/base/temporary.h \
+	cli/base/terminal.c \
+	cli/base/terminal.h \
 	cli/base/text_codes.c \
 	cli/base/text_codes.h
 

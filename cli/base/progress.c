@@ -12,6 +12,10 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <ovnha/text.h>
+
+#include "libovnha/base/printable.h"
+
 #define TICK_MS  100
 #define QUIET_MS 500
 #define STUCK_MS 200 /* the longest wait for a stopped terminal */
@@ -86,12 +90,8 @@ static void fit(char line[LINE_SIZE])
     (void)ioctl(STDERR_FILENO, TIOCGWINSZ, &size);
     const size_t columns = size.ws_col > MARGIN ? size.ws_col : DEFAULT_COLUMNS;
 
-    line[strnlen(line, columns - MARGIN)] = '\0';
-    for (char *c = line; *c; c++) {
-        if (*c < ' ' || *c > '~') {
-            *c = '?';
-        }
-    }
+    ovnha_make_printable(line);
+    line[ovnha_text_cut(line, columns - MARGIN)] = '\0';
 }
 
 static void draw(ovnha_msec now)

@@ -8,6 +8,8 @@
 #include <strings.h>
 #include <sys/param.h>
 
+#include "libovnha/base/printable.h"
+
 /* More of a word is neither compared nor printed. */
 #define WORD_MAX 40
 
@@ -21,9 +23,8 @@ static struct search begin_search(const char *typed, size_t length)
 {
     struct search search = {.nearest = NULL};
 
-    for (size_t i = 0; i < length && i < WORD_MAX; i++) {
-        search.typed[i] = iscntrl((unsigned char)typed[i]) ? '?' : typed[i];
-    }
+    snprintf(search.typed, sizeof search.typed, "%.*s", (int)length, typed);
+    ovnha_make_printable(search.typed);
     return search;
 }
 

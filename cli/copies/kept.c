@@ -134,7 +134,7 @@ static void format_command(const struct ovnha_cli *cli,
                            char command[COMMAND_SIZE])
 {
     const char *option = cli->resource ? " --resource " : "";
-    const char *resource = cli->resource ? cli->resource : "";
+    const char *resource = cli->resource ? OVNHA_SHELL(cli->resource) : "";
     char since[OVNHA_STAMP_ZONED_SIZE];
 
     if (ovnha_kept_may_be_damaged(file)) {

@@ -6,6 +6,7 @@
 
 #include "cli/base/stamp.h"
 #include "cli/view/best_copy.h"
+#include "libovnha/base/shell_word.h"
 
 static int64_t last_write(const struct ovnha_overview_node *node)
 {
@@ -129,6 +130,6 @@ bool ovnha_refuse_worse_copy(FILE *out, const struct ovnha_overview *o)
         out,
         "ovnha: refused: %s has better data than this node: run 'ovnha status' there, and\n"
         "follow its next step. To discard that data instead, first run: pcs cluster stop %s\n",
-        better->name, better->name);
+        better->name, OVNHA_SHELL(better->name));
     return true;
 }

@@ -103,8 +103,9 @@ void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
     char since[OVNHA_STAMP_ZONED_SIZE], until[OVNHA_STAMP_ZONED_SIZE];
 
     fprintf(out, "    ovnha undo%s%s --yes%s --since %s --until %s",
-            cli->resource ? " --resource " : "", cli->resource ? cli->resource : "",
-            cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
+            cli->resource ? " --resource " : "",
+            cli->resource ? OVNHA_SHELL(cli->resource) : "", cli->force ? " --force" : "",
+            ovnha_stamp_iso(report->request->since, since),
             ovnha_stamp_iso(report->request->until, until));
     if (cli->table) {
         fprintf(out, " --table %s", OVNHA_SHELL(cli->table));

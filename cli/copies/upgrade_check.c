@@ -12,6 +12,7 @@
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/shell_word.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/ovsdb/schema_bridge.h"
 #include "libovnha/ovsdb/schema_change.h"
@@ -237,7 +238,7 @@ static int conclude(enum verdict verdict, bool drops_data, const char *clone)
     case FULL_RESTART:
         printf("The upgrade takes one restart of all nodes. Install the packages on all "
                "nodes, then run:\n    crm_resource --restart --resource %s\n",
-               clone);
+               OVNHA_SHELL(clone));
         return EXIT_WARNING;
     case DOWNGRADE:
         printf("These schemas are no upgrade: see \"Downgrade of OVN\" in "

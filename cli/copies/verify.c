@@ -8,6 +8,7 @@
 #include "cli/base/progress.h"
 #include "cli/base/verification.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/shell_word.h"
 
 #define TIMEOUT_MS (180L * 1000)
 
@@ -70,7 +71,7 @@ static void print_details(const json_t *result)
     }
     if (strcmp(content, "diverged") == 0) {
         printf("  next: if the active server has the correct data: ovnha reinit %s\n",
-               node);
+               OVNHA_SHELL(node));
     }
 }
 

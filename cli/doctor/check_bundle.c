@@ -137,13 +137,14 @@ void ovnha_check_bundle_proxy(const struct ovnha_doctor_facts *facts,
 static void by_order(struct ovnha_findings *findings, const char *replaced,
                      const char *proxy, const char *bundle)
 {
+    const char *old = replaced ? replaced : "", *then = replaced ? " && " : "";
+
     ovnha_by_pcs(findings,
-                 "%s%s%spcs constraint order start %s then start %s kind=Optional",
-                 replaced ? "pcs constraint delete " : "", replaced ? replaced : "",
-                 replaced ? " && " : "", proxy, bundle);
-    ovnha_by_crm(findings, "%s%s%scrm configure order %s-after-proxy Optional: %s %s",
-                 replaced ? "crm configure delete " : "", replaced ? replaced : "",
-                 replaced ? " && " : "", bundle, proxy, bundle);
+                 "%-s%s%-spcs constraint order start %s then start %s kind=Optional",
+                 replaced ? "pcs constraint delete " : "", old, then, proxy, bundle);
+    ovnha_by_crm(findings, "%-s%s%-scrm configure order %s-after-proxy Optional: %s %s",
+                 replaced ? "crm configure delete " : "", old, then, bundle, proxy,
+                 bundle);
 }
 
 void ovnha_check_bundle_order(const struct ovnha_doctor_facts *facts,

@@ -4,7 +4,11 @@
 
 #include <stdio.h>
 
+#include <glib.h>
+
 #include <ovnha/role.h>
+
+#include "libovnha/base/shell_word.h"
 
 static const struct ovnha_cli_op *find_monitor(const struct ovnha_cli_resource *resource,
                                                bool promoted)
@@ -89,7 +93,7 @@ void ovnha_check_on_fail(const struct ovnha_doctor_facts *facts,
                       "resource when this operation fails",
                       op->name, op->on_fail);
             ovnha_by_pcs(
-                findings, "pcs resource update %s op %s interval=%s%s%s%s%s on-fail=%s",
+                findings, "pcs resource update %s op %s interval=%s%-s%s%-s%s on-fail=%s",
                 db->id, op->name, op->interval[0] ? op->interval : "0s",
                 op->role[0] ? " role=" : "", op->role, op->timeout[0] ? " timeout=" : "",
                 op->timeout, ovnha_is(op->name, "stop") ? "fence" : "restart");
@@ -122,10 +126,11 @@ static void set_timeout_by_crm(const char *id, const struct ovnha_cli_op *op,
         ovnha_by_crm(findings, "crm configure set %s.monitor.%s.timeout %llds", id,
                      op->interval, seconds);
     } else {
-        ovnha_by_crm(findings,
-                     "cibadmin -M -A \"//op[@id='%s']\" -X '<op id=\"%s\" "
-                     "timeout=\"%llds\"/>'",
-                     op->id, op->id, seconds);
+        g_autofree char *path = g_markup_printf_escaped("//op[@id=\"%s\"]", op->id);
+        g_autofree char *xml =
+            g_markup_printf_escaped("<op id=\"%s\" timeout=\"%llds\"/>", op->id, seconds);
+
+        ovnha_by_crm(findings, "cibadmin -M -A %s -X %s", path, xml);
     }
 }
 
@@ -141,13 +146,13 @@ static void judge_timeout(const struct ovnha_doctor_facts *facts, const char *na
     const long long load =
         loads ? facts->host.database_bytes / 1000000 * LOAD_MS_PER_MB : 0;
     const long long needed = LEAST_TIMEOUT_MS + load;
-    char interval[64] = "";
+    char interval[OVNHA_NODE_SIZE] = "";
 
     if (has < 0 || has >= needed) {
         return;
     }
     if (op && ovnha_is(name, "monitor")) {
-        snprintf(interval, sizeof interval, " interval=%s", op->interval);
+        ovnha_shell_format(interval, sizeof interval, " interval=%s", op->interval);
     }
     ovnha_say(
         findings, load > 0 ? OVNHA_CRITICAL : OVNHA_WARNING,
@@ -155,7 +160,7 @@ static void judge_timeout(const struct ovnha_doctor_facts *facts, const char *na
         "out on a healthy but busy node",
         name, has / 1000, (needed + 999) / 1000,
         load > 0 ? " to load databases of this size" : "");
-    ovnha_by_pcs(findings, "pcs resource update %s op %s%s%s%s timeout=%llds", id, name,
+    ovnha_by_pcs(findings, "pcs resource update %s op %s%-s%-s%s timeout=%llds", id, name,
                  interval, op && op->role[0] ? " role=" : "",
                  op && op->role[0] ? op->role : "", (needed + 9999) / 10000 * 10);
     set_timeout_by_crm(id, op, name, (needed + 9999) / 10000 * 10, findings);

@@ -77,12 +77,13 @@ void ovnha_by_witness_timers(struct ovnha_findings *f,
         snprintf(by_crm, sizeof by_crm, "crm corosync set quorum.device.timeout %lld && ",
                  TIMEOUT_MS);
     }
-    ovnha_by_pcs(f,
-                 "pcs cluster stop --all && %spcs cluster config update totem token=%lld "
-                 "consensus=%lld; pcs cluster start --all",
-                 by_pcs, TOKEN_MS, CONSENSUS_MS);
+    ovnha_by_pcs(
+        f,
+        "pcs cluster stop --all && %-spcs cluster config update totem token=%lld "
+        "consensus=%lld; pcs cluster start --all",
+        by_pcs, TOKEN_MS, CONSENSUS_MS);
     ovnha_by_crm(f,
-                 "%scrm corosync set totem.token %lld && crm corosync set "
+                 "%-scrm corosync set totem.token %lld && crm corosync set "
                  "totem.consensus %lld && crm corosync push && crm cluster restart --all",
                  by_crm, TOKEN_MS, CONSENSUS_MS);
 }
@@ -281,16 +282,16 @@ static void by_heuristic(struct ovnha_findings *f, const struct ovnha_doctor_hos
     char pcs[320] = "", crm[360] = "";
 
     if (!host->device.heuristic[0]) {
-        snprintf(pcs, sizeof pcs, " exec_ovnha=%.256s", OVNHA_SHELL(path));
-        snprintf(crm, sizeof crm,
-                 "crm corosync set quorum.device.heuristics.exec_ovnha %.256s && ",
-                 OVNHA_SHELL(path));
+        ovnha_shell_format(pcs, sizeof pcs, " exec_ovnha=%s", path);
+        ovnha_shell_format(crm, sizeof crm,
+                           "crm corosync set quorum.device.heuristics.exec_ovnha %s && ",
+                           path);
     }
     ovnha_advise(f, "while all nodes are online");
-    ovnha_by_pcs(f, "pcs quorum device update heuristics mode=on interval=%lld%s",
+    ovnha_by_pcs(f, "pcs quorum device update heuristics mode=on interval=%lld%-s",
                  INTERVAL_MS, pcs);
     ovnha_by_crm(f,
-                 "%scrm corosync set quorum.device.heuristics.mode on && crm corosync "
+                 "%-scrm corosync set quorum.device.heuristics.mode on && crm corosync "
                  "set quorum.device.heuristics.interval %lld && " CRM_RESTART_DEVICE,
                  crm, INTERVAL_MS);
 }
@@ -345,19 +346,21 @@ static void by_watchdog_timeout(struct ovnha_findings *f,
     const struct ovnha_sbd_facts *sbd = &facts->host.sbd;
     const char *property = ovnha_watchdog_property(facts->cluster);
     const char *watchdog = sbd->watchdog[0] ? sbd->watchdog : "/dev/watchdog";
+    char setting[OVNHA_REMEDY_TEXT];
 
+    ovnha_shell_format(setting, sizeof setting,
+                       "(echo SBD_WATCHDOG_DEV=%s; echo SBD_WATCHDOG_TIMEOUT=%lld) >>%s",
+                       watchdog, seconds, sbd->file);
     ovnha_advise(f, "these commands interrupt the service");
     ovnha_by_pcs(f,
-                 "pcs cluster stop --all && pcs stonith sbd enable watchdog=%.128s "
+                 "pcs cluster stop --all && pcs stonith sbd enable watchdog=%s "
                  "SBD_WATCHDOG_TIMEOUT=%lld && pcs cluster start --all --wait && pcs "
                  "property set %s=%llds",
-                 OVNHA_SHELL(watchdog), seconds, property, 2 * seconds);
-    ovnha_by_crm(
-        f,
-        "crm configure property %s=%llds && crm cluster run \"printf '%%s\\n' "
-        "SBD_WATCHDOG_DEV=%.128s SBD_WATCHDOG_TIMEOUT=%lld >>%s\" && crm cluster "
-        "restart --all",
-        property, 2 * seconds, OVNHA_SHELL(watchdog), seconds, sbd->file);
+                 watchdog, seconds, property, 2 * seconds);
+    ovnha_by_crm(f,
+                 "crm configure property %s=%llds && crm cluster run %s && crm cluster "
+                 "restart --all",
+                 property, 2 * seconds, setting);
 }
 
 static void check_distrust(const struct ovnha_doctor_facts *facts,

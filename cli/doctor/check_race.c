@@ -11,6 +11,7 @@
 
 #include "cli/view/fencing_race.h"
 #include "cli/view/fencing_times.h"
+#include "libovnha/base/shell_word.h"
 
 #define OPTIONS    "pcmk_off_timeout=600 pcmk_off_retries=1"
 #define META       "meta failure-timeout=60s"
@@ -22,6 +23,7 @@ struct text {
     bool is_cut;
 };
 
+/* `format` is that of ovnha_shell_format(). */
 static void OVNHA_PRINTF(2, 3) append(struct text *text, const char *format, ...)
 {
     const size_t used = strlen(text->bytes), room = sizeof text->bytes - used;
@@ -29,7 +31,7 @@ static void OVNHA_PRINTF(2, 3) append(struct text *text, const char *format, ...
 
     va_start(arguments, format);
     text->is_cut |=
-        (size_t)vsnprintf(text->bytes + used, room, format, arguments) >= room;
+        ovnha_shell_vformat(text->bytes + used, room, format, arguments) >= room;
     va_end(arguments);
 }
 
@@ -76,7 +78,7 @@ static struct text delay_id(const struct ovnha_race *race, const char *node)
         find_device(race->cluster, ovnha_is_delay, node);
     struct text id = {.bytes = ""};
 
-    append(&id, "%s%s", delay ? "" : "delay-", delay ? delay->id : node);
+    append(&id, "%-s%-s", delay ? "" : "delay-", delay ? delay->id : node);
     return id;
 }
 
@@ -140,7 +142,7 @@ static struct text keep_devices(const struct ovnha_cli_cluster *cluster, const c
         const struct ovnha_cli_resource *device = ovnha_cli_cluster_resource(cluster, id);
 
         if (!device || !(is_ping(device) || ovnha_is_delay(device))) {
-            append(&kept, "%s%s", kept.bytes[0] ? "," : "", id);
+            append(&kept, "%-s%-s", kept.bytes[0] ? "," : "", id);
         }
     }
     return kept;
@@ -187,11 +189,12 @@ static void set_levels_by_pcs(struct text *command,
         append(command, IN_COPY "stonith level clear target %s", target->name);
     }
     for (size_t i = 0; i < levels->n; i++) {
-        for (char *comma = levels->ids[i]; (comma = strchr(comma, ','));) {
-            *comma = ' ';
+        char *rest = levels->ids[i];
+
+        append(command, IN_COPY "stonith level add %zu %s", i + 1, target->name);
+        while (rest) {
+            append(command, " %s", strsep(&rest, ","));
         }
-        append(command, IN_COPY "stonith level add %zu %s %s", i + 1, target->name,
-               levels->ids[i]);
     }
     command->is_cut |= levels->n > OVNHA_FENCING_LEVELS;
 }
@@ -199,17 +202,18 @@ static void set_levels_by_pcs(struct text *command,
 /* crmsh replaces the levels of all nodes together. */
 static void set_levels(struct change *change, const struct ovnha_race *race)
 {
-    append(&change->crm, " && echo 'fencing_topology");
+    struct text topology = {.bytes = "fencing_topology"};
+
     for (size_t t = 0; t < 2; t++) {
         struct levels levels = arrange(race, &race->target[t]);
 
-        append(&change->crm, " %s:", race->target[t].name);
+        append(&topology, " %s:", race->target[t].name);
         for (size_t i = 0; i < levels.n; i++) {
-            append(&change->crm, " %s", levels.ids[i]);
+            append(&topology, " %s", levels.ids[i]);
         }
         set_levels_by_pcs(&change->pcs, &race->target[t], &levels);
     }
-    append(&change->crm, "' | crm configure load update -");
+    append(&change->crm, " && echo %s | crm configure load update -", topology.bytes);
 }
 
 static bool has_other_targets(const struct ovnha_cli_cluster *cluster)
@@ -332,9 +336,9 @@ static void by_taking_turns(struct ovnha_findings *f, const struct ovnha_race *r
     keep_limits(&change, race->cluster, &race->target[0].first);
     keep_limits(&change, race->cluster, &race->target[1].first);
     set_levels(&change, race);
-    append(&change.pcs, "%s && pcs cluster cib-push " COPY " --config",
+    append(&change.pcs, "%-s && pcs cluster cib-push " COPY " --config",
            leftovers->pcs.bytes);
-    append(&change.crm, "%s", leftovers->crm.bytes);
+    append(&change.crm, "%-s", leftovers->crm.bytes);
 
     const bool has_watchdog = has_implicit_watchdog(&race->target[0]) ||
                               has_implicit_watchdog(&race->target[1]);
@@ -343,11 +347,11 @@ static void by_taking_turns(struct ovnha_findings *f, const struct ovnha_race *r
         ovnha_advise(f, SEE_MANUAL);
         return;
     }
-    ovnha_by_pcs(f, "%s", change.pcs.bytes);
+    ovnha_by_pcs(f, "%-s", change.pcs.bytes);
     if (change.crm.is_cut || has_other_targets(race->cluster)) {
         ovnha_by_crm(f, "crm configure edit");
     } else {
-        ovnha_by_crm(f, "%s", change.crm.bytes);
+        ovnha_by_crm(f, "%-s", change.crm.bytes);
     }
 }
 

@@ -15,6 +15,7 @@
 #include "cli/view/judge.h"
 #include "cleanup.h"
 #include "constraint.h"
+#include "libovnha/base/shell_word.h"
 #include "move.h"
 #include "mover.h"
 #include "not_ready.h"
@@ -95,7 +96,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     }
     snprintf(statement, sizeof statement,
              "%s will be demoted and banned from promotion until 'ovnha clear %s', and %s",
-             node->name, node->name,
+             node->name, OVNHA_SHELL(node->name),
              served ? "another node will take over"
                     : "the databases may be left WITHOUT AN ACTIVE NODE");
     if (!ovnha_cli_confirm(work, statement)) {
@@ -116,7 +117,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
         return told;
     }
     ovnha_cli_tell(work, "%s is banned from promotion; to remove the ban: ovnha clear %s",
-                   node->name, node->name);
+                   node->name, OVNHA_SHELL(node->name));
     ovnha_activity_step("Waiting for Pacemaker to demote %s", node->name);
     if (!await_role(work, node->name, active)) {
         ovnha_cli_complain(work,
@@ -227,7 +228,7 @@ static int promote_node(struct ovnha_cli_work *work, const char *name)
             ovnha_cli_tell(work,
                            "%s remains the active node; to move the active role: ovnha "
                            "switchover %s",
-                           active->name, name);
+                           active->name, OVNHA_SHELL(name));
             code = EXIT_OK;
         } else if (node) {
             ovnha_cli_preflight_target(&cluster, node, NULL, &findings);

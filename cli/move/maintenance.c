@@ -13,6 +13,7 @@
 #include "cli/base/progress.h"
 #include "cli/view/judge_synchronous.h"
 #include "cleanup.h"
+#include "libovnha/base/shell_word.h"
 #include "mover.h"
 
 #define LOOK_MS      300
@@ -81,13 +82,13 @@ static int leave(struct ovnha_cli_work *work, int code, void *aux)
         ovnha_cli_complain(work,
                            "%s is in standby, but resources are still running on it: "
                            "check 'crm_mon -1', or undo with 'ovnha unstandby %s'",
-                           node, node);
+                           node, OVNHA_SHELL(node));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
     ovnha_cli_tell(work,
                    "all resources on %s have stopped; to return the node to service: "
                    "ovnha unstandby %s",
-                   node, node);
+                   node, OVNHA_SHELL(node));
     return code;
 }
 

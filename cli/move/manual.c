@@ -14,6 +14,7 @@
 #include "cli/base/progress.h"
 #include "cli/view/cluster.h"
 #include "libovnha/base/cleanup.h"
+#include "libovnha/base/shell_word.h"
 #include "libovnha/base/text_match.h"
 
 #define DEFAULT_WAIT_MS 180000
@@ -41,7 +42,7 @@ static bool check_unmanaged(const char *resource)
         fprintf(stderr,
                 "ovnha: not done: Pacemaker manages %s; use 'ovnha switchover', or first "
                 "run 'pcs resource unmanage %s'\n",
-                resource, ovnha_cli_top_of(cluster.db));
+                resource, OVNHA_SHELL(ovnha_cli_top_of(cluster.db)));
     }
     ovnha_cli_cluster_free(&cluster);
     return unmanaged;
@@ -118,7 +119,7 @@ static int report(const char *resource, const char *action, const char *reply)
     if (code == OVNHA_OCF_SUCCESS) {
         printf("%s is %sd on this node. Before Pacemaker manages it again, run:\n"
                "    crm_resource --refresh --force --resource %s\n",
-               resource, action, resource);
+               resource, action, OVNHA_SHELL(resource));
     } else {
         fprintf(stderr, "ovnha: cannot %s %s: %s\n", action, resource, reason);
     }

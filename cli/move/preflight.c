@@ -13,6 +13,7 @@
 #include "cli/view/own_constraint.h"
 #include "cli/view/survival.h"
 #include "cli/view/takeover.h"
+#include "libovnha/base/shell_word.h"
 #include "move.h"
 
 /* From here on, the flushes of a promotion take longer than all the rest of it. */
@@ -40,7 +41,7 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
         ovnha_say(f, OVNHA_FINE, "Pacemaker is idle");
     } else if (!cluster->state[0]) {
         ovnha_say(f, OVNHA_WARNING, "cannot determine whether Pacemaker is idle");
-        ovnha_advise(f, "crmadmin -S %s", cluster->dc);
+        ovnha_advise(f, "crmadmin -S %s", OVNHA_SHELL(cluster->dc));
     } else {
         ovnha_say(f, OVNHA_CRITICAL, "a Pacemaker transition is in progress (%s)",
                   cluster->state);

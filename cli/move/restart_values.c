@@ -14,6 +14,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/relay.h"
 #include "libovnha/base/printable.h"
+#include "libovnha/base/shell_word.h"
 
 static const struct ovnha_param *find_in(const struct ovnha_param *table, size_t n,
                                          const char *name, size_t length)
@@ -86,7 +87,7 @@ static enum ovnha_result take(const struct ovnha_cli *cli, size_t i,
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s cannot differ between nodes: run 'pcs resource update %s "
                           "%s=VALUE', which %s",
-                          param->name, resource->id, param->name,
+                          param->name, OVNHA_SHELL(resource->id), param->name,
                           param->reloadable ? "needs no restart"
                                             : "restarts all instances at once");
     }

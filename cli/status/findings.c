@@ -508,7 +508,7 @@ static void judge_carriers(const struct ovnha_overview *o, struct ovnha_findings
                 node->serving ? "clients are not served"
                               : "clients could not reach this node");
             ovnha_advise(f, "check the cable and the switch port; on %s: ip link show %s",
-                         node->name, node->down_interface);
+                         node->name, OVNHA_SHELL(node->down_interface));
         }
     }
 }

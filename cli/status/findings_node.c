@@ -76,7 +76,8 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
     ovnha_advise(f,
                  "after a manual promotion, have Pacemaker detect the new roles: "
                  "crm_resource --refresh%s --resource %s%s",
-                 o->in_bundle ? " --force" : "", o->in_bundle ? o->resource : o->top,
+                 o->in_bundle ? " --force" : "",
+                 OVNHA_SHELL(o->in_bundle ? o->resource : o->top),
                  o->cluster.maintenance_mode && o->vip[0]
                      ? "; clients are not served until you also move the virtual IP"
                      : "");
@@ -193,7 +194,8 @@ static void find_wrong_mode(const struct ovnha_overview *o,
 
         if (!o->in_bundle) { /* there, crm_resource cannot run the actions */
             snprintf(command.text, sizeof command.text,
-                     "crm_resource --resource %s --force-promote --force", o->resource);
+                     "crm_resource --resource %s --force-promote --force",
+                     OVNHA_SHELL(o->resource));
         }
         ovnha_advise(f,
                      "only if the former active node is demoted or off, run on an "
@@ -588,7 +590,8 @@ static void judge_changes(const struct ovnha_overview *o,
         ovnha_advise(f,
                      "a restart or a switchover does not help; correct the row that the "
                      "error names, on %s: grep 'transaction error' %s/ovn-northd.log",
-                     node->name, on_host(o, node->name, "/var/log/ovn").text);
+                     node->name,
+                     OVNHA_SHELL(on_host(o, node->name, "/var/log/ovn").text));
         return;
     }
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NORTHD_STALLED, node->name,

@@ -7,6 +7,7 @@
 #include "agent/base/params.h"
 #include "cli/view/relay.h"
 #include "cli/view/rollout.h"
+#include "libovnha/base/shell_word.h"
 
 static bool is_same(const char *a, const char *b)
 {
@@ -74,7 +75,7 @@ static void advise(struct ovnha_findings *findings,
         ovnha_advise(
             findings,
             "'ovnha doctor' has the reason; correct the value, or omit it for the default: ovnha restart --set %s=VALUE",
-            name);
+            OVNHA_SHELL(name));
     } else if (found && ovnha_cli_is_relay(found)) {
         ovnha_advise(findings, "the node's log has the reason; correct the value");
         ovnha_run(findings, OVNHA_RESTART_IN_TURN, "--resource", resource, "--set",

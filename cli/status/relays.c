@@ -8,6 +8,7 @@
 
 #include "cli/view/relay.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/shell_word.h"
 
 static bool is_enabled_relay(const struct ovnha_cli_resource *resource)
 {
@@ -140,7 +141,8 @@ static void advise(struct ovnha_findings *f, const struct ovnha_cli_resource *re
                  "check that %cb_db and the TLS files of %s match the databases; on %s: "
                  "tail %s/relay-%s.log",
                  database_of(relay)[0] == 'N' ? 'n' : 's', relay->id, node,
-                 directory && directory[0] ? directory : "/var/log/ovn", relay->id);
+                 OVNHA_SHELL(directory && directory[0] ? directory : "/var/log/ovn"),
+                 OVNHA_SHELL(relay->id));
 }
 
 static void find_all_lost(struct ovnha_findings *f,

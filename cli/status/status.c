@@ -12,6 +12,9 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <glib.h>
+
+#include "cli/base/terminal.h"
 #include "cli/view/lockout.h"
 #include "cli/view/overview.h"
 
@@ -77,23 +80,21 @@ static int show(const struct ovnha_cli *cli)
 {
     char *page = NULL;
     size_t size;
-    FILE *out = open_memstream(&page, &size);
+    FILE *memory = open_memstream(&page, &size);
 
-    if (!out) {
+    if (!memory) {
         return EXIT_UNKNOWN;
     }
+    FILE *out = ovnha_terminal_filter(memory);
     const int code = print(out, cli);
 
     fclose(out);
-    fputs(HOME, stdout);
-    for (const char *c = page; *c; c++) {
-        if (*c == '\n') {
-            fputs(CLEAR_LINE, stdout);
-        }
-        putchar(*c);
-    }
-    fputs(CLEAR_REST, stdout);
-    fflush(stdout);
+    g_autoptr(GString) frame = g_string_new(HOME);
+
+    g_string_append(frame, page);
+    g_string_replace(frame, "\n", CLEAR_LINE "\n", 0);
+    g_string_append(frame, CLEAR_REST);
+    ovnha_terminal_control(stdout, frame->str);
     free(page);
     return code;
 }
@@ -131,12 +132,11 @@ static int watch(const struct ovnha_cli *cli)
     raw = before;
     raw.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
     tcsetattr(STDIN_FILENO, TCSANOW, &raw);
-    fputs(BEGIN, stdout);
+    ovnha_terminal_control(stdout, BEGIN);
     do {
         code = show(cli);
     } while (!ended && !wait_for_a_key() && !ended);
-    fputs(END, stdout);
-    fflush(stdout);
+    ovnha_terminal_control(stdout, END);
     tcsetattr(STDIN_FILENO, TCSADRAIN, &before);
     return code;
 }

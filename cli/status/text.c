@@ -2,6 +2,8 @@
 /* Colours and sizes in the text output. */
 #include "text.h"
 
+#include "cli/base/terminal.h"
+
 enum ovnha_style ovnha_text_style(enum ovnha_severity severity)
 {
     return severity == OVNHA_FINE       ? OVNHA_GREEN
@@ -11,11 +13,15 @@ enum ovnha_style ovnha_text_style(enum ovnha_severity severity)
 
 void ovnha_text_put(FILE *out, bool colour, enum ovnha_style style, const char *text)
 {
-    static const int codes[] = {
-        [OVNHA_BOLD] = 1, [OVNHA_GREEN] = 32, [OVNHA_YELLOW] = 33, [OVNHA_RED] = 31};
+    static const char *const codes[] = {[OVNHA_BOLD] = "\033[1m",
+                                        [OVNHA_GREEN] = "\033[32m",
+                                        [OVNHA_YELLOW] = "\033[33m",
+                                        [OVNHA_RED] = "\033[31m"};
 
     if (colour && style != OVNHA_PLAIN) {
-        fprintf(out, "\033[%dm%s\033[0m", codes[style], text);
+        ovnha_terminal_control(out, codes[style]);
+        fputs(text, out);
+        ovnha_terminal_control(out, "\033[0m");
     } else {
         fputs(text, out);
     }

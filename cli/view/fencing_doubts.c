@@ -6,7 +6,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include <glib.h>
+
 #include "cluster_parts.h"
+#include "libovnha/base/shell_word.h"
 #include "vip.h"
 
 /* ipmitool waits longer than this if a controller ignores its question for the ciphers.
@@ -40,7 +43,7 @@ bool ovnha_by_speeding_up(struct ovnha_findings *f,
                  "the controller may ignore the question for its ciphers; find one that "
                  "works with ipmitool -C (usually 3 or 17), then: pcs stonith update %s "
                  "cipher=NUMBER",
-                 device->id);
+                 OVNHA_SHELL(device->id));
     return true;
 }
 
@@ -108,12 +111,14 @@ static bool is_shared(const struct subject *s)
 /* pcs 0.12 does not clone fencing devices.  The pipe keeps the password out of sight. */
 static void by_cloning(struct ovnha_findings *f, const char *id)
 {
+    g_autofree char *clone = g_markup_printf_escaped("<clone id=\"%s-clone\">", id);
+    g_autofree char *path = g_markup_printf_escaped("//primitive[@id=\"%s\"]", id);
+
     ovnha_advise(f, "create one device for each node, or clone this one");
     ovnha_by_pcs(f,
-                 "{ echo '<clone id=\"%s-clone\">'; cibadmin --query --xpath "
-                 "'//primitive[@id=\"%s\"]'; echo '</clone>'; } | cibadmin --replace "
-                 "--xpath '//primitive[@id=\"%s\"]' --xml-pipe",
-                 id, id, id);
+                 "{ echo %s; cibadmin --query --xpath %s; echo '</clone>'; } | cibadmin "
+                 "--replace --xpath %s --xml-pipe",
+                 clone, path, path);
     ovnha_by_crm(f, "crm configure clone %s-clone %s", id, id);
 }
 
@@ -166,7 +171,7 @@ static void find_missing_user(struct ovnha_findings *f, const struct subject *s)
         ovnha_advise(
             f,
             "for the cause, run on %s: %s -o monitor --neighbors=%s; once that succeeds",
-            user, s->device->type, neighbors ? neighbors : "");
+            user, OVNHA_SHELL(s->device->type), OVNHA_SHELL(neighbors ? neighbors : ""));
     } else {
         ovnha_advise(f, "check that %s has the agent %s and reaches its addresses, then",
                      user, s->device->type);

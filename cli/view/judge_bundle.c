@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include <glib.h>
+
 #include "bundle.h"
 #include "listeners.h"
 #include "libovnha/base/shell_word.h"
@@ -23,8 +25,8 @@ void ovnha_by_container_option(struct ovnha_findings *findings,
                                const char *option)
 {
     ovnha_advise(findings, RESTART);
-    ovnha_by_pcs(findings, UPDATE "%s container %s", cluster->bundle.id, option);
-    ovnha_by_crm(findings, "crm configure edit %s (set %s)", cluster->bundle.id, option);
+    ovnha_by_pcs(findings, UPDATE "%s container %-s", cluster->bundle.id, option);
+    ovnha_by_crm(findings, "crm configure edit %s (set %-s)", cluster->bundle.id, option);
 }
 
 /* pcs replaces the options, so the command repeats those that are set. */
@@ -32,11 +34,12 @@ void ovnha_by_run_options(struct ovnha_findings *findings,
                           const struct ovnha_cli_cluster *cluster, const char *added)
 {
     const char *set = cluster->bundle.options;
-    const bool is_quotable = !strchr(set, '\'') && strlen(set) < OVNHA_FINDING_TEXT / 2;
+    const bool fits = strlen(set) < OVNHA_FINDING_TEXT / 2;
+    g_autofree char *all =
+        g_strconcat(fits ? set : "CURRENT-OPTIONS", set[0] ? " " : "", added, nullptr);
     char option[OVNHA_FINDING_TEXT];
 
-    snprintf(option, sizeof option, "options='%s%s%s'",
-             is_quotable ? set : "CURRENT-OPTIONS", set[0] ? " " : "", added);
+    ovnha_shell_format(option, sizeof option, "options=%s", all);
     ovnha_by_container_option(findings, cluster, option);
 }
 
@@ -55,18 +58,18 @@ void ovnha_by_mount(struct ovnha_findings *findings,
 {
     const struct ovnha_cli_mount *old = ovnha_cli_mount_at(cluster, target);
     const char *bundle = cluster->bundle.id;
-    char id[OVNHA_NODE_SIZE], removal[OVNHA_NODE_SIZE] = "";
+    char id[OVNHA_NODE_SIZE], removal[OVNHA_FINDING_TEXT] = "";
 
     name_mapping(bundle, target, id);
     if (old && old->id[0]) {
-        snprintf(removal, sizeof removal, UPDATE "%s storage-map remove %s && ", bundle,
-                 old->id);
+        ovnha_shell_format(removal, sizeof removal, UPDATE "%s storage-map remove %s && ",
+                           bundle, old->id);
     }
     ovnha_advise(findings, "make sure that %s exists on every host; " RESTART, source);
     ovnha_by_pcs(findings,
-                 "%s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
+                 "%-s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
                  "options=rw",
-                 removal, bundle, id, OVNHA_SHELL(source), OVNHA_SHELL(target));
+                 removal, bundle, id, source, target);
     ovnha_by_crm(findings,
                  "crm configure edit %s (set storage id=%s source-dir=%s target-dir=%s "
                  "options=rw)",

@@ -2,6 +2,8 @@
 /* Finds instances that cannot be guarded, and so cannot start. */
 #include "judge_guard.h"
 
+#include <glib.h>
+
 #include "bundle.h"
 #include "cluster_parts.h"
 #include "relay.h"
@@ -72,8 +74,9 @@ void ovnha_find_unguarded_nodes(struct ovnha_findings *findings,
     if (guard.is_unknown) {
         ovnha_findings_add(findings, OVNHA_CRITICAL, OVNHA_FINDING_UNGUARDED_NODE, "",
                            "guard differs between the nodes: with guard=no, " EFFECT);
-        ovnha_by_command(findings, "cibadmin --delete --xpath \"//nvpair[@id='%s']\"",
-                         guard.id);
+        g_autofree char *path = g_markup_printf_escaped("//nvpair[@id=\"%s\"]", guard.id);
+
+        ovnha_by_command(findings, "cibadmin --delete --xpath %s", path);
         return;
     }
     if (ovnha_cli_in_bundle(cluster) || !ovnha_cli_wants_guard(cluster)) {

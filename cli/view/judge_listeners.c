@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <glib.h>
+
+#include "libovnha/base/shell_word.h"
 #include "listeners.h"
 
 void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
@@ -67,8 +70,12 @@ static void by_removal(const struct subject *s, const struct ovnha_cli_listener 
 static void by_column(const struct subject *s, const struct ovnha_cli_listener *listener,
                       const char *column, const char *value)
 {
-    ovnha_advise(s->findings, "on the promoted node: %s set Connection %s %s='\"%s\"'",
-                 s->db->database->client_tool, listener->uuid, column, value);
+    json_auto_t *string = json_string(value);
+    g_autofree char *quoted = json_dumps(string, JSON_ENCODE_ANY);
+
+    ovnha_advise(s->findings, "on the promoted node: %s set Connection %s %s=%s",
+                 s->db->database->client_tool, listener->uuid, column,
+                 OVNHA_SHELL(quoted ? quoted : ""));
 }
 
 static void by_target(const struct subject *s, const struct ovnha_cli_listener *listener,

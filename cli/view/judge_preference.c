@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include <glib.h>
+
 #include <ovnha/role.h>
 
 /* Pacemaker's stickiness for a clone instance, unless one is set. */
@@ -70,11 +72,13 @@ void ovnha_find_instance_preferences(struct ovnha_findings *findings,
             one->id, one->node, one->node);
         ovnha_advise(findings, "prefer the node for the active role only");
         /* pcs 0.11 and 0.12 have no syntax for a rule in common. */
+        g_autofree char *xml = g_markup_printf_escaped(
+            "<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" role=\"Promoted\" score=\"%d\"/>",
+            one->id, cluster->db->top, one->node, ADVISED_SCORE);
+
         ovnha_by_pcs(findings,
-                     "pcs constraint remove %s && cibadmin -C -o constraints -X "
-                     "'<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" role=\"Promoted\" "
-                     "score=\"%d\"/>'",
-                     one->id, one->id, cluster->db->top, one->node, ADVISED_SCORE);
+                     "pcs constraint remove %s && cibadmin -C -o constraints -X %s",
+                     one->id, xml);
         ovnha_by_crm(findings,
                      "crm configure delete %s && crm configure location %s %s "
                      "role=Promoted %d: %s",

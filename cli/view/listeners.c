@@ -12,6 +12,7 @@
 
 #include "bundle.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/printable.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "vip.h"
 
@@ -169,10 +170,5 @@ bool ovnha_cli_has_rbac_role(const struct ovnha_cli_listeners *listeners,
 
 const char *ovnha_cli_word_or(const char *value, const char *placeholder)
 {
-    static const char safe[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-                               "0123456789_-+.,:/@[]%";
-
-    return value && value[0] && !value[strspn(value, safe)] && strlen(value) <= 128
-               ? value
-               : placeholder;
+    return value && value[0] && ovnha_is_printable(value) ? value : placeholder;
 }

@@ -67,8 +67,7 @@ ovnha_cli_client_access(const struct ovnha_cli_listeners *listeners,
 bool ovnha_cli_has_rbac_role(const struct ovnha_cli_listeners *listeners,
                              const char *role);
 
-/* `value` if it is safe to print and to paste into a shell, otherwise `placeholder`.
- * Values from a database are arbitrary text. */
+/* `placeholder` if `value` is missing or unprintable.  A command must still quote it. */
 const char *ovnha_cli_word_or(const char *value, const char *placeholder);
 
 #endif

@@ -19,6 +19,7 @@
 #include "agent/state/record_file.h"
 #include "cli/base/stamp.h"
 #include "cluster_parts.h"
+#include "libovnha/base/shell_word.h"
 #include "libovnha/protocol/reinit_request.h"
 #include "rollout.h"
 
@@ -355,6 +356,6 @@ void ovnha_find_reinit_requests(struct ovnha_findings *f,
         ovnha_advise(f,
                      "to cancel that: crm_attribute --type nodes --node %s --name "
                      "ovnha-%s-" OVNHA_REINIT_REQUEST " --delete",
-                     node->name, cluster->db->id);
+                     OVNHA_SHELL(node->name), OVNHA_SHELL(cluster->db->id));
     }
 }

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "libovnha/base/printable.h"
 #include "libovnha/base/shell_word.h"
 
 /* $1 to $3 are operands.  $* stands for the remaining ones, each after a space.
@@ -165,11 +166,13 @@ void ovnha_remedy_add_command(struct ovnha_remedy *remedy,
 void ovnha_remedy_set_verbatim(struct ovnha_remedy *remedy, enum ovnha_tools tools,
                                const char *format, ...)
 {
+    char command[OVNHA_REMEDY_TEXT];
     va_list args;
 
     va_start(args, format);
-    const uint16_t text = vstore(remedy, format, args);
+    ovnha_shell_vformat(command, sizeof command, format, args);
     va_end(args);
+    const uint16_t text = store(remedy, "%s", command);
 
     remedy->n_commands = 0;
     remedy->pcs = tools & OVNHA_PCS ? text : remedy->pcs;
@@ -341,6 +344,7 @@ struct ovnha_remedy_text ovnha_remedy_render(const struct ovnha_remedy *remedy)
     }
     put(text.pcs, remedy->texts + remedy->pcs);
     put(text.crm, remedy->texts + remedy->crm);
+    ovnha_make_printable(text.advice);
     text.crm_differs = strcmp(text.pcs, text.crm) != 0;
     return text;
 }

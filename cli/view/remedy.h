@@ -101,7 +101,8 @@ void ovnha_remedy_add_command(struct ovnha_remedy *remedy,
 
 enum ovnha_tools { OVNHA_PCS = 1, OVNHA_CRMSH = 2, OVNHA_BOTH_TOOLS = 3 };
 
-/* Replaces the commands.  Each of the tools needs its text. */
+/* Replaces the commands.  Each of the tools needs its text.  `format` is that of
+ * ovnha_shell_format(), which quotes each %s. */
 void ovnha_remedy_set_verbatim(struct ovnha_remedy *remedy, enum ovnha_tools tools,
                                const char *format, ...) OVNHA_PRINTF(3, 4);
 

@@ -467,9 +467,9 @@ char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster)
 static size_t format_bare_command(const struct ovnha_cli_rollout *rollout,
                                   char command[OVNHA_FINDING_TEXT])
 {
-    return (size_t)snprintf(command, COMMAND_MAX, "ovnha restart%s%s",
-                            rollout->service ? " --resource " : "",
-                            rollout->service ? rollout->service : "");
+    return ovnha_shell_format(command, COMMAND_MAX, "ovnha restart%-s%s",
+                              rollout->service ? " --resource " : "",
+                              rollout->service ? rollout->service : "");
 }
 
 static bool format_command(const struct ovnha_cli_rollout *rollout,

@@ -8,6 +8,7 @@
 #include <ovnha/text.h>
 
 #include "judge.h"
+#include "libovnha/base/shell_word.h"
 #include "quorum_device.h"
 #include "takeover.h"
 
@@ -248,7 +249,7 @@ static void by_restoring_fencing(struct ovnha_findings *f,
         ovnha_advise(
             f,
             "create a device with pcmk_host_list=%s; if that node has fencing levels, add the device to one that has no delay; see \"Fencing\" in doc/pacemaker.md",
-            lost->name);
+            OVNHA_SHELL(lost->name));
         break;
     case OVNHA_GAP_NO_SBD:
         /* sbd starts only with Corosync, and Pacemaker does not exit without it. */

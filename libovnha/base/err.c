@@ -35,10 +35,7 @@ static void print(char text[OVNHA_ERR_SIZE], const char *format, va_list args)
     while (length > 0 && (unsigned char)longer[length - 1] <= ' ') {
         length--;
     }
-    for (size_t i = 0; i < length; i++) {
-        text[i] = (unsigned char)longer[i] < ' ' || longer[i] == 0x7f ? ' ' : longer[i];
-    }
-    text[length] = '\0';
+    ovnha_text_copy(text, length + 1, longer);
     ovnha_make_printable(text);
 }
 

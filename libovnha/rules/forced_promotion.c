@@ -7,6 +7,8 @@
 #include <ovnha/condition.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/shell_word.h"
+
 static bool promotes(const struct ovnha_facts *facts)
 {
     return facts->action == OVNHA_PROMOTE && ovnha_condition(facts) != OVNHA_COPY_ACTIVE;
@@ -100,7 +102,7 @@ bool ovnha_forced_promotion_refuse(const struct ovnha_facts *facts,
                              "%s', or demote it first"
                            : "%s is unreachable and may still accept writes: use 'ovnha "
                              "switchover %s', or demote or fence it first",
-                       rival, facts->self);
+                       rival, OVNHA_SHELL(facts->self));
     }
     return rival != NULL;
 }

@@ -155,7 +155,7 @@ for typed in "" xyzzy $'a\nb' "$(printf 'x%.0s' {1..500})"; do
 	ovnha "$typed"
 	typed=${typed:0:40}
 	is "no command is near '${typed//$'\n'/?}'" "$said" \
-		"3 ovnha: unknown command '${typed//$'\n'/?}'; 'ovnha --help' lists the commands"
+		"3 ovnha: unknown command '${typed//$'\n'/ }'; 'ovnha --help' lists the commands"
 done
 
 starts "crm_mon failed" -r a switchover -r a --yes --yes

@@ -199,7 +199,7 @@ static const struct configuration {
     {"little time to look", "interval=\"2s\" timeout=\"60s\"",
      "interval=\"2s\" timeout=\"5s\"", "warning timeouts; ",
      "op monitor interval=2s role=Promoted timeout=20s",
-     "cibadmin -M -A \"//op[@id='ovndb-monitor-interval-2s']\""},
+     "cibadmin -M -A '//op[@id=\"ovndb-monitor-interval-2s\"]'"},
     {"little time to look, made by crmsh",
      "interval=\"2s\" timeout=\"60s\" role=\"Promoted\" id=\"ovndb-monitor-interval-2s\"",
      "interval=\"2s\" timeout=\"5s\" role=\"Promoted\" id=\"ovndb-monitor-2s\"",
@@ -288,7 +288,7 @@ static const struct configuration {
      "<instance_attributes id=\"s\"><rule id=\"r\" score=\"0\"><expression id=\"e\" "
      "attribute=\"#uname\" operation=\"eq\" value=\"node2\"/></rule><nvpair id=\"g\" "
      "name=\"guard\" value=\"no\"/></instance_attributes><instance_attributes id=\"i\">",
-     "critical mixed-guard; ", "cibadmin --delete --xpath \"//nvpair[@id='g']\"", NULL},
+     "critical mixed-guard; ", "cibadmin --delete --xpath '//nvpair[@id=\"g\"]'", NULL},
     {"a remote node", RESOURCES_END,
      "<primitive id=\"far\" class=\"ocf\" provider=\"pacemaker\" "
      "type=\"remote\"/>" RESOURCES_END,

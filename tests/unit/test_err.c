@@ -86,7 +86,7 @@ static void test_one_line_comes_out(void **state)
 
     (void)state;
     (void)ovnha_fail(&err, OVNHA_ERR_REFUSED, "two\nlines\tand a tab\x7f!\r\n\n");
-    assert_string_equal(err.text, "two lines and a tab !");
+    assert_string_equal(err.text, "two lines and a tab?!");
     (void)ovnha_fail(&err, OVNHA_ERR_REFUSED, " \n ");
     assert_string_equal(err.text, "");
 }

@@ -58,11 +58,12 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
                                 "%s is from a server that left its Raft cluster, and "
                                 "may be outdated: see 'ovnha reinit'",
                                 path)
-                   : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                "%s is a Raft database; convert it: ovsdb-tool "
-                                "cluster-to-standalone %s.new %s && mv %s %s.raft && "
-                                "mv %s.new %s",
-                                path, word, word, word, word, word, word);
+                   : ovnha_fail(
+                         err, OVNHA_ERR_REFUSED,
+                         "%s is a Raft database; convert it: (umask 027; ovsdb-tool "
+                         "cluster-to-standalone %s.new %s) && mv %s %s.raft && "
+                         "mv %s.new %s",
+                         path, word, word, word, word, word, word);
     }
     (void)!ovnha_saved_copy_schema(path, &schema, NULL);
     const char *name = ovnha_json_string(schema, "name");

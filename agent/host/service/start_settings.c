@@ -13,6 +13,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/database/start_record.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/shell_word.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_STARTED)
 
@@ -279,7 +280,7 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
                 err, OVNHA_ERR_CONFLICT,
                 "%s has changed, so the servers must be restarted; then run "
                 "'pcs resource cleanup %s'",
-                changed[i], invocation->resource);
+                changed[i], OVNHA_SHELL(invocation->resource));
         }
     }
     return OVNHA_OK;

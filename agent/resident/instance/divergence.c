@@ -12,6 +12,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/shell_word.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
@@ -330,5 +331,6 @@ void ovnha_divergence_explain(const struct resident *r, char text[OVNHA_REASON_S
 
     snprintf(text, OVNHA_REASON_SIZE,
              "has diverged from the active server (%.*s): %srun 'ovnha reinit %.100s'",
-             room, tables, reloads ? "if it does not reload by itself, " : "", self);
+             room, tables, reloads ? "if it does not reload by itself, " : "",
+             OVNHA_SHELL(self));
 }

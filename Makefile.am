@@ -53,6 +53,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/three-nodes.pcs \
 	crm-examples/tls.crm \
 	crm-examples/tls.pcs \
+	crm-examples/to-raft.sh \
 	crm-examples/two-nodes-fencing.crm \
 	crm-examples/two-nodes-fencing.pcs \
 	crm-examples/two-nodes.crm \

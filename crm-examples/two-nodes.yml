@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Builds the site of doc/tutorial.md with ansible-core.  All machines must have the tutorial's packages, and
-# the nodes must resolve their names.  Set the variables below, keep the passwords in a vault, and run:
+# the nodes must resolve their names.  Set the variables below, keep any passwords in a vault, and run:
 #     ansible-playbook -i node1,node2 two-nodes.yml
 #
 # It creates what is missing, and changes nothing that exists.
@@ -14,16 +14,18 @@
   vars:
     vip: 192.0.2.10
     vip_prefix: 24
-    hacluster_password: CHANGE-ME
     witness: witness
     watchdog: /dev/watchdog
-    # A production site needs TLS.  The first node gets the CAs of doc/security.md, with which you sign the
-    # clients' certificates.  To use your own files instead, put tls_files into its /etc/ovn beforehand.
-    tls: false
+    # The CAs of doc/security.md, with which you sign the clients' certificates, are kept in pki_directory on
+    # this machine.  To use your own files instead, put tls_files into /etc/ovn of the first node beforehand.
+    tls: true
+    pki_directory: "{{ lookup('env', 'HOME') }}/ovn-pki-{{ vip }}"
     # With a device for each node, the site is that of doc/without-witness.md, and uses the router.
     fencing_devices: {}
-    #   node1: fence_ipmilan ip=192.0.2.101 username=fence password=CHANGE-ME lanplus=1
-    #   node2: fence_ipmilan ip=192.0.2.102 username=fence password=CHANGE-ME lanplus=1
+    #   node1: fence_ipmilan ip=192.0.2.101 username=fence lanplus=1
+    #   node2: fence_ipmilan ip=192.0.2.102 username=fence lanplus=1
+    # The password of each device that needs one, by the same names.
+    fencing_passwords: {}
     router: 192.0.2.254
     has_witness: "{{ not fencing_devices }}"
     nodes: "{{ ansible_play_hosts_all | join(' ') }}"
@@ -62,10 +64,17 @@
     - name: Create the cluster
       when: not existing
       block:
-        - name: Set the password of hacluster
+        # pcs needs it only once, so nobody has to know it.  Set hacluster_password to choose one.
+        - name: Choose the password of hacluster
+          ansible.builtin.set_fact:
+            password: "{{ hacluster_password | default(lookup('password', '/dev/null length=32 chars=ascii_letters,digits')) }}"
+          no_log: true
+          run_once: true
+
+        - name: Set it
           ansible.builtin.command:
             cmd: chpasswd
-            stdin: hacluster:{{ hacluster_password }}
+            stdin: hacluster:{{ password }}
           delegate_to: "{{ item }}"
           loop: "{{ machines }}"
           no_log: true
@@ -74,7 +83,7 @@
         - name: Authenticate the machines
           ansible.builtin.command:
             cmd: pcs host auth {{ machines | join(' ') }} -u hacluster
-            stdin: "{{ hacluster_password }}"
+            stdin: "{{ password }}"
           no_log: true
           run_once: true
 
@@ -83,12 +92,24 @@
             pcs cluster setup ovn {{ nodes }} totem {{ 'token=1000 consensus=250' if has_witness else 'consensus=200' }} --force
           run_once: true
 
+        - name: Let the witness admit only nodes with a certificate
+          ansible.builtin.shell: |
+            set -e
+            . /etc/default/corosync-qnetd
+            case $COROSYNC_QNETD_OPTIONS in *"-s req") ;; *)
+              echo "COROSYNC_QNETD_OPTIONS=\"$COROSYNC_QNETD_OPTIONS -s req\"" >>/etc/default/corosync-qnetd
+            esac
+            systemctl restart corosync-qnetd
+          delegate_to: "{{ witness }}"
+          when: has_witness
+          run_once: true
+
         - name: Add the witness and the watchdogs
           ansible.builtin.command: "{{ item }}"
           loop:
             - >-
-              pcs quorum device add timeout=1250 sync_timeout=3000
-              model net host={{ witness }} algorithm=ffsplit
+              pcs quorum device add --force timeout=1250 sync_timeout=3000
+              model net host={{ witness }} algorithm=ffsplit tls=required
               heuristics mode=on interval=1000 exec_ovnha=/usr/libexec/ovnha/ovnha-heuristic
             - pcs stonith sbd enable watchdog={{ watchdog }} SBD_WATCHDOG_TIMEOUT=5
           when: has_witness
@@ -114,10 +135,28 @@
       no_log: true
       run_once: true
 
+    - name: Stop if a password would be on a command line
+      ansible.builtin.assert:
+        that: fencing_devices[item] is not search('passw(or)?d=')
+        fail_msg: Move the password of {{ item }} from fencing_devices to fencing_passwords.
+      loop: "{{ fencing_devices | list }}"
+      when: resources.stdout is not search('id="fence-' ~ item ~ '"')
+      run_once: true
+
+    - name: Store the passwords of the fencing devices
+      ansible.builtin.copy:
+        content: "{{ fencing_passwords[item] }}"
+        dest: /etc/fence-{{ item }}.password
+        force: false
+        mode: "0600"
+      loop: "{{ fencing_passwords | list }}"
+      no_log: true
+
     - name: Create the fencing devices
       ansible.builtin.command: >-
         pcs stonith create fence-{{ item }} {{ fencing_devices[item] }}
         pcmk_host_list={{ item }}
+        {% if item in fencing_passwords %}password_script='cat /etc/fence-{{ item }}.password'{% endif %}
       loop: "{{ fencing_devices | list }}"
       when: resources.stdout is not search('id="fence-' ~ item ~ '"')
       no_log: true
@@ -140,29 +179,64 @@
     - name: Stop if the databases already run without TLS
       ansible.builtin.assert:
         that: resources.stdout is search('name="nb_master_protocol" value="ssl"')
-        fail_msg: To turn on TLS, follow "Converting a running cluster" in doc/security.md.
+        fail_msg: Follow "Converting a running cluster" in doc/security.md, or set tls to false.
       when: tls | bool and has_databases
       run_once: true
 
     - name: Install the TLS files
       when: tls | bool and not has_databases
       block:
-        # The key comes last, so that an interrupted run is repeated.
-        - name: Create the CAs and the certificate of the nodes
+        - name: Look for the site's own files
+          ansible.builtin.stat:
+            path: /etc/ovn/ovn.key
+          register: own_key
+          run_once: true
+
+        # Only the nodes are sure to have ovs-pki.  /run is in memory, so no CA key reaches a node's disk.
+        - name: Create the CAs, and the certificates of the nodes and of a client
+          ansible.builtin.shell: |
+            set -e
+            work=$(mktemp -d -p /run)
+            trap 'rm -rf "$work"' EXIT
+            cd "$work"
+            for step in init "req+sign ovn controller" "req+sign client controller"; do
+              ovs-pki --dir=pki --log=pki.log $step >&2
+            done
+            mv ovn-privkey.pem ovn.key
+            mv ovn-cert.pem ovn.pem
+            cp pki/controllerca/cacert.pem ca.pem
+            cat pki/controllerca/cacert.pem pki/switchca/cacert.pem >sb-ca.pem
+            tar -cz pki client-privkey.pem client-cert.pem {{ tls_files | join(' ') }} | base64
+          register: pki
+          when: not own_key.stat.exists
+          no_log: true
+          run_once: true
+
+        # A directory from an earlier run is kept, and its files are used.
+        - name: Keep them on this machine
           ansible.builtin.shell:
             cmd: |
               set -e
-              work=$(mktemp -d)
-              trap 'rm -rf "$work"' EXIT
-              cd "$work"
-              pki=/var/lib/openvswitch/pki
-              test -e $pki/controllerca/cacert.pem || ovs-pki init
-              ovs-pki req+sign ovn controller
-              install -m 644 ovn-cert.pem /etc/ovn/ovn.pem
-              install -m 644 $pki/controllerca/cacert.pem /etc/ovn/ca.pem
-              cat $pki/controllerca/cacert.pem $pki/switchca/cacert.pem >/etc/ovn/sb-ca.pem
-              install -m 600 ovn-privkey.pem /etc/ovn/ovn.key
-            creates: /etc/ovn/ovn.key
+              work=$(mktemp -d {{ pki_directory | quote }}.XXXXXX)
+              base64 -d | tar -xzf - -C "$work"
+              mv "$work" {{ pki_directory | quote }}
+            stdin: "{{ pki.stdout }}"
+            creates: "{{ pki_directory }}"
+          delegate_to: localhost
+          become: false
+          when: not own_key.stat.exists
+          no_log: true
+          run_once: true
+
+        # The key comes last, so that an interrupted run is repeated.
+        - name: Give the first node its files
+          ansible.builtin.copy:
+            src: "{{ pki_directory }}/{{ item }}"
+            dest: /etc/ovn/{{ item }}
+            mode: "{{ '0600' if item.endswith('.key') else '0644' }}"
+          loop: "{{ tls_files | reverse | list }}"
+          when: not own_key.stat.exists
+          no_log: true
           run_once: true
 
         - name: Read the files from the first node

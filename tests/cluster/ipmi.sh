@@ -31,7 +31,7 @@ start_controller() { # HOST
 		 guid a123456789abcdefa123456789abcdef
 		endlan
 		chassis_control "$HERE/chassis-control $home"
-		user 2 true "fence" "CHANGE-ME" admin 10 md5
+		user 2 true "fence" "$DOCUMENT_PASSWORD" admin 10 md5
 	CONF
 	sandbox client ip address add "$(controller_of "$1")/32" dev lo
 	sandbox client setsid -f ipmi_sim -n -c "$home/lan.conf" -f "$home/emu" -s "$home" </dev/null >"$home/log" 2>&1
@@ -121,6 +121,7 @@ ipmi_hosts_up() { # [OPTION OF sandbox up...]
 		ok "$host has a cable to the controllers" plug_management "$host"
 	done
 	ok "the sandbox's own device is deleted" on node1 pcs stonith delete fencing
+	follow without-witness fence-passwords
 }
 
 # Without the recipe for the race.

@@ -1090,7 +1090,7 @@ run_commands() { # WHERE COMMANDS
 	if [[ $1 == client ]]; then
 		sandbox client bash -ec "$2" </dev/null
 	else
-		on "$1" env PATH="$PREFIX/sbin:$PREFIX/bin:/usr/sbin:/usr/bin:/sbin:/bin" bash -ec "$2" </dev/null
+		on "$1" env PATH="$PREFIX/sbin:$PREFIX/bin:/usr/sbin:/usr/bin:/sbin:/bin" bash -ec "$2" < <(document_input "$2")
 	fi
 }
 

@@ -73,6 +73,26 @@ survives_pulled_cord() {
 	ok_within "$LIMIT" "the fencing follows the promotion" answers "Result of promote*Peer*" last_promotion_and_fencing "$survivor"
 }
 
+tls_findings() { doctor node1 | sed -n 's/^warning *witness-tls: \(this node\|the witness\).*/\1/p' | xargs; }
+
+mentions_text() { # PATTERN COMMAND...: on either stream, whatever its exit code
+	local text
+	text=$("${@:2}" 2>&1) || true
+	answers "$1" echo "$text"
+}
+
+# The witness refuses node2 without TLS, although it knows that node.
+witness_refuses_strangers() {
+	is "doctor finds that both sides require TLS" "$(tls_findings)" ""
+	ok "node2 leaves the witness" on node2 sh -c 'systemctl stop corosync-qdevice
+		corosync-cmapctl -s quorum.device.net.tls str off'
+	ok "without TLS, it is refused" mentions_text "*Incompatible tls configuration*" on node2 timeout 20 corosync-qdevice -f
+	refused "it has no session" answers "*Node ID 2:*" on witness corosync-qnetd-tool -l
+	ok "it returns with TLS" on node2 sh -c 'corosync-cmapctl -s quorum.device.net.tls str required
+		systemctl start corosync-qdevice'
+	ok_within "$LIMIT" "both nodes have the vote" witness_votes
+}
+
 refuses_plain_clients() {
 	refused "Northbound refuses a plain client" from_client ovn-nbctl --timeout=5 --db="tcp:$VIP:6641" show
 	refused "so does Southbound" from_client ovn-sbctl --timeout=5 --db="tcp:$VIP:6642" show

@@ -41,6 +41,12 @@ document_expect_exit() { # CODES COMMANDS
 		"$2" "$1" "$1"
 }
 
+# Prints what a user types for COMMANDS: twice the password, if they ask for one.
+readonly DOCUMENT_PASSWORD=Typed-4711-word
+document_input() { # COMMANDS
+	[[ $1 != *@(passwd hacluster|pcs host auth|read -rs)* ]] || printf '%s\n' "$DOCUMENT_PASSWORD" "$DOCUMENT_PASSWORD"
+}
+
 # Other commands stand in the text, as `crm status` does here.
 document_mentions() { # FILE COMMAND
 	[[ $(tr -s ' \n' ' ' <"$1") == *"\`$2\`"* ]]
@@ -61,7 +67,7 @@ document_unmarked() { # FILE: prints LINE: TEXT
 	TUTORIAL_ASYNCHRONOUS='s/manage_northd=yes/& synchronous=none/'
 	# For two nodes without fencing.
 	TUTORIAL_UNCHECKED='/ --preflight /d'
-	TUTORIAL_SANDBOX_FENCING='s/ \(ip\|username\|password\|lanplus\)=[^ ]*//g; s/fence_ipmilan/fence_sandbox/'
+	TUTORIAL_SANDBOX_FENCING="s/ \(ip\|username\|lanplus\)=[^ ]*//g; s/ password_script='[^']*'//; s/fence_ipmilan/fence_sandbox/"
 	# pcs accepts only a watchdog that is a device.
 	TUTORIAL_SANDBOX_WATCHDOG='s/sbd enable/& --no-watchdog-validation/'
 }

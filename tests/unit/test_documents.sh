@@ -152,6 +152,11 @@ for page in $(pages); do
 		ok "$page: the index lists it" grep -qF "](${page##*/})" "${page%/*}/README.md"
 	fi
 done
+is "no recipe has a password, or takes one on a command line" \
+	"$(grep -nE 'CHANGE.ME|\<passw(or)?d=[^'"'"']|_password: |host auth .* -p |\| *chpasswd' README.md doc/*.md crm-examples/*)" ""
+is "each recipe for a witness requires TLS" "$(grep -h 'model net host=' doc/*.md crm-examples/* | grep -v tls=required)" ""
+is "no recipe writes a database with the default mode" \
+	"$(grep -nE '^ *(ovsdb-tool (convert|cluster-to-standalone)|cp .*\.db |(ovsdb-client backup|ovnha salvage) .*>)' doc/*.md)" ""
 is "each example checks the cluster before it creates the databases" "$(unchecked_examples)" ""
 for example in crm-examples/*; do
 	ok "$example is run" has_a_test "${example##*/}"

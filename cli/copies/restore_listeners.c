@@ -13,6 +13,7 @@
 #include "cli/base/container.h"
 #include "libovnha/base/close.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/rules/gated_rows.h"
 #include "saved.h"
 #include "libovnha/base/patience.h"
 
@@ -276,6 +277,21 @@ static const char *object_to_place(const struct merge *m,
                         : NULL;
 }
 
+/* ovnha's own rows show what the parameters say. */
+static bool requires_tls(const struct merge *m)
+{
+    json_t *rows = json_object_get(m->present, CONNECTION);
+    struct ovnha_connection listener;
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        ovnha_connection_parse(json_array_get(rows, i), &listener);
+        if (listener.protocol == OVNHA_SSL && strstr(listener.owner, "/clients")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Why a user's saved row is left out, or NULL. */
 static const char *object_to_row(const struct merge *m, json_t *row,
                                  const struct ovnha_connection *saved)
@@ -284,6 +300,9 @@ static const char *object_to_row(const struct merge *m, json_t *row,
 
     if (same && !agree(same, row, "target")) {
         return "its row now has another target";
+    }
+    if (ovnha_row_is_exposed(saved) && requires_tls(m)) {
+        return "it is plain, and this database uses TLS";
     }
     if (can_stand_in(m, saved)) {
         return NULL;

@@ -66,6 +66,28 @@ bool ovnha_gated_row_is_served(json_t *rows, size_t i)
     return true;
 }
 
+/* The server accepts spellings of a target that ovnha does not parse. */
+bool ovnha_row_is_exposed(const struct ovnha_connection *row)
+{
+    const bool is_local =
+        ovnha_starts_with(row->addr, "127.") || strcmp(row->addr, "::1") == 0;
+
+    return ovnha_starts_with(row->target, "ptcp:") && !is_local;
+}
+
+bool ovnha_rows_have_tls(json_t *rows, uint16_t port)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        struct ovnha_connection row;
+
+        ovnha_connection_parse(json_array_get(rows, i), &row);
+        if (row.protocol == OVNHA_SSL && row.port == port && !row.owner[0]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int ovnha_gated_row_probe_ms(json_t *row)
 {
     const json_t *probe = json_object_get(row, "inactivity_probe");

@@ -23,6 +23,12 @@ const char *ovnha_gated_row_path(const struct ovnha_connection *row);
  * the most restrictive one. */
 bool ovnha_gated_row_is_served(json_t *rows, size_t i);
 
+/* Whether other hosts may reach a plain listener by this row. */
+bool ovnha_row_is_exposed(const struct ovnha_connection *row);
+
+/* Whether a user's row among `rows` listens with TLS on `port`. */
+bool ovnha_rows_have_tls(json_t *rows, uint16_t port);
+
 /* The settings of a row, or ovsdb-server's defaults. */
 int ovnha_gated_row_probe_ms(json_t *row);
 int ovnha_gated_row_dscp(json_t *row);

@@ -179,6 +179,22 @@ expect 1 start 1 "^ic_nb_master_port: '16645' is already in use on this node: fi
 expect 1 start 1 "^ic_sb_replication_port: '16645' is already in use on this node" OCF_RESKEY_ic_sb_replication_port=16645
 kill "$(cat "$work/else.pid")"
 
+# --- TLS ------------------------------------------------------------------------------------
+
+expecting="plain rows of a database with ssl"
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=ic -days 2 \
+	-keyout ic.key -out ic.pem 2>/dev/null
+ic_tls=(OCF_RESOURCE_INSTANCE=tls OCF_RESKEY_databases=ic-sb OCF_RESKEY_ic_sb_master_protocol=ssl
+	OCF_RESKEY_ovn_ic_sb_db_{privkey="$work/ic.key",{cert,cacert}="$work/ic.pem"})
+expect 1 start 0 "${ic_tls[@]}"
+expect 1 promote 0 "${ic_tls[@]}"
+icctl 1 sb set-connection ptcp:6646 ptcp:7646
+expect 1 demote 0 "${ic_tls[@]}"
+expect 1 promote 0 "${ic_tls[@]}"
+is "a promotion opens none of them" "$(listening)" "$vip:6646 127.0.0.1:6648"
+refused "a plain client is refused" ovsdb-client --timeout=30 list-dbs "tcp:$vip:6646"
+expect 1 stop 0 "${ic_tls[@]}"
+
 # --- one alone ------------------------------------------------------------------------------
 
 expecting="one database alone"

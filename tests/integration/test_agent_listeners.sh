@@ -131,6 +131,10 @@ restart
 is "nor by a promotion" "$(rows sb)" pssl:6642
 is "a chassis is restricted" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 is "a plain client is locked out" "$(write "tcp:$vip:6642" OVN_Southbound)" unreachable
+expect 1 reload-agent 0 OCF_RESKEY_sb_privileged_port=16642
+is "the privileged port has TLS too" \
+	"$(write "tcp:$vip:16642" OVN_Southbound) $(write "ssl:$vip:16642" OVN_Southbound)" "unreachable written"
+expect 1 reload-agent 0
 for row in "pssl:6642:127.0.0.9" "role=ovn-controller ptcp:6642:127.0.0.9" "read-only ptcp:6642"; do
 	# shellcheck disable=SC2086 # an option and a target
 	sbctl 1 set-connection $row
@@ -181,6 +185,28 @@ monitor
 is "until the next monitor" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 sbctl 1 del-connection
 monitor
+
+expecting="plain rows of a database with ssl"
+ip address add 192.0.2.1/32 dev lo
+for row in ptcp:7650 ptcp:7650:192.0.2.1 'ptcp:7650:[::]' 'ptcp:[7650]' ptcp:+7650 'ptcp:7650:[::ffff:192.0.2.1]'; do
+	add_row sb "$row" read_only=true
+	expect 1 monitor 8 "${as_promoted[@]}" PCMK_logfile="$work/monitor.log"
+	is "$row is closed" "$(write tcp:192.0.2.1:7650 OVN_Southbound) $(rows sb)" "unreachable pssl:16642:$vip pssl:6642:$vip"
+done
+ok "the log names the row" grep -F "sb: removing the Connection row $row: with ssl" monitor.log
+add_row sb ptcp:7650:127.0.0.1
+add_row sb 'ptcp:7650:[::1]'
+monitor
+is "loopback listeners stay" "$(write tcp:127.0.0.1:7650 OVN_Southbound) $(write 'tcp:[::1]:7650' OVN_Southbound)" \
+	"written written"
+
+expecting="a site with the stock agent's rows is converted"
+for row in "ptcp:6642:$vip" ptcp:6642:0.0.0.0; do
+	sbctl 1 set-connection "$row"
+	restart
+	is "$row: only TLS clients are served" \
+		"$(write "tcp:$vip:6642" OVN_Southbound) $(write "ssl:$vip:6642" OVN_Southbound)" "unreachable denied"
+done
 
 expecting="a TLS parameter has changed, and Pacemaker has not restarted the instance"
 other_ca=OCF_RESKEY_ovn_sb_db_cacert=$work/./cert.pem

@@ -320,7 +320,7 @@ add_row nb ptcp:7641
 add_row nb "punix:$work/row.sock"
 add_row sb pssl:7652:127.0.0.9 role=ovn-controller
 add_row sb "pssl:7653:$vip" inactivity_probe=7001
-add_row sb ptcp:7654 read_only=true
+add_row sb ptcp:7654:127.0.0.1 read_only=true
 monitor
 is "they are served" "$(write nb tcp:127.0.0.1:7641) $(write nb "unix:$work/row.sock") $(write sb "ssl:$vip:7653")" \
 	"written written written"
@@ -334,6 +334,14 @@ nbctl 1 del-connection
 sbctl 1 del-connection
 monitor
 is "deleted rows are closed" "$(write nb tcp:127.0.0.1:7641) $(write nb "unix:$work/row.sock")" "unreachable unreachable"
+
+expecting="plain rows of a database with ssl"
+sbctl 1 set-connection "ptcp:6642:$vip" ptcp:16642 ptcp:7657 'ptcp:7658:[::]' read-only ptcp:7659
+is "the gate does not follow the table by itself" "$(write sb tcp:127.0.0.1:7657)" unreachable
+monitor
+is "no plain client is served" \
+	"$(for to in "$vip":{6642,16642} 127.0.0.1:765{7,8,9}; do write sb "tcp:$to"; done | sort -u)" unreachable
+is "TLS clients are" "$(write sb "ssl:$vip:6642") $(write sb "ssl:$vip:16642")" "denied written"
 
 expecting="rows that would harm the resource"
 occupy "$vip" 7655

@@ -153,4 +153,9 @@ ok "a cluster with keys restores the file" restore --yes "$work/foreign.db"
 is "... and keeps them" "$(nbctl 1 --bare --columns=certificate list SSL)" /new/cert.pem
 ok "... and a backup without keys" restore --yes "$work/my backup"
 is "... too" "$(nbctl 1 --bare --columns=certificate list SSL)" /new/cert.pem
+
+nbctl 1 set Connection "$(nbctl 1 --bare --columns=_uuid find Connection "target=\"ptcp:6641:$vip\"")" "target=\"pssl:6641:$vip\"" \
+	external_ids:ovnha-owner=ovndb/clients
+refused "a preview in a cluster with TLS" restore "$work/foreign.db"
+ok "... leaves out the plain listener" said "left out     nb listener ptcp:7643: it is plain"
 finish

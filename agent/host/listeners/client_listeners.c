@@ -4,16 +4,16 @@
 
 #include <stdio.h>
 
-#include <ovnha/source.h>
-
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
 #include "gate_config.h"
 #include "agent/host/service/gate_process.h"
-#include "libovnha/rules/connections.h"
+#include "libovnha/rules/gated_rows.h"
+#include "served_rows.h"
 
-/* The round after a write finds nothing to do, unless another client interferes. */
-#define UPDATE_ROUNDS 3
+/* One round removes rows, one writes ours, and the next finds nothing to do unless
+ * another client interferes. */
+#define UPDATE_ROUNDS 4
 
 void ovnha_client_listeners_remote(const struct ovnha_database *database,
                                    char remote[OVNHA_METHOD_SIZE])
@@ -22,49 +22,80 @@ void ovnha_client_listeners_remote(const struct ovnha_database *database,
              database->root_table, database->connections);
 }
 
-static size_t list_listeners(const struct ovnha_context *context,
-                             const struct ovnha_facts *facts, size_t i,
+static size_t list_listeners(const struct ovnha_context *context, size_t i, json_t *rows,
                              struct ovnha_listener_spec specs[2])
 {
     const struct ovnha_db_params *params = ovnha_params_of_db(&context->params, i);
     const int probe_ms = ovnha_params_client_probe_ms(&context->params, i);
+    const char *addr = ovnha_gate_address("", &context->params.settings);
 
+    if (!addr[0]) {
+        return 0;
+    }
     specs[0] = (struct ovnha_listener_spec){
         .name = "clients", .role = params->rbac_role, .probe_ms = probe_ms};
-    ovnha_source_clients_listener(facts, i, specs[0].target);
-    if (!specs[0].target[0] || !params->privileged_port) {
-        return specs[0].target[0] ? 1 : 0;
+    ovnha_method_passive(specs[0].target, params->protocol, addr, params->port);
+    if (!params->privileged_port) {
+        return 1;
     }
-    struct ovnha_connection clients;
-
-    ovnha_connection_parse_target(specs[0].target, &clients);
     specs[1] = (struct ovnha_listener_spec){
         .name = "privileged", .role = "", .probe_ms = probe_ms};
-    ovnha_method_passive(specs[1].target, clients.protocol, clients.addr,
-                         params->privileged_port);
+    ovnha_method_passive(specs[1].target,
+                         ovnha_rows_have_tls(rows, params->port) ? OVNHA_SSL
+                                                                 : params->protocol,
+                         addr, params->privileged_port);
     return 2;
+}
+
+/* The operations that remove the user's rows that the parameters rule out, or NULL. */
+static json_t *remove_forbidden_rows(const struct ovnha_params *params, size_t i,
+                                     json_t *rows, int log_level)
+{
+    const struct ovnha_database *database = params->settings.db[i].database;
+    json_auto_t *uuids = json_array();
+
+    for (size_t k = 0; k < json_array_size(rows); k++) {
+        json_t *json = json_array_get(rows, k);
+        const char *objection = ovnha_row_objection(params, i, json);
+        struct ovnha_connection row;
+
+        ovnha_connection_parse(json, &row);
+        if (objection && !row.owner[0]) {
+            ovnha_log(log_level, "%s: removing the Connection row %s: %s", database->name,
+                      row.target, objection);
+            json_array_append(uuids, json_object_get(json, "_uuid"));
+        }
+    }
+    if (json_array_size(uuids) == 0) {
+        return nullptr;
+    }
+    return json_pack("[{s:s,s:s,s:[],s:[[s,s,[s,O]]]}]", "op", "mutate", "table",
+                     database->root_table, "where", "mutations", database->connections,
+                     "delete", "set", uuids);
 }
 
 static enum ovnha_result find_changes(const struct ovnha_context *context,
                                       const struct ovnha_facts *facts, size_t i,
                                       struct ovnha_connection_changes *changes,
-                                      ovnha_msec deadline, struct ovnha_err *err)
+                                      int log_level, ovnha_msec deadline,
+                                      struct ovnha_err *err)
 {
     const struct ovnha_database *database = facts->settings.db[i].database;
     struct ovnha_listener_spec specs[2];
-    const size_t n = list_listeners(context, facts, i, specs);
-    json_t *results;
-    enum ovnha_result result =
+    json_auto_t *results = nullptr;
+    const enum ovnha_result result =
         ovnha_ask_database(ovnha_context_socket(context, i), database->schema,
                            ovnha_connections_query(database), &results, deadline, err);
+    json_t *rows = json_object_get(json_array_get(results, 0), "rows");
 
-    *changes = (struct ovnha_connection_changes){.operations = NULL};
-    if (result == OVNHA_OK) {
-        result = ovnha_connections_compare(database, facts->settings.resource, specs, n,
-                                           results, changes, err);
+    *changes = (struct ovnha_connection_changes){
+        .operations = remove_forbidden_rows(&context->params, i, rows, log_level)};
+    if (result != OVNHA_OK || changes->operations) {
+        return result;
     }
-    json_decref(results);
-    return result;
+    return ovnha_connections_compare(database, facts->settings.resource, specs,
+                                     list_listeners(context, i, rows, specs), results,
+                                     changes, err);
 }
 
 enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *context,
@@ -74,7 +105,7 @@ enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *conte
 {
     struct ovnha_connection_changes changes;
     const enum ovnha_result result =
-        find_changes(context, facts, i, &changes, deadline, err);
+        find_changes(context, facts, i, &changes, LOG_DEBUG, deadline, err);
 
     *up_to_date = result == OVNHA_OK && !changes.operations;
     json_decref(changes.operations);
@@ -99,7 +130,7 @@ enum ovnha_result ovnha_client_listeners_update(const struct ovnha_context *cont
         struct ovnha_connection_changes changes;
         json_t *results;
         enum ovnha_result result =
-            find_changes(context, facts, i, &changes, deadline, err);
+            find_changes(context, facts, i, &changes, LOG_WARNING, deadline, err);
 
         if (result != OVNHA_OK || !changes.operations) {
             return result;

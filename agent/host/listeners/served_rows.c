@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides which Connection rows a gate serves, given the ports of its resource. */
+/* Decides which Connection rows are served, given the parameters of their resource. */
 #include "served_rows.h"
 
+#include <ovnha/text.h>
+
+#include "agent/host/service/gate_process.h"
 #include "libovnha/rules/gated_rows.h"
 
 bool ovnha_is_client_port(const struct ovnha_db_params *db, uint16_t port)
@@ -22,12 +25,42 @@ static bool is_reserved(const struct ovnha_params *params, uint16_t port)
     return false;
 }
 
+static bool competes_for_client_port(const struct ovnha_params *params, size_t i,
+                                     const struct ovnha_connection *row)
+{
+    struct ovnha_connection own = {.is_listener = true, .port = row->port};
+
+    ovnha_text_copy(own.addr, sizeof own.addr, ovnha_gate_address("", &params->settings));
+    return ovnha_is_client_port(ovnha_params_of_db(params, i), row->port) &&
+           ovnha_connections_overlap(row, &own);
+}
+
+const char *ovnha_row_objection(const struct ovnha_params *params, size_t i, json_t *json)
+{
+    struct ovnha_connection row;
+
+    ovnha_connection_parse(json, &row);
+    if (ovnha_params_of_db(params, i)->protocol != OVNHA_SSL) {
+        return nullptr;
+    }
+    if (ovnha_row_is_exposed(&row)) {
+        return "with ssl, a plain listener must be on a loopback address";
+    }
+    if (row.protocol == OVNHA_TCP && competes_for_client_port(params, i, &row)) {
+        return "it is plain, and has the address and port of a TLS listener";
+    }
+    return nullptr;
+}
+
 bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
                            size_t k)
 {
     struct ovnha_connection row;
 
     if (!ovnha_gated_row_is_served(rows, k)) {
+        return false;
+    }
+    if (ovnha_row_objection(params, i, json_array_get(rows, k))) {
         return false;
     }
     ovnha_connection_parse(json_array_get(rows, k), &row);

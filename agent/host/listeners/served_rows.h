@@ -9,6 +9,9 @@
 /* Whether `port` is the client port or the privileged port of `db`. */
 bool ovnha_is_client_port(const struct ovnha_db_params *db, uint16_t port);
 
+/* Why the parameters of database `i` rule out the listener of `row`, or NULL. */
+const char *ovnha_row_objection(const struct ovnha_params *params, size_t i, json_t *row);
+
 /* Whether the gate of database `i` serves `rows[k]`. */
 bool ovnha_gate_serves_row(const struct ovnha_params *params, size_t i, json_t *rows,
                            size_t k);

@@ -9,6 +9,8 @@ gate_libgate_a_SOURCES = \
 	agent/loop/loop_timer.c \
 	gate/address.c \
 	gate/address.h \
+	gate/admission.c \
+	gate/admission.h \
 	gate/backend.c \
 	gate/backend.h \
 	gate/barrier.c \

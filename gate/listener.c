@@ -7,6 +7,7 @@
 
 #include <qb/qblist.h>
 
+#include "admission.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
 #include "loop.h"
@@ -85,6 +86,10 @@ static bool accept_one(struct listener *listener)
             retry_later(listener, LAST_RETRY_MS);
         }
         return false;
+    }
+    if (listener->config->is_for_nodes && !gate_admits(fd)) {
+        refuse(fd);
+        return true;
     }
     if (!listener->config->service->make_room()) {
         refuse(fd);

@@ -22,7 +22,8 @@ struct gate_listener_config {
     const char *model; /* the socket whose owner and mode `path` gets, or NULL */
     struct gate_address address;
     int dscp;
-    bool is_optional; /* retry instead of exiting if it cannot listen */
+    bool is_optional;  /* retry instead of exiting if it cannot listen */
+    bool is_for_nodes; /* see admission.h */
     struct gate_backend *backend;
     const struct gate_service *service;
 };

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/prctl.h>
 
+#include "admission.h"
 #include "agent/loop/detach.h"
 #include "barrier.h"
 #include "client.h"
@@ -103,6 +104,9 @@ static void start_gate(void)
     if (options.replicas_only) {
         server_timer = gate_timer_new(exit_without_server, NULL);
         ovnha_loop_timer_set(server_timer, SERVER_CHECK_MS);
+    }
+    if (options.admit) {
+        gate_admission_open(options.admit);
     }
     open_listeners(user.uid);
     gate_commands_open(options.control, database);

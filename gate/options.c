@@ -26,6 +26,7 @@ static const char usage[] =
     "         [--access-like FILE] --client unix:PATH=unix:PATH ...\n"
     "         [--optional-client LISTENER=BACKEND ...]\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND [--probe MS]\n"
+    "         [--admit FILE]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--peer-ca-cert FILE ...] [--lenient-tls] [--plain-replicas]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
@@ -130,9 +131,11 @@ static void add_forward_listener(void *aux, const char *text)
 static void add_replica_listener(void *aux, const char *text)
 {
     struct gate_options *options = aux;
+    struct gate_listener_config *listener =
+        add_listener(options, text, &gate_replica_service);
 
-    add_listener(options, text, &gate_replica_service)->backend =
-        &options->replica_backend;
+    listener->backend = &options->replica_backend;
+    listener->is_for_nodes = true;
 }
 
 static void set_replica_backend(void *options, const char *text)
@@ -231,6 +234,7 @@ static void check(const struct gate_options *options)
             gate_require(tls->key, "--private-key");
         }
     }
+    gate_require_absolute(options->admit);
     if (options->check_tls || tls->key || tls->certificate || tls->ca) {
         gate_require(tls->key, "--private-key");
         gate_require(tls->certificate, "--certificate");
@@ -245,6 +249,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"control", .text = &options->control},
         {"pidfile", .text = &options->pidfile},
         {"user", .text = &options->user},
+        {"admit", .text = &options->admit},
         {"durable", .text = &options->durable},
         {"detach", .flag = &options->detach},
         {"no-watch", .flag = &options->no_watch},

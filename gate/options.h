@@ -9,6 +9,7 @@
 struct gate_options {
     const char *database, *control, *pidfile, *user;
     const char *durable; /* the path of the flush state, or NULL */
+    const char *admit;   /* the path of the nodes' addresses, or NULL */
     bool detach;
     bool no_watch;
     bool check_tls;

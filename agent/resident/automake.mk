@@ -90,6 +90,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/returning.c \
 	agent/resident/peers/schemas.c \
 	agent/resident/peers/send.c \
+	agent/resident/peers/sources.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
 	agent/resident/reachability/path.c \

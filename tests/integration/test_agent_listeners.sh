@@ -71,6 +71,48 @@ nbctl 1 del-connection
 sbctl 1 del-connection
 monitor
 
+expecting="hosts that are no nodes"
+for address in 198.51.100.{1,2,3,9,10,20} 2001:db8::{1,2,9}; do ip address add "$address" dev lo; done
+reads_from() { # SOURCE ADDRESS PORT: prints served or refused
+	python3 -c 'import socket, sys
+try:
+    session = socket.create_connection((sys.argv[2], sys.argv[3]), 30, (sys.argv[1], 0))
+    session.sendall(b"{\"id\":1,\"method\":\"list_dbs\",\"params\":[]}")
+    print("served" if b"OVN_" in session.recv(4096) else "refused")
+except ConnectionError:
+    print("refused")' "$@"
+}
+former=("${config[@]}")
+config+=("OCF_RESKEY_node_addresses=node1:198.51.100.1;node2:198.51.100.2")
+expect 1 reload-agent 0
+is "a node reads" "$(reads_from 198.51.100.2 198.51.100.1 6643) $(reads_from 198.51.100.2 198.51.100.1 6644)" "served served"
+for source in 198.51.100.{3,9,10,20}; do
+	is "$source does not" "$(reads_from "$source" 198.51.100.1 6643) $(reads_from "$source" 198.51.100.1 6644)" "refused refused"
+done
+pid=$(gate_pid 1 nb)
+config+=("OCF_RESKEY_node_addresses=node1:198.51.100.1;node3:198.51.100.3")
+expect 1 reload-agent 0
+is "a node is replaced, without a new gate" \
+	"$(reads_from 198.51.100.2 198.51.100.1 6643) $(reads_from 198.51.100.3 198.51.100.1 6643) $(gate_pid 1 nb)" "refused served $pid"
+echo damaged >"$(state_dir 1)/ovndb/sources.json"
+is "a damaged list changes nothing" \
+	"$(reads_from 198.51.100.2 198.51.100.1 6643) $(reads_from 198.51.100.3 198.51.100.1 6643)" "refused served"
+
+ip route replace table local local 198.51.100.1 dev lo src 198.51.100.9
+expect 3 start 0
+post_promote 3 1
+ok_within 30 "[outage] a replica with another source address uses the client port" follows 3 nb "tcp:$vip:6641"
+ip route replace table local local 198.51.100.1 dev lo src 198.51.100.3
+post_promote 3 1
+ok_within 30 "and the replication port with its own" follows 3 nb tcp:198.51.100.1:6643
+expect 3 stop 0
+
+config+=("OCF_RESKEY_node_addresses=node1:[2001:DB8:0::1];node2:[2001:0db8::2]")
+expect 1 reload-agent 0
+is "IPv6" "$(reads_from 2001:db8::2 2001:db8::1 6643) $(reads_from 2001:db8::9 2001:db8::1 6643)" "served refused"
+config=("${former[@]}")
+expect 1 reload-agent 0
+
 expecting="an instance without a daemon"
 backend=$(state_dir 1)/ovndb/nb-gate/replicas
 kill_gate() { kill -KILL "$(gate_pid 1 nb)"; }

@@ -32,6 +32,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/listener_probe.h \
 	agent/host/listeners/local_sockets.c \
 	agent/host/listeners/local_sockets.h \
+	agent/host/listeners/node_sources.c \
+	agent/host/listeners/node_sources.h \
 	agent/host/listeners/port_check.c \
 	agent/host/listeners/port_check.h \
 	agent/host/listeners/readiness_check.c \

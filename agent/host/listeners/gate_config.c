@@ -149,13 +149,15 @@ static void add_replicas(json_t *arguments, const struct ovnha_context *context,
                          const struct ovnha_facts *facts, size_t i, const char *first)
 {
     json_auto_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
-    char socket[OVNHA_PATH_SIZE];
+    char socket[OVNHA_PATH_SIZE], sources[OVNHA_PATH_SIZE];
 
     for (size_t k = 0; k < json_array_size(methods); k++) {
         add_replica(arguments, json_string_value(json_array_get(methods, k)));
     }
     ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
     json_array_append_new(arguments, json_sprintf("--replica-backend=unix:%s", socket));
+    ovnha_context_path(context, OVNHA_STATE_SOURCES, sources);
+    json_array_append_new(arguments, json_sprintf("--admit=%s", sources));
 }
 
 enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,

@@ -5,17 +5,46 @@
 #include <string.h>
 
 #include "agent/base/log.h"
+#include "agent/cluster/nodes.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
 #include "gate_config.h"
 #include "libovnha/base/earlier.h"
+#include "node_sources.h"
 #include "replica_listeners.h"
+
+#define LOOK_UP_MS 1000
 
 /* A gate for clients starts and stops with their listeners. */
 static bool shares_gate_with_clients(const struct ovnha_context *context, size_t i)
 {
     return ovnha_params_is_synchronous(&context->params, i) ||
            ovnha_client_gate_is_wanted(context, i);
+}
+
+static bool has_refused(const struct ovnha_context *context, size_t i,
+                        ovnha_msec deadline)
+{
+    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), OVNHA_GATE_ANSWER_MS);
+    json_auto_t *status = nullptr;
+
+    return ovnha_gate_ask_status(context, i, &status,
+                                 ovnha_deadline_earlier(limit, deadline)) == OVNHA_OK &&
+           json_integer_value(json_object_get(status, "refused")) > 0;
+}
+
+/* A lookup is too expensive for each monitor, and only a refused host can be a new node.
+ */
+void ovnha_replica_gate_admit_nodes(const struct ovnha_context *context,
+                                    ovnha_msec deadline)
+{
+    if (context->misconfigured || !ovnha_replica_gate_is_wanted(context, 0)) {
+        return;
+    }
+    if (has_refused(context, 0, deadline)) {
+        (void)!ovnha_nodes_run_lookup(context, LOOK_UP_MS, nullptr);
+    }
+    ovnha_node_sources_refresh(context);
 }
 
 void ovnha_replica_gate_open(const struct ovnha_context *context,
@@ -27,6 +56,9 @@ void ovnha_replica_gate_open(const struct ovnha_context *context,
 
     if (shares_gate_with_clients(context, i)) {
         return;
+    }
+    if (!ovnha_facts_guarded(facts)) {
+        ovnha_node_sources_refresh(context);
     }
     enum ovnha_result result =
         ovnha_replica_gate_config(context, facts, i, first, &config, deadline, &err);

@@ -19,6 +19,10 @@ void ovnha_replica_gate_open(const struct ovnha_context *context,
                              const struct ovnha_facts *facts, size_t i, const char *first,
                              ovnha_msec deadline);
 
+/* Without a daemon, keeps the list of admitted addresses up to date. */
+void ovnha_replica_gate_admit_nodes(const struct ovnha_context *context,
+                                    ovnha_msec deadline);
+
 /* A port that is closed, or open on another address than `first`, needs no repair: the
  * plan opens it. */
 [[nodiscard]] enum ovnha_result

@@ -19,6 +19,7 @@
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
+#include "agent/host/listeners/node_sources.h"
 #include "agent/host/listeners/replica_gate.h"
 #include "agent/host/service/northd_silence.h"
 #include "agent/host/checks/schema_check.h"
@@ -224,6 +225,17 @@ void ovnha_gather_source(const struct ovnha_context *context,
     }
 }
 
+/* Only a daemon can announce an address that is not configured.  Without the address of
+ * its source, a replica uses the client port. */
+static bool would_be_refused(const struct ovnha_context *context,
+                             const struct ovnha_facts *facts, const char *addr)
+{
+    if (ovnha_facts_guarded(facts) || !facts->settings.master_ip[0]) {
+        return false;
+    }
+    return !ovnha_node_sources_admit_self(context, addr);
+}
+
 /* Chooses a link of the source, which is known only after the cluster query. */
 static void find_source(const struct ovnha_context *context, ovnha_msec deadline,
                         const struct ovnha_announced *announced,
@@ -242,6 +254,9 @@ static void find_source(const struct ovnha_context *context, ovnha_msec deadline
         if (strcmp(facts->node[i].name, source) == 0 &&
             strcmp(source, facts->self) != 0) {
             ovnha_links_source(&node, facts, deadline, facts->node[i].addr);
+            if (would_be_refused(context, facts, facts->node[i].addr)) {
+                facts->node[i].addr[0] = '\0';
+            }
             return;
         }
     }
@@ -523,6 +538,9 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     } else {
         gather_wanted(context, deadline, helper, facts);
         gather_rows(context, deadline, facts);
+    }
+    if (!ovnha_facts_guarded(facts) && action != OVNHA_STOP) {
+        ovnha_replica_gate_admit_nodes(context, deadline);
     }
     if (action == OVNHA_RESTART) {
         gather_files(context, facts);

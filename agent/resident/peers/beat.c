@@ -523,6 +523,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.storing_until = json_is_true(json_object_get(beat, "storing"))
                                            ? ovnha_deadline_after(ovnha_now(), OVNHA_HUNG_MS)
                                            : 0;
+            ovnha_peers_take_sources(r, peer, beat);
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);

@@ -22,6 +22,8 @@ void ovnha_peers_destroy(struct resident_peers *peers)
     json_decref(peers->beat.told);
     ovnha_task_kill(&peers->fencer.task);
     json_decref(peers->saved_knowledge);
+    json_decref(peers->sources.own);
+    json_decref(peers->sources.noted);
     json_decref(peers->earlier_lags);
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         json_decref(peers->gate_answer[i].status);

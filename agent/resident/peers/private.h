@@ -52,6 +52,12 @@ struct resident_fencer {
     bool has_failed;
 };
 
+struct resident_sources {
+    json_t *own;   /* the addresses of this host, or NULL */
+    json_t *noted; /* {NODE: ADDRESSES} that are in the file, or NULL */
+    ovnha_msec due;
+};
+
 struct resident_peers {
     struct ovnha_group *group;
     bool told_serving; /* in the last state message */
@@ -65,6 +71,7 @@ struct resident_peers {
     struct resident_placement placement;
     struct resident_beat beat;
     struct resident_periods periods;
+    struct resident_sources sources;
     struct resident_gate_answer gate_answer[OVNHA_DB_MAX];
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     uint64_t opened_stamp[OVNHA_DB_MAX]; /* when this node last opened a generation */
@@ -104,6 +111,11 @@ void ovnha_peers_note_lost(struct resident *r, struct resident_peer *peer,
  * written only after a change. */
 void ovnha_peers_load_knowledge(struct resident *r);
 void ovnha_peers_save_knowledge(struct resident *r);
+
+/* sources.c.  The first returns a borrowed reference. */
+json_t *ovnha_peers_own_sources(struct resident *r);
+void ovnha_peers_take_sources(struct resident *r, const struct resident_peer *peer,
+                              const json_t *beat);
 
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);

@@ -29,6 +29,8 @@ gate_libgate_a_SOURCES = \
 	gate/commands.h \
 	gate/control.c \
 	gate/control.h \
+	gate/control_plane.c \
+	gate/control_plane.h \
 	gate/database_list.c \
 	gate/database_list.h \
 	gate/database_name.c \

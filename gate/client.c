@@ -139,8 +139,14 @@ static void open_tls(int peer, int server)
     open_client(peer, server, gate_tls_accept(peer));
 }
 
+static void open_privileged(int peer, int server)
+{
+    open_client(peer, server, gate_tls_accept_control_plane(peer));
+}
+
 const struct gate_service gate_client_service = {make_room, open_opaque};
 const struct gate_service gate_tls_client_service = {make_room, open_tls};
+const struct gate_service gate_privileged_service = {make_room, open_privileged};
 
 void gate_clients_init(size_t limit, bool keeps_silent)
 {

@@ -15,6 +15,7 @@
 
 extern const struct gate_service gate_client_service;
 extern const struct gate_service gate_tls_client_service; /* TLS ends in the gate */
+extern const struct gate_service gate_privileged_service; /* see control_plane.h */
 
 struct gate_client_totals {
     size_t n, limit;

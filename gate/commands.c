@@ -107,7 +107,7 @@ static void run_drain(struct ovnha_request *request, const json_t *args)
 static void run_load_tls(struct ovnha_request *request, const json_t *args)
 {
     const struct gate_credentials pem = {gate_argument(args, 0), gate_argument(args, 1),
-                                         gate_argument(args, 2)};
+                                         gate_argument(args, 2), gate_argument(args, 3)};
     struct ovnha_err err;
 
     if (gate_tls_load(&pem, &err) == OVNHA_OK) {
@@ -137,7 +137,8 @@ static const struct gate_command commands[] = {
     {"gate/exempt", "usage: gate/exempt ID...", 1, SIZE_MAX, run_exempt},
     {"gate/release", "usage: gate/release EPOCH", 1, 1, run_release},
     {"gate/drain", "usage: gate/drain [MS]", 0, 1, run_drain},
-    {"gate/load-tls", "usage: gate/load-tls KEY CERT CA", 3, 3, run_load_tls},
+    {"gate/load-tls", "usage: gate/load-tls KEY CERT CA [CONTROL-CA]", 3, 4,
+     run_load_tls},
     {"gate/set-probe", "usage: gate/set-probe MS", 1, 1, run_set_probe},
     {"exit", "usage: exit", 0, 0, gate_control_exit},
 };

@@ -102,6 +102,7 @@ static void start_gate(void)
     gate_replicas_set_probe(options.probe_ms);
     gate_replicas_set_plain(options.plain_replicas);
     if (options.replicas_only) {
+        gate_barrier_await(&(struct gate_ids){}, false); /* for privileged clients */
         server_timer = gate_timer_new(exit_without_server, NULL);
         ovnha_loop_timer_set(server_timer, SERVER_CHECK_MS);
     }

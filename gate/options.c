@@ -15,8 +15,9 @@
 #include "replica.h"
 #include "tcp.h"
 
-#define UNIX_PREFIX "unix:"
-#define TLS_PREFIX  "ssl:"
+#define UNIX_PREFIX       "unix:"
+#define TLS_PREFIX        "ssl:"
+#define PRIVILEGED_PREFIX "privileged:"
 
 static const char usage[] =
     "Usage: ovnha-gate {--database FILE | --replicas-only} --control SOCKET --pidfile FILE\n"
@@ -29,6 +30,7 @@ static const char usage[] =
     "         [--admit FILE]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--peer-ca-cert FILE ...] [--lenient-tls] [--plain-replicas]\n"
+    "         [--control-ca-cert FILE] [--client privileged:ADDR:PORT=BACKEND ...]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-gate --control SOCKET --pidfile FILE [--user USER[:GROUP]]\n"
     "         [--detach] [--access-like FILE] --forward unix:PATH=unix:PATH\n"
@@ -100,8 +102,12 @@ static struct gate_listener_config *add_pair(struct gate_options *options,
 static struct gate_listener_config *add_clients(struct gate_options *options,
                                                 const char *text)
 {
+    const char *privileged = ovnha_skip_prefix(text, PRIVILEGED_PREFIX);
     const char *rest = ovnha_skip_prefix(text, TLS_PREFIX);
 
+    if (privileged) {
+        return add_pair(options, privileged, &gate_privileged_service);
+    }
     return rest ? add_pair(options, rest, &gate_tls_client_service)
                 : add_pair(options, text, &gate_client_service);
 }
@@ -182,7 +188,7 @@ static void add_peer_ca(void *options, const char *path)
     ovnha_pem_file_free(pem);
 }
 
-/* No client waits for such a gate, so it can wait for a port, as ovsdb-server does. */
+/* No promotion waits for such a gate, so it can wait for a port, as ovsdb-server does. */
 static void apply_replicas_only(struct gate_options *options)
 {
     options->no_watch = true;
@@ -190,7 +196,9 @@ static void apply_replicas_only(struct gate_options *options)
         gate_fatal("--durable cannot be combined with --replicas-only; remove one");
     }
     for (size_t i = 0; i < options->n_listeners; i++) {
-        if (options->listeners[i].service != &gate_replica_service) {
+        const struct gate_service *service = options->listeners[i].service;
+
+        if (service != &gate_replica_service && service != &gate_privileged_service) {
             gate_fatal("--client cannot be combined with --replicas-only; remove one");
         }
         options->listeners[i].is_optional = true;
@@ -207,6 +215,7 @@ static void check_paths(const struct gate_options *options)
     gate_require_absolute(options->tls_files.key);
     gate_require_absolute(options->tls_files.certificate);
     gate_require_absolute(options->tls_files.ca);
+    gate_require_absolute(options->tls_files.control_ca);
     for (size_t i = 0; i < options->n_listeners; i++) {
         gate_require_absolute(options->listeners[i].backend->path);
     }
@@ -229,8 +238,10 @@ static void check(const struct gate_options *options)
         gate_require(options->n_listeners > 0, "--client or --replica");
     }
     for (size_t i = 0; i < options->n_listeners; i++) {
+        const struct gate_service *service = options->listeners[i].service;
+
         gate_require(options->listeners[i].backend->name, "--replica-backend");
-        if (options->listeners[i].service == &gate_tls_client_service) {
+        if (service == &gate_tls_client_service || service == &gate_privileged_service) {
             gate_require(tls->key, "--private-key");
         }
     }
@@ -268,6 +279,7 @@ void gate_options_parse(int argc, char **argv, struct gate_options *options)
         {"private-key", .text = &options->tls_files.key},
         {"certificate", .text = &options->tls_files.certificate},
         {"ca-cert", .text = &options->tls_files.ca},
+        {"control-ca-cert", .text = &options->tls_files.control_ca},
         {"peer-ca-cert", .parse = add_peer_ca},
         {"lenient-tls", .flag = &options->tls_policy.is_lenient},
         {"plain-replicas", .flag = &options->plain_replicas},

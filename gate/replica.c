@@ -278,7 +278,7 @@ static void open_replica(int peer, int server)
     gate_inactivity_reset(&replica->inactivity, ovnha_now());
     gate_tcp_keep_alive(peer);
     gate_session_open(session, &class, peer, server,
-                      is_plain ? nullptr : gate_tls_accept(peer));
+                      is_plain ? nullptr : gate_tls_accept_control_plane(peer));
 }
 
 void gate_replicas_set_plain(bool plain)

@@ -9,6 +9,7 @@
 #include <openssl/x509v3.h>
 
 #include "address.h"
+#include "control_plane.h"
 #include "libovnha/base/pem_file.h"
 #include "log.h"
 
@@ -16,6 +17,7 @@ struct fingerprint {
     unsigned char key[SHA256_DIGEST_LENGTH];
     unsigned char certificate[SHA256_DIGEST_LENGTH];
     unsigned char ca[SHA256_DIGEST_LENGTH];
+    unsigned char control_ca[SHA256_DIGEST_LENGTH];
 };
 
 static const struct gate_credentials *paths; /* NULL: TLS is off */
@@ -33,6 +35,10 @@ static struct fingerprint fingerprint_of(const struct gate_credentials *pem)
     SHA256((const unsigned char *)pem->certificate, strlen(pem->certificate),
            result.certificate);
     SHA256((const unsigned char *)pem->ca, strlen(pem->ca), result.ca);
+    if (pem->control_ca) {
+        SHA256((const unsigned char *)pem->control_ca, strlen(pem->control_ca),
+               result.control_ca);
+    }
     return result;
 }
 
@@ -41,6 +47,9 @@ enum ovnha_result gate_tls_load(const struct gate_credentials *pem, struct ovnha
     if (!paths) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "TLS is off; start the gate with --private-key");
+    }
+    if (paths->control_ca && !pem->control_ca) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "the control plane's CA is missing");
     }
     const struct fingerprint fingerprint = fingerprint_of(pem);
 
@@ -72,10 +81,14 @@ static bool load_files(struct ovnha_err *err)
     char *key = ovnha_pem_file_read(paths->key, err);
     char *certificate = key ? ovnha_pem_file_read(paths->certificate, err) : NULL;
     char *ca = certificate ? ovnha_pem_file_read(paths->ca, err) : NULL;
-    const struct gate_credentials pem = {key, certificate, ca};
-    const bool ok = ca && gate_tls_load(&pem, err) == OVNHA_OK;
+    const bool needs_control_ca = ca && paths->control_ca;
+    char *control_ca =
+        needs_control_ca ? ovnha_pem_file_read(paths->control_ca, err) : NULL;
+    const struct gate_credentials pem = {key, certificate, ca, control_ca};
+    const bool is_read = needs_control_ca ? control_ca != NULL : ca != NULL;
+    const bool ok = is_read && gate_tls_load(&pem, err) == OVNHA_OK;
 
-    if (ca && !ok) {
+    if (is_read && !ok) {
         const struct ovnha_err cause = *err;
 
         ovnha_fail(err, OVNHA_ERR_INVALID, "%s; check %s, %s and %s", cause.text,
@@ -84,6 +97,7 @@ static bool load_files(struct ovnha_err *err)
     ovnha_pem_file_free(key);
     ovnha_pem_file_free(certificate);
     ovnha_pem_file_free(ca);
+    ovnha_pem_file_free(control_ca);
     return ok;
 }
 
@@ -104,10 +118,15 @@ void gate_tls_open(const struct gate_credentials *files,
     context = gate_check_memory(SSL_CTX_new(TLS_method())); /* has no certificate */
 }
 
+static bool is_readable(const char *path)
+{
+    return !path || access(path, R_OK) == 0;
+}
+
 static bool files_are_readable(void)
 {
-    return access(paths->key, R_OK) == 0 && access(paths->certificate, R_OK) == 0 &&
-           access(paths->ca, R_OK) == 0;
+    return is_readable(paths->key) && is_readable(paths->certificate) &&
+           is_readable(paths->ca) && is_readable(paths->control_ca);
 }
 
 static SSL *new_session(int fd, void (*set_role)(SSL *))
@@ -132,6 +151,16 @@ static SSL *new_session(int fd, void (*set_role)(SSL *))
 SSL *gate_tls_accept(int fd)
 {
     return new_session(fd, SSL_set_accept_state);
+}
+
+SSL *gate_tls_accept_control_plane(int fd)
+{
+    SSL *tls = gate_tls_accept(fd);
+
+    if (tls) {
+        gate_control_plane_require(tls);
+    }
+    return tls;
 }
 
 SSL *gate_tls_connect(int fd, const char *target)

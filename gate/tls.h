@@ -18,6 +18,7 @@ void gate_tls_open(const struct gate_credentials *files,
 /* These return the server or client side of a new TLS session, or NULL if TLS is off.
  * `target` names the server in the log, and must remain valid. */
 SSL *gate_tls_accept(int fd);
+SSL *gate_tls_accept_control_plane(int fd); /* see control_plane.h */
 SSL *gate_tls_connect(int fd, const char *target);
 
 /* Logs why an operation on `tls` failed, unless the peer just disconnected. */

@@ -7,6 +7,7 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 
+#include "control_plane.h"
 #include "log.h"
 
 /* The defaults of ovsdb-server 3.6 and later. */
@@ -181,6 +182,12 @@ static bool use_certificates(SSL_CTX *context, const char *pem, certificate_user
     return true;
 }
 
+static bool use_control_ca(SSL_CTX *context, const char *pem, struct ovnha_err *err)
+{
+    return !pem ||
+           check(gate_control_plane_trust(context, pem), "control plane's CA", err);
+}
+
 /* ovsdb-server also goes on without these certificates. */
 static void add_peer_ca(SSL_CTX *context, const char *pem)
 {
@@ -230,7 +237,8 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
     if (check(context && apply_policy(context, policy), "TLS library", err) &&
         check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&
         use_key(context, pem->key, err) &&
-        check(use_certificates(context, pem->ca, use_ca), "CA certificate", err)) {
+        check(use_certificates(context, pem->ca, use_ca), "CA certificate", err) &&
+        use_control_ca(context, pem->control_ca, err)) {
         add_peer_ca(context, policy->peer_ca);
         set_defaults(context);
         return context;

@@ -13,6 +13,7 @@
 
 struct gate_credentials {
     const char *key, *certificate, *ca;
+    const char *control_ca; /* see control_plane.h; or NULL */
 };
 
 /* NULL or an invalid value selects the default. */

@@ -144,9 +144,8 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "A second Southbound port, such as 26642, for clients that sb_rbac_role must "
             "not restrict: Neutron, or an ovn-northd on another host. It uses the "
-            "address and protocol of sb_master_port and accepts every certificate of the "
-            "CA, so limit access to it with a firewall. By default, this port is "
-            "disabled.",
+            "address and protocol of sb_master_port, and requires the CA of "
+            "ovn_nb_db_cacert if Northbound has TLS. By default, this port is disabled.",
     },
     DATABASE_PARAMS(2, "ic_nb", "ovn-ic-nb", "IC Northbound", "6645", "6647",
                     "ovn-ic in every zone, and clients that create transit switches"),

@@ -288,7 +288,7 @@ static void judge_bypass(const struct subject *s,
         snprintf(port, sizeof port, "%u", row->port);
         ovnha_advise(
             s->findings,
-            "if a firewall blocks chassis from port %s, declare the port as privileged",
+            "if only the control plane uses port %s, declare the port as privileged",
             port);
         ovnha_by_parameter(s->findings, s->params->settings.resource,
                            "sb_privileged_port", port);

@@ -256,7 +256,7 @@ static bool check_credentials(const char *text, size_t length)
 
     (void)length;
     parts[fuzz_below(COUNT(parts))] = text;
-    const struct gate_credentials credentials = {parts[0], parts[1], parts[2]};
+    const struct gate_credentials credentials = {parts[0], parts[1], parts[2], parts[2]};
     SSL_CTX *context =
         gate_tls_context_new(&credentials, &(struct gate_tls_policy){0}, &err);
     const bool ok = context != NULL;

@@ -79,6 +79,38 @@ def only_certificates_of_the_ca_are_accepted(lab):
 
 
 @case
+def replicas_need_a_certificate_of_the_control_plane(lab):
+    lab.certificates("ca", "active", "replica")
+    lab.certificates("switchca", "chassis")
+    lab.certificates("next", "renewed")
+    lab.certificates("northbound", "neutron")
+    # A CA that has the name of the control plane's, but not its key.
+    os.mkdir(lab.path("twin"))
+    run("bash", "-c", '. "$OVNHA_SRCDIR/tests/lib/certificates.sh"; make_ca ca; '
+        'make_certificate replica ca', cwd=lab.path("twin"))
+    for name, parts in [("all", ["ca", "switchca", "next", "twin/ca"]),
+                        ("control", ["next", "northbound"])]:
+        with open(lab.path(name + ".pem"), "w") as file:
+            file.write("".join(read(lab, *(part + ".pem" for part in parts))))
+    lab.start_active()
+    gate = lab.start_gate(*lab.tls_options("active", "all"),
+                          "--control-ca-cert=" + lab.path("control.pem"))
+
+    def served():
+        return [name for name in ("replica", "renewed", "chassis", "neutron", "twin/replica")
+                if is_served(lab.tls(name))]
+    same(served(), ["replica", "renewed"])
+    try:
+        gate.ctl("gate/load-tls", *read(lab, "active.key", "active.pem", "all.pem"))
+        assert False
+    except Refused:
+        same(served(), ["replica", "renewed"])
+    shutil.copy(lab.path("ca.pem"), lab.path("control.pem"))
+    gate.ctl("gate/load-tls", *read(lab, "active.key", "active.pem", "all.pem", "control.pem"))
+    same(served(), ["replica"])
+
+
+@case
 def protocols_and_ciphers_are_restricted(lab):
     start(lab, "--ssl-protocols=TLSv1.2", "--ssl-ciphers=ECDHE-ECDSA-AES128-GCM-SHA256")
     tls = lab.tls("replica")

@@ -556,6 +556,47 @@ for option in --peer-ca-cert --peer; do
 	plan demote 0
 done
 
+make_ca switchca
+make_certificate chassis2 switchca
+cat chassis1.pem switchca.pem >both.pem
+as_chassis() { # METHOD
+	local tls=(--private-key="$work/chassis2.key" --certificate="$work/chassis2.pem" --ca-cert="$work/chassis1.pem")
+	write sb "$1"
+}
+one_ca=("${config[@]}")
+config+=(OCF_RESKEY_nb_master_protocol=ssl OCF_RESKEY_ovn_nb_db_{privkey="$work/chassis1.key",{cert,cacert}="$work/chassis1.pem"}
+	OCF_RESKEY_ovn_sb_db_cacert="$work/both.pem")
+for mode in synchronous asynchronous; do
+	expecting="two CAs, $mode"
+	expect 1 stop 0 "${both[@]}"
+	expect 1 start 0
+	if [[ $mode == synchronous ]]; then
+		promote
+		add_row sb pssl:7660
+		add_row sb pssl:7661 read_only=true
+		monitor
+		is "$expecting: a chassis can use only the rows with a restriction" \
+			"$(as_chassis "ssl:$vip:7660") $(as_chassis "ssl:$vip:7661") $(write sb "ssl:$vip:7660")" "unreachable read-only written"
+		sbctl 1 set-connection pssl:16642
+		monitor
+	else
+		expect 1 promote 0
+		pid=$(gate_pid 1 sb)
+		expect 1 monitor 8 "${as_promoted[@]}"
+		is "a monitor keeps the gate, and the user's row is gone" "$(gate_pid 1 sb) $(sbctl 1 get-connection | grep -c 16642)" "$pid 0"
+	fi
+	is "$expecting: a chassis reaches only the restricted port" \
+		"$(as_chassis "ssl:$vip:6642") $(as_chassis "ssl:$vip:16642") $(as_chassis ssl:127.0.0.1:6644)" \
+		"denied unreachable unreachable"
+	is "$expecting: the control plane reaches the others" \
+		"$(write sb "ssl:$vip:16642") $(write sb ssl:127.0.0.1:6644)" "written read-only"
+done
+expect 1 demote 0
+is "the demotion closes every port" "$(listening)" ""
+expect 1 stop 0
+config=("${one_ca[@]}")
+expect 1 start 0
+
 expecting="a load balancer, with IPv6"
 promote OCF_RESKEY_listen_on_master_ip_only=no OCF_RESKEY_master_ip=2001:db8::10
 is "every address is served" "$(write nb 'tcp:[::1]:6641') $(write nb tcp:127.0.0.7:6641)" "written written"

@@ -18,6 +18,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/database/file_notes.h \
 	agent/host/database/file_origin.c \
 	agent/host/database/file_origin.h \
+	agent/host/database/file_stamp.c \
+	agent/host/database/file_stamp.h \
 	agent/host/database/installed_schema.c \
 	agent/host/database/installed_schema.h \
 	agent/host/database/open_file.c \
@@ -30,7 +32,5 @@ agent_libagent_a_SOURCES += \
 agent_libhelper_a_SOURCES += \
 	agent/host/database/checkpoint.c \
 	agent/host/database/checkpoint.h \
-	agent/host/database/file_stamp.c \
-	agent/host/database/file_stamp.h \
 	agent/host/database/file_sync.c \
 	agent/host/database/file_sync.h

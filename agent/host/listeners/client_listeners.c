@@ -9,6 +9,7 @@
 #include "gate_config.h"
 #include "agent/host/service/gate_process.h"
 #include "libovnha/rules/gated_rows.h"
+#include "replica_listeners.h"
 #include "served_rows.h"
 
 /* One round removes rows, one writes ours, and the next finds nothing to do unless
@@ -35,7 +36,7 @@ static size_t list_listeners(const struct ovnha_context *context, size_t i, json
     specs[0] = (struct ovnha_listener_spec){
         .name = "clients", .role = params->rbac_role, .probe_ms = probe_ms};
     ovnha_method_passive(specs[0].target, params->protocol, addr, params->port);
-    if (!params->privileged_port) {
+    if (!params->privileged_port || ovnha_replica_gate_has_privileged_port(context, i)) {
         return 1;
     }
     specs[1] = (struct ovnha_listener_spec){
@@ -47,16 +48,29 @@ static size_t list_listeners(const struct ovnha_context *context, size_t i, json
     return 2;
 }
 
+static const char *find_objection(const struct ovnha_context *context, size_t i,
+                                  json_t *json)
+{
+    struct ovnha_connection row;
+
+    ovnha_connection_parse(json, &row);
+    if (row.port == ovnha_params_of_db(&context->params, i)->privileged_port &&
+        ovnha_replica_gate_has_privileged_port(context, i)) {
+        return "the gate serves sb_privileged_port";
+    }
+    return ovnha_row_objection(&context->params, i, json);
+}
+
 /* The operations that remove the user's rows that the parameters rule out, or NULL. */
-static json_t *remove_forbidden_rows(const struct ovnha_params *params, size_t i,
+static json_t *remove_forbidden_rows(const struct ovnha_context *context, size_t i,
                                      json_t *rows, int log_level)
 {
-    const struct ovnha_database *database = params->settings.db[i].database;
+    const struct ovnha_database *database = context->params.settings.db[i].database;
     json_auto_t *uuids = json_array();
 
     for (size_t k = 0; k < json_array_size(rows); k++) {
         json_t *json = json_array_get(rows, k);
-        const char *objection = ovnha_row_objection(params, i, json);
+        const char *objection = find_objection(context, i, json);
         struct ovnha_connection row;
 
         ovnha_connection_parse(json, &row);
@@ -89,7 +103,7 @@ static enum ovnha_result find_changes(const struct ovnha_context *context,
     json_t *rows = json_object_get(json_array_get(results, 0), "rows");
 
     *changes = (struct ovnha_connection_changes){
-        .operations = remove_forbidden_rows(&context->params, i, rows, log_level)};
+        .operations = remove_forbidden_rows(context, i, rows, log_level)};
     if (result != OVNHA_OK || changes->operations) {
         return result;
     }

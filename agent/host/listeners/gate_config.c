@@ -45,7 +45,7 @@ static json_t *listener_of(const struct ovnha_connection *row, const char *prefi
                         row->port);
 }
 
-static void add_client(struct ovnha_gate_config *config, json_t *json,
+static void add_client(struct ovnha_gate_config *config, json_t *rows, json_t *json,
                        const struct ovnha_params *params, size_t i, bool has_files)
 {
     const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
@@ -54,9 +54,11 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
 
     ovnha_connection_parse(json, &row);
     const bool ends_tls = gate_ends_tls(&row, has_files);
+    const char *prefix =
+        ovnha_row_is_privileged(params, i, rows, &row) ? "privileged:" : "ssl:";
     json_t *client =
         json_pack("{s:o,s:b,s:s,s:b,s:i,s:b}", "listen",
-                  listener_of(&row, ends_tls ? "ssl:" : "", &params->settings), "tls",
+                  listener_of(&row, ends_tls ? prefix : "", &params->settings), "tls",
                   row.protocol == OVNHA_SSL && !ends_tls, "role", row.role, "read_only",
                   row.read_only, "dscp", ovnha_gated_row_dscp(json), "optional",
                   !ovnha_is_client_port(db, row.port));
@@ -160,6 +162,22 @@ static void add_replicas(json_t *arguments, const struct ovnha_context *context,
     json_array_append_new(arguments, json_sprintf("--admit=%s", sources));
 }
 
+/* The replicas' backend accepts writes.  Like the default socket, the port is open
+ * whether or not the server is writable. */
+static void add_privileged_port(json_t *arguments, const struct ovnha_context *context,
+                                size_t i)
+{
+    const struct ovnha_connection row = {
+        .is_listener = true,
+        .port = ovnha_params_of_db(&context->params, i)->privileged_port};
+    json_auto_t *listener = listener_of(&row, "privileged:", &context->params.settings);
+    char socket[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
+    json_array_append_new(arguments, json_sprintf("--client=%s=unix:%s",
+                                                  json_string_value(listener), socket));
+}
+
 enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
                                             const struct ovnha_facts *facts, size_t i,
                                             const char *first, json_t **config,
@@ -169,6 +187,9 @@ enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
 
     *config = json_pack("{s:o}", "arguments", arguments);
     add_replicas(arguments, context, facts, i, first);
+    if (ovnha_replica_gate_has_privileged_port(context, i)) {
+        add_privileged_port(arguments, context, i);
+    }
     if (facts->settings.db[i].protocol != OVNHA_SSL) {
         return OVNHA_OK;
     }
@@ -226,7 +247,8 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     for (size_t k = 0; k < json_array_size(rows); k++) {
         if (ovnha_gate_serves_row(&context->params, i, rows, k)) {
             json_array_append(config->rows, json_array_get(rows, k));
-            add_client(config, json_array_get(rows, k), &context->params, i, has_files);
+            add_client(config, rows, json_array_get(rows, k), &context->params, i,
+                       has_files);
         }
     }
     config->keeps_silent = tolerates_silence(config, &context->params, i);

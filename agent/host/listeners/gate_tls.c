@@ -6,7 +6,7 @@
 
 #include "agent/host/service/tls_versions.h"
 #include "libovnha/base/json_member.h"
-#include "libovnha/base/text_match.h"
+#include "served_rows.h"
 
 /* Any other value has a meaning only for the server, such as "none" for the CA. */
 static const char *table_file(const json_t *ssl, const char *column)
@@ -14,11 +14,6 @@ static const char *table_file(const json_t *ssl, const char *column)
     const char *path = ovnha_json_string_or_empty(ssl, column);
 
     return path[0] == '/' ? path : nullptr;
-}
-
-static bool is_complete(const struct ovnha_tls_files *files)
-{
-    return files->privkey && files->cert && files->cacert;
 }
 
 bool ovnha_gate_tls_files(const struct ovnha_params *params, size_t i, const json_t *ssl,
@@ -31,7 +26,7 @@ bool ovnha_gate_tls_files(const struct ovnha_params *params, size_t i, const jso
     *files = (struct ovnha_tls_files){.privkey = table_file(ssl, "private_key"),
                                       .cert = table_file(ssl, "certificate"),
                                       .cacert = table_file(ssl, "ca_cert")};
-    return is_complete(files);
+    return files->privkey && files->cert && files->cacert;
 }
 
 static void add_option(json_t *arguments, const char *name, const char *value)
@@ -80,29 +75,11 @@ void ovnha_gate_tls_add_options(json_t *arguments, const struct ovnha_params *pa
         add_option(arguments, settings[k][0], settings[k][settings[k][1][0] ? 1 : 2]);
     }
     add_peer_cas(arguments, options->server.args);
+    const char *control_ca = ovnha_control_plane_ca(params, i);
+
+    add_option(arguments, "control-ca-cert", control_ca ? control_ca : "");
     /* A mistake in the table can be corrected only while the gate runs. */
     if (params->settings.db[i].protocol != OVNHA_SSL) {
         json_array_append_new(arguments, json_string("--lenient-tls"));
     }
-}
-
-const char *ovnha_gate_option(const json_t *config, const char *option)
-{
-    const json_t *arguments = json_object_get(config, "arguments");
-    const char *value = nullptr;
-
-    for (size_t k = 0; k < json_array_size(arguments) && !value; k++) {
-        value =
-            ovnha_skip_prefix(json_string_value(json_array_get(arguments, k)), option);
-    }
-    return value;
-}
-
-bool ovnha_gate_stored_files(const json_t *config, struct ovnha_tls_files *files)
-{
-    *files =
-        (struct ovnha_tls_files){.privkey = ovnha_gate_option(config, "--private-key="),
-                                 .cert = ovnha_gate_option(config, "--certificate="),
-                                 .cacert = ovnha_gate_option(config, "--ca-cert=")};
-    return is_complete(files);
 }

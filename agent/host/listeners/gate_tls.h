@@ -17,10 +17,4 @@ bool ovnha_gate_tls_files(const struct ovnha_params *params, size_t i, const jso
 void ovnha_gate_tls_add_options(json_t *arguments, const struct ovnha_params *params,
                                 size_t i, const json_t *ssl);
 
-/* The value of `option`, such as "--ca-cert=", in a stored configuration; or NULL. */
-const char *ovnha_gate_option(const json_t *config, const char *option);
-
-/* The files in a stored configuration, which point into it.  False if it has none. */
-bool ovnha_gate_stored_files(const json_t *config, struct ovnha_tls_files *files);
-
 #endif

@@ -15,6 +15,7 @@
 #include "agent/state/writer.h"
 #include "libovnha/base/socket_diag.h"
 #include "libovnha/ovsdb/private_socket.h"
+#include "served_rows.h"
 
 /* The kernel doubles it, which gives the default maximum of net.ipv4.tcp_wmem. */
 #define SEND_BUFFER_SIZE (2 * 1024 * 1024)
@@ -35,6 +36,22 @@ bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
 
     ovnha_replica_listeners_remote(context, i, backend);
     return strcmp(remote, backend) == 0;
+}
+
+bool ovnha_replica_gate_has_privileged_port(const struct ovnha_context *context, size_t i)
+{
+    const struct ovnha_params *params = &context->params;
+    const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+    struct ovnha_cluster_node self;
+
+    if (ovnha_params_is_synchronous(params, i) || db->protocol != OVNHA_SSL) {
+        return false;
+    }
+    if (!db->privileged_port || !ovnha_control_plane_ca(params, i)) {
+        return false;
+    }
+    ovnha_links_find(context, context->invocation->node, &self);
+    return self.link[0].addr[0]; /* otherwise there is no such gate */
 }
 
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,

@@ -23,6 +23,11 @@ bool ovnha_replica_listeners_use(const struct ovnha_context *context, size_t i,
 /* Whether the server listens on the backend. */
 bool ovnha_replica_listeners_have_backend(const struct ovnha_context *context, size_t i);
 
+/* Whether the replica gate serves the privileged port too, because the server has only
+ * one CA file for all of its listeners. */
+bool ovnha_replica_gate_has_privileged_port(const struct ovnha_context *context,
+                                            size_t i);
+
 /* The passive methods on all links, as a new array. */
 json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
                                         const struct ovnha_facts *facts, size_t i,

@@ -2,9 +2,13 @@
 /* Decides which Connection rows are served, given the parameters of their resource. */
 #include "served_rows.h"
 
+#include <string.h>
+#include <unistd.h>
+
 #include <ovnha/text.h>
 
 #include "agent/host/service/gate_process.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/rules/gated_rows.h"
 
 bool ovnha_is_client_port(const struct ovnha_db_params *db, uint16_t port)
@@ -23,6 +27,50 @@ static bool is_reserved(const struct ovnha_params *params, uint16_t port)
         }
     }
     return false;
+}
+
+/* Only the control plane uses Northbound.  A resource for Southbound alone may have the
+ * parameters of another one, without its files. */
+const char *ovnha_control_plane_ca(const struct ovnha_params *params, size_t i)
+{
+    constexpr size_t NORTHBOUND = 0; /* in ovnha_databases */
+    const struct ovnha_db_params *nb = &params->given[NORTHBOUND];
+    const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+    if (strcmp(params->settings.db[i].database->name, "sb") != 0) {
+        return nullptr;
+    }
+    if (nb->protocol != OVNHA_SSL) {
+        return nullptr;
+    }
+    if (db->protocol == OVNHA_SSL && strcmp(nb->tls.cacert, db->tls.cacert) == 0) {
+        return nullptr;
+    }
+    const bool is_served = params->databases & 1U << NORTHBOUND;
+
+    return is_served || access(nb->tls.cacert, F_OK) == 0 ? nb->tls.cacert : nullptr;
+}
+
+static bool has_rbac(json_t *rows)
+{
+    for (size_t k = 0; k < json_array_size(rows); k++) {
+        if (ovnha_json_string_or_empty(json_array_get(rows, k), "role")[0]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* With RBAC, any other port without restrictions would be a way around it. */
+bool ovnha_row_is_privileged(const struct ovnha_params *params, size_t i, json_t *rows,
+                             const struct ovnha_connection *row)
+{
+    const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+    if (!ovnha_control_plane_ca(params, i) || row->port == db->port) {
+        return false;
+    }
+    return row->port == db->privileged_port || (has_rbac(rows) && !row->read_only);
 }
 
 static bool competes_for_client_port(const struct ovnha_params *params, size_t i,

@@ -7,8 +7,11 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
+#include "agent/host/database/file_stamp.h"
+#include "gate_process.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/base/pem_file.h"
+#include "libovnha/base/text_match.h"
 
 /* Replicas that respond confirm within milliseconds; others are not worth an outage. */
 #define DRAIN_MS      "1000"
@@ -87,16 +90,48 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
     }
 }
 
-enum ovnha_result ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
+json_t *ovnha_gate_tls_paths(const struct ovnha_context *context, size_t i)
+{
+    static const char *const options[OVNHA_GATE_PEM_FILES] = {
+        "--private-key=", "--certificate=", "--ca-cert=", "--control-ca-cert="};
+    json_auto_t *config = ovnha_client_gate_is_wanted(context, i)
+                              ? ovnha_gate_load(context, i)
+                              : ovnha_replica_gate_load(context, i);
+    const json_t *arguments = json_object_get(config, "arguments");
+    json_t *paths = json_array();
+
+    for (size_t k = 0; k < OVNHA_GATE_PEM_FILES; k++) {
+        for (size_t at = 0; at < json_array_size(arguments); at++) {
+            const char *argument = json_string_value(json_array_get(arguments, at));
+            const char *path = ovnha_skip_prefix(argument, options[k]);
+
+            if (path) {
+                json_array_append_new(paths, json_string(path));
+            }
+        }
+    }
+    return paths;
+}
+
+uint64_t ovnha_gate_tls_stamp(const json_t *paths)
+{
+    uint64_t stamp = 0;
+
+    for (size_t k = 0; k < json_array_size(paths); k++) {
+        stamp =
+            stamp * 31 + ovnha_file_stamp(json_string_value(json_array_get(paths, k)));
+    }
+    return stamp;
+}
+
+enum ovnha_result ovnha_gate_credentials_read(const json_t *paths,
                                               struct ovnha_gate_credentials *pem,
                                               struct ovnha_err *err)
 {
-    const char *const paths[OVNHA_GATE_PEM_FILES] = {tls->privkey, tls->cert,
-                                                     tls->cacert};
-
     *pem = (struct ovnha_gate_credentials){.command.method = "gate/load-tls"};
-    for (size_t k = 0; k < OVNHA_GATE_PEM_FILES; k++) {
-        pem->text[k] = ovnha_pem_file_read(paths[k], err);
+    for (size_t k = 0; k < OVNHA_GATE_PEM_FILES && k < json_array_size(paths); k++) {
+        pem->text[k] =
+            ovnha_pem_file_read(json_string_value(json_array_get(paths, k)), err);
         if (!pem->text[k]) {
             ovnha_gate_credentials_free(pem);
             return OVNHA_ERR_INVALID;
@@ -116,9 +151,13 @@ void ovnha_gate_credentials_free(struct ovnha_gate_credentials *pem)
 enum ovnha_result ovnha_gate_offer_credentials(const struct ovnha_context *context,
                                                size_t i, struct ovnha_err *err)
 {
+    json_auto_t *paths = ovnha_gate_tls_paths(context, i);
     struct ovnha_gate_credentials pem;
-    enum ovnha_result result =
-        ovnha_gate_credentials_read(&context->params.tls[i], &pem, err);
+
+    if (json_array_size(paths) == 0) {
+        return OVNHA_OK;
+    }
+    enum ovnha_result result = ovnha_gate_credentials_read(paths, &pem, err);
 
     if (result != OVNHA_OK) {
         return result;

@@ -34,7 +34,15 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
 ovnha_gate_offer_credentials(const struct ovnha_context *context, size_t i,
                              struct ovnha_err *err);
 
-#define OVNHA_GATE_PEM_FILES 3
+/* The key, the certificate, the CA, and the control plane's CA if there is one. */
+#define OVNHA_GATE_PEM_FILES 4
+
+/* The paths of those files in the gate's stored arguments, as a new array that is empty
+ * without TLS. */
+json_t *ovnha_gate_tls_paths(const struct ovnha_context *context, size_t i);
+
+/* Changes when one of the files does. */
+uint64_t ovnha_gate_tls_stamp(const json_t *paths);
 
 /* The command for that, and the texts that it refers to. */
 struct ovnha_gate_credentials {
@@ -44,8 +52,8 @@ struct ovnha_gate_credentials {
 
 /* After a failure, there is nothing to free. */
 [[nodiscard]] enum ovnha_result
-ovnha_gate_credentials_read(const struct ovnha_tls_files *tls,
-                            struct ovnha_gate_credentials *pem, struct ovnha_err *err);
+ovnha_gate_credentials_read(const json_t *paths, struct ovnha_gate_credentials *pem,
+                            struct ovnha_err *err);
 void ovnha_gate_credentials_free(struct ovnha_gate_credentials *pem);
 
 #endif

@@ -8,8 +8,6 @@
 
 #include <qb/qblog.h>
 
-#include "agent/host/database/file_stamp.h"
-#include "agent/host/listeners/gate_tls.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
 
@@ -70,24 +68,16 @@ static void send_credentials(struct resident_gate *gate)
     if (gate->connection.pending || !mode || strcmp(mode, "control") != 0) {
         return;
     }
-    json_auto_t *config = ovnha_gate_load(gate->r->context, gate->i);
-    struct ovnha_tls_files files;
-    const struct ovnha_tls_files *tls = &files;
-
-    if (!ovnha_gate_stored_files(config, &files)) {
-        return;
-    }
-    const uint64_t stamp = ovnha_file_stamp(tls->privkey) +
-                           3 * ovnha_file_stamp(tls->cert) +
-                           5 * ovnha_file_stamp(tls->cacert);
+    json_auto_t *paths = ovnha_gate_tls_paths(gate->r->context, gate->i);
+    const uint64_t stamp = ovnha_gate_tls_stamp(paths);
     struct ovnha_gate_credentials pem;
     struct ovnha_err err;
 
-    if (stamp == gate->connection.tls_stamp) {
+    if (json_array_size(paths) == 0 || stamp == gate->connection.tls_stamp) {
         return;
     }
     gate->connection.tls_stamp = stamp;
-    if (ovnha_gate_credentials_read(tls, &pem, &err) != OVNHA_OK) {
+    if (ovnha_gate_credentials_read(paths, &pem, &err) != OVNHA_OK) {
         note_rejection(gate, err.text);
         return;
     }

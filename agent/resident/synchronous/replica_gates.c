@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Supervises the gates of the asynchronous databases.  No client depends on them, so
- * their failure never moves the role. */
+/* Supervises the gates of the asynchronous databases.  The client ports do not depend on
+ * them, so their failure never moves the role. */
 #include "private.h"
 
 #include <stdio.h>

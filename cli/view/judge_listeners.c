@@ -8,6 +8,7 @@
 #include <glib.h>
 
 #include "libovnha/base/shell_word.h"
+#include "libovnha/base/text_match.h"
 #include "listeners.h"
 
 void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
@@ -33,6 +34,7 @@ struct subject {
     const struct ovnha_cli_listeners *listeners;
     const char *role;
     uint16_t privileged_port;
+    bool replicates_with_tls;
 };
 
 struct name {
@@ -140,7 +142,7 @@ static void judge_protocol(const struct subject *s,
 {
     const struct name parameter = name_of("", s->db->database, "_master_protocol");
 
-    if (listener->row.protocol == OVNHA_SSL && s->db->protocol == OVNHA_TCP) {
+    if (listener->row.protocol == OVNHA_SSL && !s->replicates_with_tls) {
         REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_TLS,
                "uses TLS, but %s is tcp: replication runs in plain text", parameter.text);
         by_tls_parameters(s);
@@ -370,6 +372,19 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
     }
 }
 
+static bool replicates_with_tls(const struct ovnha_overview *overview,
+                                const struct ovnha_params *params, size_t i)
+{
+    for (size_t k = 0; k < overview->n_nodes; k++) {
+        const struct ovnha_overview_node *node = &overview->node[k];
+
+        if (i < node->n_dbs && ovnha_starts_with(node->db[i].replicas, "pssl:")) {
+            return true;
+        }
+    }
+    return params->settings.db[i].protocol == OVNHA_SSL;
+}
+
 void ovnha_find_listener_mismatches(struct ovnha_findings *findings,
                                     const struct ovnha_overview *overview)
 {
@@ -391,6 +406,7 @@ void ovnha_find_listener_mismatches(struct ovnha_findings *findings,
             .listeners = &overview->listeners[i],
             .role = ovnha_params_of_db(&params, i)->rbac_role,
             .privileged_port = ovnha_params_of_db(&params, i)->privileged_port,
+            .replicates_with_tls = replicates_with_tls(overview, &params, i),
         };
 
         for (size_t k = 0; k < subject.listeners->n; k++) {

@@ -24,7 +24,7 @@ bool ovnha_resync_uses_feeder(const struct ovnha_resync_facts *facts)
     const bool is_better = facts->mode == OVNHA_RESYNC_INCREMENTAL || facts->has_feeder ||
                            facts->bytes >= OVNHA_RESUME_MIN_BYTES;
 
-    if (facts->is_durable) {
+    if (facts->is_durable || facts->uses_table_tls) {
         return true;
     }
     return ovnha_resync_may_feed(facts) &&

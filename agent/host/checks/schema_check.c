@@ -8,6 +8,7 @@
 #include <ovnha/schema.h>
 #include <ovnha/spawn.h>
 #include "agent/host/database/ask.h"
+#include "agent/host/database/table_tls.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/ovsdb/schema_bridge.h"
 
@@ -47,6 +48,8 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     const struct ovnha_params *params = &context->params;
     const char *name = params->settings.db[i].database->schema;
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), CHECK_MS);
+    json_auto_t *paths = ovnha_table_tls_load(context, i);
+    const struct ovnha_tls_files tls = ovnha_table_tls_files(context, i, paths);
     json_t *ours = NULL, *theirs = NULL;
     enum ovnha_result result;
 
@@ -54,7 +57,7 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     deadline = ovnha_deadline_earlier(limit, deadline);
     result =
         strncmp(source, "ssl:", 4) == 0
-            ? get_schema_over_tls(&params->tls[i], source, name, &theirs, deadline, err)
+            ? get_schema_over_tls(&tls, source, name, &theirs, deadline, err)
             : ovnha_ask_schema(source, name, &theirs, deadline, err);
     if (result == OVNHA_OK) {
         result = ovnha_ask_schema(ovnha_context_socket(context, i), name, &ours, deadline,

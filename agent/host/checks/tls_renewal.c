@@ -472,16 +472,16 @@ struct ovnha_tls_report ovnha_tls_renew_databases(const struct ovnha_context *co
         const struct ovnha_tls_process server = {.pidfile = context->paths.pidfile[i],
                                                  .tls = &params->tls[i],
                                                  .concerns = OVNHA_TLS_ANY_DEFECT};
+        struct ovnha_tls_report one = {.due = 0};
 
         if (params->settings.db[i].protocol == OVNHA_SSL) {
-            struct ovnha_tls_report one = ovnha_tls_renew(&server);
-
-            if (ovnha_replica_gate_is_wanted(context, i)) {
-                renew_gate(context, i, &one);
-            }
-            due = one.due && (!due || one.due < due) ? one.due : due;
-            worst = rank(&one) < rank(&worst) ? one : worst;
+            one = ovnha_tls_renew(&server);
         }
+        if (ovnha_replica_gate_is_wanted(context, i)) {
+            renew_gate(context, i, &one);
+        }
+        due = one.due && (!due || one.due < due) ? one.due : due;
+        worst = rank(&one) < rank(&worst) ? one : worst;
     }
     worst.due = due;
     return worst;

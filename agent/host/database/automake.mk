@@ -26,6 +26,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/database/open_file.h \
 	agent/host/database/served.c \
 	agent/host/database/served.h \
+	agent/host/database/table_tls.c \
+	agent/host/database/table_tls.h \
 	agent/host/database/start_record.c \
 	agent/host/database/start_record.h
 

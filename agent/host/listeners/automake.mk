@@ -50,6 +50,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/replica_gate.h \
 	agent/host/listeners/replica_listeners.c \
 	agent/host/listeners/replica_listeners.h \
+	agent/host/listeners/replication_protocol.c \
+	agent/host/listeners/replication_protocol.h \
 	agent/host/listeners/return_path.c \
 	agent/host/listeners/return_path.h \
 	agent/host/listeners/run_relay.c \

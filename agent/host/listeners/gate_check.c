@@ -73,12 +73,12 @@ static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      struct ovnha_err *err)
 {
     const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
-    enum ovnha_result result = check_client_port(&facts->settings, i, rows, db->port,
-                                                 db->rbac_role, "_master_port", err);
+    enum ovnha_result result = check_client_port(
+        &context->params.settings, i, rows, db->port, db->rbac_role, "_master_port", err);
 
     if (result == OVNHA_OK && db->privileged_port) {
-        result = check_client_port(&facts->settings, i, rows, db->privileged_port, "",
-                                   "_privileged_port", err);
+        result = check_client_port(&context->params.settings, i, rows,
+                                   db->privileged_port, "", "_privileged_port", err);
     }
     if (result == OVNHA_OK && first[0]) {
         result = check_replication_port(context, facts, i, first, err);
@@ -112,7 +112,7 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
     if (*is_complete && !holds_ports) {
         result = check_ports(context, facts, i, config.rows, first, err);
     }
-    if (result == OVNHA_OK && facts->settings.db[i].protocol == OVNHA_SSL) {
+    if (result == OVNHA_OK && context->params.settings.db[i].protocol == OVNHA_SSL) {
         result = ovnha_gate_check_tls(context, config.options, deadline, err);
     }
     ovnha_gate_config_clear(&config);

@@ -190,7 +190,7 @@ enum ovnha_result ovnha_replica_gate_config(const struct ovnha_context *context,
     if (ovnha_replica_gate_has_privileged_port(context, i)) {
         add_privileged_port(arguments, context, i);
     }
-    if (facts->settings.db[i].protocol != OVNHA_SSL) {
+    if (!ovnha_starts_with(first, "pssl:")) {
         return OVNHA_OK;
     }
     json_t *query =
@@ -227,9 +227,7 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
                                          struct ovnha_gate_config *config,
                                          ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *query =
-        json_pack("[{s:s,s:s,s:[]},{s:s,s:s,s:[]}]", "op", "select", "table",
-                  "Connection", "where", "op", "select", "table", "SSL", "where");
+    json_t *query = ovnha_gate_tables_query();
     json_t *results;
     const enum ovnha_result result = ovnha_ask_database(
         ovnha_context_socket(context, i), facts->settings.db[i].database->schema, query,

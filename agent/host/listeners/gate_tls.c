@@ -8,6 +8,12 @@
 #include "libovnha/base/json_member.h"
 #include "served_rows.h"
 
+json_t *ovnha_gate_tables_query(void)
+{
+    return json_pack("[{s:s,s:s,s:[]},{s:s,s:s,s:[]}]", "op", "select", "table",
+                     "Connection", "where", "op", "select", "table", "SSL", "where");
+}
+
 /* Any other value has a meaning only for the server, such as "none" for the CA. */
 static const char *table_file(const json_t *ssl, const char *column)
 {

@@ -84,7 +84,7 @@ enum ovnha_result ovnha_replica_gate_check_start(const struct ovnha_context *con
     if (result != OVNHA_OK) {
         return result;
     }
-    if (facts->settings.db[i].protocol != OVNHA_SSL) {
+    if (context->params.settings.db[i].protocol != OVNHA_SSL) {
         return OVNHA_OK;
     }
     result = ovnha_replica_gate_config(context, facts, i, first, &config, deadline, err);

@@ -21,6 +21,7 @@
 #include "agent/host/database/file_notes.h"
 #include "agent/host/listeners/node_sources.h"
 #include "agent/host/listeners/replica_gate.h"
+#include "agent/host/listeners/replication_protocol.h"
 #include "agent/host/service/northd_silence.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
@@ -419,6 +420,7 @@ void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action a
     ovnha_text_copy(facts->promoting, sizeof facts->promoting,
                     promoted_by_notification(invocation, action));
     ovnha_memory_load(context, &facts->memory);
+    ovnha_replication_protocols_recall(context, facts);
     /* Each of the servers still to be asked gets its share of what time is left. */
     for (size_t i = 0, n = facts->settings.n_dbs; i < n; i++) {
         ovnha_gather_server(
@@ -507,6 +509,7 @@ void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
      * keeps costs a monitor next to nothing, and tells it when there is reason to ask for
      * more. */
     ovnha_gather_own_address(context, facts);
+    ovnha_replication_protocols_choose(context, deadline, facts);
     gather_rows(context, deadline, facts);
 }
 
@@ -536,6 +539,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
             gather_rows(context, deadline, facts); /* one is of this node's address */
         }
     } else {
+        ovnha_replication_protocols_choose(context, deadline, facts);
         gather_wanted(context, deadline, helper, facts);
         gather_rows(context, deadline, facts);
     }

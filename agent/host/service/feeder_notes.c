@@ -123,6 +123,8 @@ struct ovnha_resync_facts ovnha_feeder_gather(const struct ovnha_context *contex
         .mode = context->params.resync,
         .is_guarded = ovnha_facts_guarded(facts),
         .is_durable = ovnha_is_durable(context, i),
+        .uses_table_tls =
+            facts->settings.db[i].protocol != context->params.settings.db[i].protocol,
         .bytes = ovnha_database_file_size(context->paths.file[i]),
         .has_feeder = ovnha_feeder_is_wanted(context, i),
         .is_suspect = exists(context, OVNHA_STATE_DIVERGED) ||

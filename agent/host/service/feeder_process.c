@@ -11,6 +11,7 @@
 
 #include "agent/host/database/ask.h"
 #include "agent/host/database/durable.h"
+#include "agent/host/database/table_tls.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/patience.h"
 
@@ -179,7 +180,10 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
         ovnha_words_add(&args, "--user=%s", user->name);
     }
     if (strncmp(source, "ssl:", 4) == 0) {
-        ovnha_words_add_tls_files(&args, &context->params.tls[i]);
+        json_auto_t *paths = ovnha_table_tls_load(context, i);
+        const struct ovnha_tls_files tls = ovnha_table_tls_files(context, i, paths);
+
+        ovnha_words_add_tls_files(&args, &tls);
         ovnha_words_add_tls_settings(&args, &context->params.options);
     }
     ovnha_words_add(&env, HASHES "%s", prefix_of(context, OVNHA_STATE_HASHES, i, stem));

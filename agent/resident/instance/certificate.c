@@ -9,6 +9,8 @@
 
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/tls_renewal.h"
+#include "agent/host/database/table_tls.h"
+#include "agent/host/service/gate_requests.h"
 #include "libovnha/base/earlier.h"
 
 #define EVERY_S 3600 /* the clock may have been set */
@@ -88,7 +90,10 @@ static uint64_t make_stamp(const struct resident *r)
 
     for (size_t i = 0; i < settings->n_dbs; i++) {
         if (settings->db[i].protocol == OVNHA_SSL) {
+            json_auto_t *table_files = ovnha_table_tls_load(r->context, i);
+
             servers = servers * 31 + 1 + (uint64_t)ovnha_instance_facts(r)->server[i].pid;
+            servers += ovnha_gate_tls_stamp(table_files);
         }
     }
     return servers ? servers + ovnha_readiness_tls_stamp(&r->context->params) : 0;

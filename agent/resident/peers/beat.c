@@ -530,6 +530,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             }
             if (strcmp(peer->state.node, ovnha_sync_record(r)->active) == 0) {
                 take_lateness(r, late);
+                ovnha_peers_take_table_tls(r, beat);
                 ovnha_periods_hear(r, json_object_get(beat, "writes"));
                 r->peers->beat.withdrawal.beats =
                     lag ? 0 : r->peers->beat.withdrawal.beats;

@@ -119,6 +119,9 @@ void ovnha_peers_take_sources(struct resident *r, const struct resident_peer *pe
 
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);
+/* See table_tls.h.  The second is for a heartbeat of the active node. */
+void ovnha_peers_announce_table_tls(const struct resident *r, json_t *beat);
+void ovnha_peers_take_table_tls(const struct resident *r, const json_t *beat);
 void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);
 
 #endif

@@ -86,6 +86,7 @@ void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent)
                                      ovnha_peers_listeners_to_json(r), "writes",
                                      r->peers->periods.report));
     json_object_set(beat, "addresses", ovnha_peers_own_sources(r));
+    ovnha_peers_announce_table_tls(r, beat);
     memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
            sizeof r->peers->beat.told_listeners);
     r->peers->beat.told_lag = has_lag_to_tell(r);

@@ -41,6 +41,30 @@ void ovnha_check_connections(const struct ovnha_doctor_facts *facts,
     ovnha_find_listener_mismatches(findings, facts->all);
 }
 
+void ovnha_check_plain_ports(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *findings)
+{
+    char ports[OVNHA_DB_MAX * sizeof ", 65535 (ic-nb)"] = "";
+    size_t length = 0;
+    struct database db;
+
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        const char *name = ovnha_databases[i].name;
+
+        if (find_database(facts, name, &db) && db.access.protocol == OVNHA_TCP) {
+            length += (size_t)snprintf(ports + length, sizeof ports - length, "%s%u (%s)",
+                                       length ? ", " : "", db.settings->port, name);
+        }
+    }
+    if (length > 0) {
+        ovnha_say(findings, OVNHA_FINE,
+                  "any host that reaches these client ports can change the network, "
+                  "because they use plain TCP: %s",
+                  ports);
+        ovnha_advise(findings, "set up TLS (doc/security.md)");
+    }
+}
+
 void ovnha_check_rbac(const struct ovnha_doctor_facts *facts,
                       struct ovnha_findings *findings)
 {
@@ -85,19 +109,27 @@ void ovnha_check_rbac_role(const struct ovnha_doctor_facts *facts,
     }
 }
 
+static bool trusts_chassis(const struct ovnha_doctor_facts *facts, const char *nb_ca,
+                           const char *sb_ca)
+{
+    return facts->host.security.nb_trusts_sb_cas ||
+           (nb_ca && sb_ca && strcmp(nb_ca, sb_ca) == 0);
+}
+
 void ovnha_check_rbac_northbound(const struct ovnha_doctor_facts *facts,
                                  struct ovnha_findings *findings)
 {
     const char *id = facts->cluster->db->id;
     struct database nb, sb;
 
-    if (!find_database(facts, "nb", &nb) || !find_database(facts, "sb", &sb) ||
-        !sb.access.role[0]) {
+    if (!find_database(facts, "nb", &nb) || !find_database(facts, "sb", &sb)) {
         return;
     }
     const char *nb_ca = nb.access.tls.cacert, *sb_ca = sb.access.tls.cacert;
+    const bool have_tls =
+        nb.access.protocol == OVNHA_SSL && sb.access.protocol == OVNHA_SSL;
 
-    if (nb.access.protocol == OVNHA_TCP) {
+    if (nb.access.protocol == OVNHA_TCP && sb.access.role[0]) {
         ovnha_say(findings, OVNHA_WARNING,
                   "Southbound has RBAC, but Northbound accepts plain TCP: a chassis that "
                   "reaches port %u can rewrite the network",
@@ -110,11 +142,10 @@ void ovnha_check_rbac_northbound(const struct ovnha_doctor_facts *facts,
         ovnha_by_parameter(findings, id, "ovn_nb_db_cert", "FILE");
         ovnha_by_parameter(findings, id, "ovn_nb_db_cacert", "FILE");
         ovnha_by_parameter(findings, id, "nb_master_protocol", "ssl");
-    } else if (facts->host.security.nb_trusts_sb_cas ||
-               (nb_ca && sb_ca && strcmp(nb_ca, sb_ca) == 0)) {
+    } else if (have_tls && trusts_chassis(facts, nb_ca, sb_ca)) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "Southbound has RBAC, but Northbound trusts the same CA (%s): a "
-                  "chassis that reaches port %u can rewrite the network",
+                  "Northbound trusts the same CA as Southbound (%s): a chassis that "
+                  "reaches port %u can write to Northbound",
                   ovnha_cli_word_or(nb_ca, "ovn_nb_db_cacert"), nb.settings->port);
         ovnha_advise(findings, "create a separate CA for Northbound (doc/security.md)");
         ovnha_by_parameter(findings, id, "ovn_nb_db_privkey", "FILE");
@@ -123,26 +154,51 @@ void ovnha_check_rbac_northbound(const struct ovnha_doctor_facts *facts,
     }
 }
 
+/* Why the privileged port of `sb` admits chassis, or NULL. */
+static const char *find_weakness(const struct ovnha_doctor_facts *facts,
+                                 const struct database *sb)
+{
+    const struct ovnha_db_params *nb = &sb->params.given[0];
+
+    if (sb->access.protocol == OVNHA_TCP) {
+        return "it uses plain TCP";
+    }
+    if (sb->settings->protocol == OVNHA_TCP &&
+        !ovnha_params_is_synchronous(&sb->params, sb->i)) {
+        return "sb_master_protocol is not ssl";
+    }
+    if (nb->protocol == OVNHA_TCP) {
+        return "nb_master_protocol is not ssl, so the control plane's CA is unknown";
+    }
+    if (trusts_chassis(facts, nb->tls.cacert, sb->access.tls.cacert)) {
+        return "ovn_nb_db_cacert includes their CA";
+    }
+    if (facts->host.security.nb_rejects_sb_certificate) {
+        return "the node's Southbound certificate is not from the CA in ovn_nb_db_cacert";
+    }
+    return nullptr;
+}
+
 void ovnha_check_privileged_port(const struct ovnha_doctor_facts *facts,
                                  struct ovnha_findings *findings)
 {
     struct database sb;
 
-    if (!find_database(facts, "sb", &sb) ||
-        !ovnha_params_of_db(&sb.params, sb.i)->privileged_port) {
+    if (!find_database(facts, "sb", &sb)) {
         return;
     }
     const unsigned port = ovnha_params_of_db(&sb.params, sb.i)->privileged_port;
+    const char *weakness = port ? find_weakness(facts, &sb) : nullptr;
 
-    ovnha_say(findings, OVNHA_FINE,
-              "port %u (sb_privileged_port) accepts unrestricted writes from %s", port,
-              sb.settings->protocol == OVNHA_SSL
-                  ? "every certificate of the CA, including those of chassis"
-                  : "every client");
-    ovnha_advise(findings,
-                 "make sure that a firewall admits only ovn-northd and Neutron to port "
-                 "%u (doc/security.md)",
-                 port);
+    if (weakness) {
+        ovnha_say(
+            findings, OVNHA_WARNING,
+            "port %u (sb_privileged_port) accepts unrestricted writes from chassis: %s",
+            port, weakness);
+        ovnha_advise(findings,
+                     "use one CA for the nodes and the control plane and another for "
+                     "chassis, or block chassis with a firewall (doc/security.md)");
+    }
 }
 
 /* Whether "ssl:ADDRESS:PORT" is the client port of `sb`.  A host name may be. */

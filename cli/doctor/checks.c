@@ -118,14 +118,14 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_migration_threshold},
     {"stickiness", "The resource stickiness is INFINITY.", CLUSTER,
      ovnha_check_stickiness},
+    {"plain-ports", "A client port uses plain TCP (info).", CLUSTER,
+     ovnha_check_plain_ports},
     {"rbac", "Southbound uses TLS without RBAC (info).", CLUSTER, ovnha_check_rbac},
     {"rbac-northbound",
-     "RBAC is enabled, but Northbound accepts plain TCP or trusts every CA that "
-     "Southbound trusts, so a chassis can write to Northbound.",
+     "A chassis can write to Northbound, which trusts every CA that Southbound trusts, "
+     "or accepts plain TCP although RBAC is enabled.",
      CLUSTER, ovnha_check_rbac_northbound},
-    {"privileged-port",
-     "sb_privileged_port is set and needs a firewall (info). The firewall itself is "
-     "not inspected.",
+    {"privileged-port", "sb_privileged_port cannot tell chassis from the control plane.",
      CLUSTER, ovnha_check_privileged_port},
     {"northd-port",
      "The sb_db of an ovn-northd resource is the port that RBAC restricts.", CLUSTER,

@@ -49,6 +49,7 @@ struct ovnha_doctor_security {
     size_t n_exposed;
     struct ovnha_doctor_file exposed[OVNHA_DOCTOR_FILES];
     bool nb_trusts_sb_cas; /* all of them */
+    bool nb_rejects_sb_certificate;
 };
 
 /* What only this node knows.  What was asked for may be unknown: negative numbers,
@@ -189,7 +190,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_token, ovnha_check_links,
     ovnha_check_two_nodes, ovnha_check_node_versions, ovnha_check_clock_skew,
     ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
-    ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
+    ovnha_check_plain_ports, ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
     ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions,
     ovnha_check_user, ovnha_check_bundle_guard, ovnha_check_bundle_proxy,
     ovnha_check_bundle_order, ovnha_check_bundle_mounts, ovnha_check_bundle_capabilities,

@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/env.h"
+#include "agent/host/checks/tls_verify.h"
 #include "cli/base/common.h"
 #include "cli/view/bundle.h"
 #include "libovnha/base/glob_prefix.h"
@@ -146,10 +147,25 @@ static bool includes_certificates(const struct ovnha_cli_cluster *cluster,
     return includes;
 }
 
+static bool rejects(const struct ovnha_cli_cluster *cluster, const char *ca,
+                    const char *certificate)
+{
+    char local_ca[PATH_MAX] = "", local_certificate[PATH_MAX] = "";
+
+    if (!ca || !certificate) {
+        return false;
+    }
+    ovnha_cli_local_path(cluster, ca, local_ca);
+    ovnha_cli_local_path(cluster, certificate, local_certificate);
+    const struct ovnha_tls_files files = {.cert = local_certificate, .cacert = local_ca};
+
+    return ovnha_tls_verify(&files).defects & OVNHA_TLS_UNTRUSTED;
+}
+
 void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char *dbdir,
                                    struct ovnha_doctor_security *security)
 {
-    const char *nb_ca = NULL, *sb_ca = NULL;
+    const char *nb_ca = NULL, *sb_ca = NULL, *sb_certificate = NULL;
     struct ovnha_params params;
     char path[PATH_MAX], private_socket[PATH_MAX];
 
@@ -172,9 +188,13 @@ void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char 
         snprintf(path, sizeof path, "%s/%s.ctl", params.ovn_rundir, database->basename);
         look_at_instance_file(all, security, path, OVNHA_FILE_SOCKET);
         nb_ca = strcmp(database->name, "nb") == 0 ? tls.cacert : nb_ca;
-        sb_ca = strcmp(database->name, "sb") == 0 ? tls.cacert : sb_ca;
+        if (strcmp(database->name, "sb") == 0) {
+            sb_ca = tls.cacert;
+            sb_certificate = tls.cert;
+        }
     }
     look_at_instance_file(all, security, dbdir, OVNHA_FILE_DIRECTORY);
     look_at_state(security, params.settings.resource);
     security->nb_trusts_sb_cas = includes_certificates(&all->cluster, nb_ca, sb_ca);
+    security->nb_rejects_sb_certificate = rejects(&all->cluster, nb_ca, sb_certificate);
 }

@@ -141,6 +141,7 @@ expect 1 promote 0
 
 both_find "nothing in a default installation"
 ok "doctor: no advice for it either" finds doctor
+ok "... except that the client ports are plain" grep -F 'plain TCP: 6641 (nb), 6642 (sb)' out.json
 ok "status exits with 0" exits_with 0 status
 
 # --- failures of separate resources, and quorum -----------------------------------------------
@@ -219,6 +220,7 @@ parameters "${rbac[@]}"
 nbctl 1 set-connection pssl:6641
 both_find "the parameters agree with the row"
 ok "doctor: nothing in a secure installation" finds doctor
+refused "... and no plain port" grep -F "plain TCP" out.json
 
 # --- the outage of a switchover ---------------------------------------------------------------
 
@@ -256,8 +258,14 @@ both_find "a second row without a role" \
 	"WARNING rbac-bypass: .*pssl:16642 accepts unrestricted writes.*pcs resource update ovndb sb_privileged_port=16642"
 parameters "${rbac[@]}" sb_privileged_port=16642
 both_find "that row on the privileged port"
-ok "doctor: the privileged port needs a firewall" finds doctor "info privileged-port: port 16642 .*firewall"
-ok "advice alone leaves the exit code 0" exits_with 0 doctor --cib cib.xml
+ok "doctor: the node's certificate is from the CA of chassis" finds doctor \
+	"warning privileged-port: port 16642 .*from chassis: the node's Southbound certificate"
+ok "a configuration file does not show that" exits_with 0 doctor --cib cib.xml
+parameters "${rbac[@]}" sb_privileged_port=16642 ovn_sb_db_{cert=/etc/ovn/nb.pem,privkey=/etc/ovn/nb.key}
+ok "doctor: nothing if it is from the control plane's" finds doctor
+parameters "${nb_tls[@]}" sb_master_protocol=ssl sb_rbac_role=ovn-controller sb_privileged_port=16642
+ok "doctor: a site with one CA" finds doctor "warning rbac-northbound" "warning privileged-port: .*includes their CA"
+parameters "${rbac[@]}" sb_privileged_port=16642
 
 sbctl 1 set-connection role=ovn-controller pssl:6642 pssl:16642
 both_find "a role on the privileged port" "WARNING connection-privileged-port: .*pssl:16642 has an RBAC role"
@@ -319,7 +327,7 @@ chmod 750 /etc/openvswitch
 ok "a key in a closed directory is not exposed" finds doctor
 
 parameters "${nb_tls[@]}" sb_master_protocol=ssl sb_rbac_role=ovn-controller
-ok "one CA file for both databases" finds doctor "warning rbac-northbound: .*same CA .$ca"
+ok "one CA file for both databases" finds doctor "warning rbac-northbound: .*same CA .*$ca"
 ok "... also in a configuration file" exits_with 1 doctor --cib cib.xml
 cat /etc/ovn/nb.pem "$ca" >/etc/ovn/both.pem
 parameters "${nb_tls[@]}" sb_master_protocol=ssl sb_rbac_role=ovn-controller ovn_nb_db_cacert=/etc/ovn/both.pem
@@ -335,10 +343,10 @@ northd() { # SB_DB [NAME=VALUE...]
 northd "unix:/run/x,ssl:$vip:6642"
 ok "ovn-northd on the restricted port" finds doctor "critical northd-port: sb_db of northd .* => set sb_privileged_port of ovndb"
 northd "ssl:$vip:6642" sb_privileged_port=16642
-ok "... with a privileged port" finds doctor "info privileged-port" \
+ok "... with a privileged port" finds doctor "warning privileged-port" \
 	"critical northd-port: .* => pcs resource update northd sb_db=ssl:$vip:16642"
 northd "ssl:$vip:16642,ssl:127.0.0.9:6642" sb_privileged_port=16642
-ok "ovn-northd on the privileged port, or on another server" finds doctor "info privileged-port"
+ok "ovn-northd on the privileged port, or on another server" finds doctor "warning privileged-port"
 
 relay() { # SB_DB ROLE
 	resources="<primitive id='relay' class='ocf' provider='ovnha' type='ovn-relay'><instance_attributes id='n'><nvpair id='s' name='sb_db' value='$1'/><nvpair id='r' name='rbac_role' value='$2'/></instance_attributes></primitive>"
@@ -346,15 +354,17 @@ relay() { # SB_DB ROLE
 	resources=
 }
 relay "ssl:$vip:16642" ""
-ok "a relay without a role" finds doctor "info privileged-port" "warning rbac-relay: .*rbac_role=ovn-controller"
+ok "a relay without a role" finds doctor "warning privileged-port" "warning rbac-relay: .*rbac_role=ovn-controller"
 relay "ssl:$vip:6642" ovn-controller
-ok "a relay on the restricted port" finds doctor "info privileged-port"
+ok "a relay on the restricted port" finds doctor "warning privileged-port"
 relay "ssl:$vip:16642" ovn-controller
-ok "a relay on the privileged port" finds doctor "info privileged-port" "warning rbac-relay: .*cannot fully enforce.*any column and delete any row"
+ok "a relay on the privileged port" finds doctor "warning privileged-port" "warning rbac-relay: .*cannot fully enforce.*any column and delete any row"
 
 sbctl 1 set-connection pssl:6642
 parameters "${tls[@]}"
 ok "TLS without RBAC is advice" finds doctor "info rbac: .*sb_rbac_role=ovn-controller"
+parameters "${nb_tls[@]}" sb_master_protocol=ssl
+ok "the stock agent's single CA" finds doctor "info rbac:" "warning rbac-northbound: .*chassis .*can write to Northbound"
 
 expect 1 stop 0
 

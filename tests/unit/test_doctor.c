@@ -345,6 +345,19 @@ static void make_good(void)
     free(plain);
 }
 
+/* Every site without TLS gets this note, which test_cli_security.sh covers. */
+static void drop_plain_ports(void)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < findings.n; i++) {
+        if (strcmp(findings.finding[i].code, "plain-ports") != 0) {
+            findings.finding[n++] = findings.finding[i];
+        }
+    }
+    findings.n = n;
+}
+
 static void examine_running(const char *mon, const char *cib,
                             const struct ovnha_doctor_host *host)
 {
@@ -364,6 +377,7 @@ static void examine_running(const char *mon, const char *cib,
         facts.host = *host;
     }
     ovnha_doctor_examine(&facts, &findings);
+    drop_plain_ports();
 }
 
 static void examine(const char *cib, const struct ovnha_doctor_host *host)

@@ -53,7 +53,7 @@ ends_with 3 "unexpected operand 'node1'" --cib "$work/good.xml" node1
 is "--json" "$(doctor --json --cib "$data/plain.cib.xml" | python3 -c 'import json, sys
 all = json.load(sys.stdin)
 print(all["schema"], all["resource"], *[(one["check"], one["severity"]) for one in all["findings"]])')" \
-	"2 ovndb ('fencing', 'critical') ('vip-restart', 'info')"
+	"2 ovndb ('fencing', 'critical') ('vip-restart', 'info') ('plain-ports', 'info')"
 
 ends_with 0 "token +The Corosync token timeout is below 300 ms or above 10 s. .this node." --list
 is "--list has a name and a sentence on each line" \

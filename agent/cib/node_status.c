@@ -130,15 +130,40 @@ static void read_operations(const xmlNode *state, long n_needed,
     status->stop = n_needed <= 0 ? stop : 0;
 }
 
-static bool is_fencing_enabled(const struct ovnha_config *config)
+/* Pacemaker has renamed these properties. */
+static const char *fencing_property(const struct ovnha_config *config, const char *name,
+                                    const char *former_name)
 {
     const char *text = NULL;
 
     if (ovnha_config_knows_fencing_names(ovnha_config_property(config, "dc-version"))) {
-        text = ovnha_config_property(config, "fencing-enabled");
+        text = ovnha_config_property(config, name);
     }
+    return text ? text : ovnha_config_property(config, former_name);
+}
+
+static bool is_fencing_enabled(const struct ovnha_config *config)
+{
     return ovnha_boolean_or(
-        text ? text : ovnha_config_property(config, "stonith-enabled"), true);
+        fencing_property(config, "fencing-enabled", "stonith-enabled"), true);
+}
+
+/* Beside other devices, sbd may only guard against a hung node. */
+static bool fences_by_watchdog(const struct ovnha_config *config)
+{
+    const char *timeout =
+        fencing_property(config, "fencing-watchdog-timeout", "stonith-watchdog-timeout");
+
+    if (!ovnha_boolean_or(ovnha_config_property(config, "have-watchdog"), false)) {
+        return false;
+    }
+    for (const xmlNode *one = ovnha_resource_next(config->resources, nullptr); one;
+         one = ovnha_resource_next(config->resources, one)) {
+        if (strstr(ovnha_xml_get(ovnha_resource_agent(one), "type"), "sbd")) {
+            return true;
+        }
+    }
+    return timeout && ovnha_parse_duration(timeout) != 0;
 }
 
 struct ovnha_node_status ovnha_node_status_read(const struct ovnha_config *config,
@@ -152,8 +177,7 @@ struct ovnha_node_status ovnha_node_status_read(const struct ovnha_config *confi
         .entry = OVNHA_NODE_UNSEEN,
         .is_offline = true,
         .lacks_fencing = !is_fencing_enabled(config),
-        .has_watchdog =
-            ovnha_boolean_or(ovnha_config_property(config, "have-watchdog"), false),
+        .has_watchdog = fences_by_watchdog(config),
         .lacks_boot_fencing =
             !ovnha_boolean_or(ovnha_config_property(config, "startup-fencing"), true)};
 

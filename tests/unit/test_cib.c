@@ -326,6 +326,31 @@ static void test_only_a_single_address_resource_is_the_virtual_ip(void **state)
     }
 }
 
+#define SBD PROPERTY("have-watchdog", "true")
+
+static void test_sbd_fences_only_with_a_timeout_or_a_disk(void **)
+{
+    static const struct {
+        const char *properties, *device;
+        bool has_watchdog;
+    } examples[] = {
+        {SBD PROPERTY("stonith-watchdog-timeout", "10s"), "fence_ipmilan", true},
+        {SBD PROPERTY("stonith-watchdog-timeout", "-1"), "fence_ipmilan", true},
+        {SBD, "fence_sbd", true},
+        {SBD, "fence_ipmilan", false},
+        {SBD PROPERTY("stonith-watchdog-timeout", "0"), "fence_ipmilan", false},
+        {PROPERTY("stonith-watchdog-timeout", "10s"), "fence_ipmilan", false},
+    };
+
+    for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
+        SET_CIB("<configuration><crm_config><cluster_property_set id='p'>%s"
+                "</cluster_property_set></crm_config><resources><primitive id='fence' "
+                "class='stonith' type='%s'/></resources></configuration><status/>",
+                examples[i].properties, examples[i].device);
+        assert_int_equal(read_status("a").has_watchdog, examples[i].has_watchdog);
+    }
+}
+
 #define CONTAINER(NUMBER, NAME, CODE) OPERATION("id='dbs-podman-" NUMBER "' type='podman'", NAME, CODE)
 
 /* The containers outlive the proxy, and a refresh can erase the result of one of them. */
@@ -464,6 +489,8 @@ int main(void)
                                         set_up, tear_down),
         cmocka_unit_test_setup_teardown(
             test_only_a_single_address_resource_is_the_virtual_ip, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_sbd_fences_only_with_a_timeout_or_a_disk, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(test_a_failure_says_what_was_asked, set_up,
                                         tear_down),
     };

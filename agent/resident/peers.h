@@ -172,6 +172,8 @@ void ovnha_peers_expect_reports(struct resident *r, int ms);
 bool ovnha_peers_lag_never_bars(const struct resident *r);
 /* The last time at which this node's own heartbeat was overdue, or 0. */
 ovnha_msec ovnha_peers_silent_at(const struct resident *r);
+/* The last time at which one returned, or 0. */
+ovnha_msec ovnha_peers_heard_at(const struct resident *r);
 /* How the history of peer `i` relates to this node's.  Call it after each report. */
 void ovnha_peers_set_relation(struct resident *r, size_t i, enum ovnha_relation relation);
 /* The Corosync membership has changed.  Nodes outside it no longer count as serving. */

@@ -48,8 +48,11 @@ static bool has_waited(const struct ovnha_gate_coverage_facts *facts, size_t p,
     const int limit_ms =
         facts->max_lag_ms > OVNHA_GATE_LATE_MS ? facts->max_lag_ms : OVNHA_GATE_LATE_MS;
 
-    if (facts->silent_at > since && !has_left_the_others(facts, p)) {
-        since = facts->silent_at;
+    if (!has_left_the_others(facts, p)) {
+        if (facts->heard_at < since) {
+            return false;
+        }
+        since = facts->silent_at > since ? facts->silent_at : since;
     }
     return ovnha_deadline_passed(since + limit_ms, facts->now);
 }

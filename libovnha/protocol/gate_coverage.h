@@ -27,6 +27,7 @@ struct ovnha_gate_coverage_facts {
     ovnha_msec now;
     ovnha_msec assessed_at; /* when the coverage was last updated */
     ovnha_msec silent_at;   /* when Corosync last failed to deliver messages, or 0 */
+    ovnha_msec heard_at;    /* when it last delivered a heartbeat of this node */
     int max_lag_ms;
     bool strict;
     bool is_serving;  /* even if a server is busy */

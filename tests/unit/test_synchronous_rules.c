@@ -13,6 +13,7 @@
 
 static struct ovnha_gate_coverage_facts facts;
 static struct ovnha_replica_coverage replicas[2];
+static bool is_cut_off;
 static struct ovnha_session_facts *const first = &facts.gate[0].session[0];
 static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
 
@@ -36,6 +37,7 @@ static int set_up(void **state)
                                                     .has_confirmed = true,
                                                     .is_ordered = true};
     memset(replicas, 0, sizeof replicas);
+    is_cut_off = false;
     return 0;
 }
 
@@ -44,6 +46,7 @@ static enum ovnha_gate_coverage after(int ms)
 {
     facts.assessed_at = facts.now;
     facts.now += ms;
+    facts.heard_at = is_cut_off ? facts.heard_at : facts.now;
     ovnha_gate_coverage_update(&facts, replicas, 0);
     ovnha_gate_coverage_update(&facts, replicas, 1);
     return replicas[0].coverage;
@@ -97,6 +100,19 @@ static void the_time_of_the_last_replica_begins_when_corosync_delivers(void **)
         assert_int_equal(after(4999), OVNHA_GATE_COVERED);
         assert_int_equal(after(1), OVNHA_GATE_STALLED);
     }
+}
+
+/* It passes before a heartbeat is overdue. */
+static void a_short_max_lag_also_needs_a_sign_of_corosync(void **)
+{
+    facts.in_sync[1] = false;
+    facts.max_lag_ms = 1000;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    is_cut_off = true;
+    first->late_ms = 1000;
+    assert_int_equal(after(1100), OVNHA_GATE_COVERED);
+    is_cut_off = false;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
 }
 
 static void a_replica_that_has_left_the_others_gets_no_more_time(void **)
@@ -281,6 +297,7 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(a_replica_that_has_left_the_others_gets_no_more_time,
                                set_up),
+        cmocka_unit_test_setup(a_short_max_lag_also_needs_a_sign_of_corosync, set_up),
         cmocka_unit_test_setup(a_lost_session_counts_only_while_this_node_serves, set_up),
         cmocka_unit_test_setup(clients_wait_max_lag_in_all_for_the_last_session, set_up),
         cmocka_unit_test_setup(

@@ -486,6 +486,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
     if (nodeid == r->peers->group->self) {
         r->peers->beat.silent_at = ovnha_peers_silent_at(r);
         r->peers->beat.unheard_since = 0;
+        r->peers->beat.heard_at = ovnha_now();
         /* One that lay about says nothing of the membership as it is now. */
         if (!ovnha_deadline_passed(at + BEAT_MS, ovnha_now())) {
             check_absent_active(r);

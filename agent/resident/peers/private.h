@@ -17,6 +17,7 @@ struct resident_beat {
     ovnha_msec
         unheard_since;    /* when the first one was sent that has not returned, or 0 */
     ovnha_msec silent_at; /* when one last returned late, or 0 */
+    ovnha_msec heard_at;  /* when one last returned, or 0 */
     json_t *told;         /* the urgent members of the last heartbeat */
     bool told_lag;        /* the last heartbeat reported a replica's lag */
     bool sampled;         /* the last sample succeeded */

@@ -98,6 +98,11 @@ void ovnha_peers_send_beat(struct resident *r, json_t *message, json_t *urgent)
     r->cluster->ops->group_try_send(r->peers->group, message);
 }
 
+ovnha_msec ovnha_peers_heard_at(const struct resident *r)
+{
+    return r->peers->beat.heard_at;
+}
+
 ovnha_msec ovnha_peers_silent_at(const struct resident *r)
 {
     const ovnha_msec since = r->peers->beat.unheard_since;

@@ -108,6 +108,7 @@ static void gather(const struct resident *r, struct ovnha_gate_coverage_facts *f
         .now = ovnha_now(),
         .assessed_at = r->synchronous->assessed_at,
         .silent_at = ovnha_peers_silent_at(r),
+        .heard_at = ovnha_peers_heard_at(r),
         .max_lag_ms = r->context->params.max_lag_ms,
         .strict = r->context->params.synchronous_strict,
         .is_serving = ovnha_resident_may_acknowledge(r),

@@ -78,7 +78,7 @@ void ovnha_membership_hear_witness(struct resident *r, const json_t *beat, bool 
  * interruption has taken. */
 void ovnha_membership_end_interruption(struct resident *r);
 /* For the next daemon.  `ring` applies if the file has no `json`, as from 1.3.0. */
-json_t *ovnha_membership_witness_to_json(const struct resident *r);
+json_t *ovnha_membership_witness_to_json(const struct resident *r, bool is_unmanaged);
 void ovnha_membership_recall_witness(struct resident *r, const json_t *json,
                                      uint64_t ring);
 

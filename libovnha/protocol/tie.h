@@ -11,7 +11,7 @@
 struct ovnha_tie_facts {
     bool serves;
     bool is_promotable;    /* without a report of the other node */
-    bool has_no_successor; /* the other node is out of sync, or has lost the vote */
+    bool has_no_successor; /* the other node could not take over with every write */
     bool has_new_session;  /* so the other node may have continued alone */
     bool has_faulty_path;  /* now or recently */
     bool wins_ties;        /* by its node ID */

@@ -14,7 +14,10 @@
 
 #define N_PINGS      10
 #define N_LOST_PINGS 2 /* a sound path can lose one */
-#define PING_MS      250
+
+/* The quorum device kills a heuristic after half its timeout: 250 ms in the fast profile.
+ */
+#define PING_MS 150
 
 /* A flapping cable works between its faults. */
 #define DISTRUST_MS 20000

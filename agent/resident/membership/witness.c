@@ -219,14 +219,25 @@ static bool wins_ties(const struct resident *r)
                                   nodes->node[1 - self].id);
 }
 
-/* A node that has a standing while it is alone has kept the vote. */
-static bool has_no_successor(const struct resident *r)
+/* A node that has a standing while it is alone has kept the vote.  An asynchronous
+ * replica would lose writes, and an unmanaged one would not be promoted. */
+static bool has_no_successor(const struct resident *r, bool is_unmanaged)
 {
-    return ovnha_membership_is_alone(r) ||
-           ovnha_repl_has_only(ovnha_sync_record(r), ovnha_instance_node(r));
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    if (ovnha_membership_is_alone(r)) {
+        return true;
+    }
+    if (strcmp(record->active, ovnha_instance_node(r)) != 0) {
+        return false;
+    }
+    if (record->in_sync.n == 1) {
+        return true;
+    }
+    return !is_northbound_synchronous(&r->context->params) || is_unmanaged;
 }
 
-json_t *ovnha_membership_witness_to_json(const struct resident *r)
+json_t *ovnha_membership_witness_to_json(const struct resident *r, bool is_unmanaged)
 {
     const struct ovnha_witness_state *state = ovnha_membership_witness(r);
 
@@ -236,7 +247,7 @@ json_t *ovnha_membership_witness_to_json(const struct resident *r)
         {"peer-follows", json_boolean(state->peer_follows)},
         {"port", json_integer(witness_port(r))},
         {"wins-ties", json_boolean(wins_ties(r))},
-        {"no-successor", json_boolean(has_no_successor(r))},
+        {"no-successor", json_boolean(has_no_successor(r, is_unmanaged))},
         {NULL, NULL}});
 }
 

@@ -9,6 +9,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/view.h"
 #include "agent/state/writer.h"
 #include "libovnha/base/json_member.h"
 
@@ -74,7 +75,7 @@ static json_t *listing_to_json(const struct resident *r)
         {"recent", recent},
         {"lag", json_integer(standing->lag_ms)},
         {"at", json_integer(at)},
-        {"witness", ovnha_membership_witness_to_json(r)},
+        {"witness", ovnha_membership_witness_to_json(r, ovnha_view_is_unmanaged(r))},
         {"behind", is_behind ? json_true() : NULL}, /* for ovnha-heuristic */
         {NULL, NULL}});
 }

@@ -127,6 +127,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/roles/address.c \
 	agent/resident/roles/busy_servers.c \
 	agent/resident/roles/handover.c \
+	agent/resident/roles/hold_off.c \
 	agent/resident/roles/manual.c \
 	agent/resident/roles/private.h \
 	agent/resident/roles/promote.c \

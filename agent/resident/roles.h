@@ -41,6 +41,9 @@ bool ovnha_roles_needs_sentry(const struct resident *r);
 /* Call on every turn, after the decision. */
 void ovnha_roles_keep_address(struct resident *r);
 
+/* Call on every turn.  Keeps an outvoted peer away until it is fenced. */
+void ovnha_roles_hold_off_peer(struct resident *r);
+
 /* Promotion.  Each request is answered when enough voters have stored its record. */
 
 void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request);

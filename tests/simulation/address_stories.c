@@ -143,15 +143,26 @@ static void a_node_that_serves_in_maintenance_keeps_answering(void **state)
     repair_link();
 }
 
-static void a_failed_filter_changes_nothing_else(void **state)
+static void a_failed_filter_is_tried_again(void **state)
 {
     (void)state;
     start_without_fencing("managed");
     lacks_nftables = true;
     cut_one_link();
     assert_false(accepts_writes(active));
-    repair_link();
     lacks_nftables = false;
+    pass(2000);
+    assert_true(is_muted(active));
+    repair_link();
+}
+
+/* That node may have the address, and no daemon to mute it. */
+static void the_address_is_announced_when_a_node_leaves(void **)
+{
+    start_without_fencing("managed");
+    assert_int_equal(count_announcements(5000), 0);
+    power_off(&hosts[active == &hosts[0]]);
+    assert_int_equal(count_announcements(20000), 6);
 }
 
 static void a_node_that_serves_again_reclaims_the_address(void **state)
@@ -244,7 +255,8 @@ static const struct CMUnitTest stories[] = {
     STORY(so_is_a_replica_on_which_the_address_has_just_started),
     STORY(an_address_that_pacemaker_would_keep_is_left_alone),
     STORY(a_node_that_serves_in_maintenance_keeps_answering),
-    STORY(a_failed_filter_changes_nothing_else),
+    STORY(the_address_is_announced_when_a_node_leaves),
+    STORY(a_failed_filter_is_tried_again),
     STORY(a_node_that_serves_again_reclaims_the_address),
     STORY(the_next_daemon_mutes_it_again),
     STORY(a_replica_is_muted_only_while_the_active_node_has_the_address),

@@ -3,6 +3,8 @@
  * witness.  Corosync survives each interruption, until the cable dies. */
 #include "stories.h"
 
+#include "agent/host/listeners/drop_table.h"
+#include "tests/lib/mock.h"
 #include "witness.h"
 
 /* Corosync's token, with a margin for max_lag. */
@@ -10,9 +12,30 @@
 
 static struct host *active, *others[2];
 
+static const char *dropped; /* the source in the filter of any host, or NULL */
+
+MOCK(enum ovnha_result, ovnha_drop_table_create, const struct ovnha_drop_table *table,
+     const struct ovnha_drop_rule *rules, size_t n, int *fd, struct ovnha_err *err)
+{
+    (void)table;
+    (void)err;
+    assert_int_equal(n, 1);
+    dropped = rules[0].source;
+    *fd = -1;
+    return OVNHA_OK;
+}
+
+MOCK(void, ovnha_drop_table_delete, const struct ovnha_drop_table *table, int fd)
+{
+    (void)table;
+    (void)fd;
+    dropped = nullptr;
+}
+
 static void start_site(bool with_witness)
 {
     end_hosts();
+    dropped = nullptr;
     begin(with_witness ? 2 : 3, 1);
     has_witness = requires_quorum = with_witness;
     set_synchronous_mode(SYNCHRONOUS);
@@ -97,6 +120,71 @@ static void a_replica_that_stays_stuck_after_an_interruption_is_excluded(void **
     assert_true(acknowledges_within(6000));
 }
 
+static void the_winner_keeps_its_peer_away_until_it_is_fenced(void **)
+{
+    for (int loses_active = 0; loses_active < 2; loses_active++) {
+        start_site(true);
+        struct host *loser = loses_active ? active : others[0];
+
+        power_off(loser);
+        pass(100);
+        assert_non_null(dropped);
+        assert_string_equal(dropped, loser->addr);
+        pass(WATCHDOG_FENCING_MS - 1000);
+        assert_non_null(dropped);
+        pass(5000);
+        assert_null(dropped);
+    }
+}
+
+static void the_peer_is_admitted_if_the_fencing_fails_or_quorum_is_lost(void **)
+{
+    for (int loses_witness = 0; loses_witness < 2; loses_witness++) {
+        start_site(true);
+        fencing_fails = true;
+        power_off(others[0]);
+        pass(2000);
+        assert_non_null(dropped);
+        set_witness_power(!loses_witness);
+        pass(loses_witness ? 100 : 60000);
+        assert_null(dropped);
+        set_witness_power(true);
+        fencing_fails = false;
+    }
+}
+
+static bool has_no_successor(struct host *host)
+{
+    const json_t *witness =
+        json_object_get(host->helper->sync->standing.listing, "witness");
+
+    return json_is_true(json_object_get(witness, "no-successor"));
+}
+
+static void the_heuristic_learns_whether_the_replica_could_take_over(void **)
+{
+    start_site(true);
+    assert_false(has_no_successor(active));
+    others[0]->is_stuck = true;
+    pass(7000);
+    assert_true(has_no_successor(active));
+    assert_false(has_no_successor(others[0]));
+
+    start_site(true);
+    is_in_maintenance = true;
+    pass(SETTLE_MS);
+    assert_true(has_no_successor(active));
+    assert_false(has_no_successor(others[0]));
+    is_in_maintenance = false;
+
+    end_hosts();
+    begin(2, 1);
+    has_witness = true;
+    set_synchronous_mode(ASYNCHRONOUS);
+    active = start(others);
+    assert_true(has_no_successor(active));
+}
+
 static void assert_obeys(const char *method)
 {
     json_auto_t *answer = ask_helper(active, method, "");
@@ -120,6 +208,9 @@ static const struct CMUnitTest stories[] = {
     STORY(any_interruptions_leave_a_successor),
     STORY(an_interruption_that_corosync_survives_moves_nothing),
     STORY(a_replica_that_stays_stuck_after_an_interruption_is_excluded),
+    STORY(the_winner_keeps_its_peer_away_until_it_is_fenced),
+    STORY(the_peer_is_admitted_if_the_fencing_fails_or_quorum_is_lost),
+    STORY(the_heuristic_learns_whether_the_replica_could_take_over),
     STORY(the_active_node_is_lost_when_a_restore_has_opened_its_generation),
 };
 

@@ -7,9 +7,7 @@
 /* A muted address stays on its interface, so the monitor of its resource succeeds.  But
  * the host sends no ARP or ICMPv6 packet from it, so no neighbor learns that it is here.
  *
- * The filter is the nftables table "ovnha-RESOURCE".  It belongs to the socket *fd, so
- * the kernel removes it when the process ends.  That needs Linux 5.12 and CAP_NET_ADMIN.
- */
+ * The filter lasts as long as *fd (drop_table.h). */
 [[nodiscard]] enum ovnha_result ovnha_address_mute(const char *resource,
                                                    const char *address, int *fd,
                                                    struct ovnha_err *err);

@@ -6,6 +6,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/listeners/address_mute.h \
 	agent/host/listeners/announce.c \
 	agent/host/listeners/announce.h \
+	agent/host/listeners/drop_table.c \
+	agent/host/listeners/drop_table.h \
 	agent/host/listeners/client_listeners.c \
 	agent/host/listeners/client_listeners.h \
 	agent/host/listeners/client_sessions.c \

@@ -143,6 +143,7 @@ static bool keep_record(struct resident *r)
     ovnha_resident_tell_where(r);
     ovnha_resident_publish_if_changed(r);
     ovnha_roles_keep_address(r);
+    ovnha_roles_hold_off_peer(r);
     const bool busy = ovnha_resident_keep_service(r) || ovnha_resident_keep_up(r);
 
     ovnha_resident_restore_marker(r);

@@ -74,19 +74,19 @@ static void mute(struct resident *r, const char *objection)
     struct ovnha_err err;
 
     self->n_announcements = 0;
-    if (self->is_contested) {
+    if (self->is_muted) {
         return;
     }
-    self->is_contested = true;
     self->is_muted = ovnha_address_mute(ovnha_instance_settings(r)->resource,
                                         address_of(r), &self->filter, &err) == OVNHA_OK;
     if (self->is_muted) {
         qb_log(LOG_WARNING, "no longer answering for the virtual IP %s: %s",
                address_of(r), objection);
-    } else {
+    } else if (!self->is_contested) {
         qb_log(LOG_ERR, "still answering for the virtual IP %s, although %s: %s",
                address_of(r), objection, err.text);
     }
+    self->is_contested = true;
 }
 
 void ovnha_roles_unmute_address(struct resident *r)
@@ -103,12 +103,16 @@ void ovnha_roles_unmute_address(struct resident *r)
 
 /* The neighbors may have learned another node's address in the meantime, and Pacemaker
  * does not start an address again that it has never stopped.  A new daemon cannot know
- * whether the last one had muted it. */
+ * whether the last one had muted it, and a node that has left may lack a daemon. */
 static void reclaim(struct resident *r)
 {
     struct resident_address *self = &r->roles->address;
     struct ovnha_err err;
 
+    if (self->ring != ovnha_membership_ring(r)) {
+        self->ring = ovnha_membership_ring(r);
+        self->n_announcements = 0;
+    }
     if (self->n_announcements == N_ANNOUNCEMENTS) {
         return;
     }

@@ -56,8 +56,15 @@ struct resident_address {
     bool is_contested;        /* it is here, but this node must not answer for it */
     bool is_muted;            /* false if that has failed */
     int filter;               /* while it is muted */
-    unsigned n_announcements; /* since it was last contested */
+    unsigned n_announcements; /* since it was last contested, */
+    uint64_t ring;            /* in this membership */
     ovnha_msec announce_at;
+};
+
+struct resident_hold_off {
+    ovnha_msec until; /* 0 unless the peer awaits its fencing */
+    bool has_filter;
+    int filter;
 };
 
 struct resident_roles {
@@ -68,6 +75,7 @@ struct resident_roles {
     ovnha_msec follow_at;             /* the next attempt of manual.c */
     struct resident_handover handover;
     struct resident_restart restart;
+    struct resident_hold_off hold_off;
     struct resident_resume resume;
     struct resident_address address;
     bool needs_sentry;
@@ -93,6 +101,10 @@ void ovnha_proofs_answer(struct resident *r);
 void ovnha_roles_unmute_address(struct resident *r);
 /* For a read-only node whose daemon ends because Corosync is gone. */
 void ovnha_roles_abandon_address(struct resident *r);
+
+/* hold_off.c */
+
+void ovnha_roles_admit_peer(struct resident *r);
 
 /* busy_servers.c */
 

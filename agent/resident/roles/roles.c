@@ -74,6 +74,7 @@ bool ovnha_roles_needs_sentry(const struct resident *r)
 void ovnha_roles_stop(struct resident *r)
 {
     ovnha_roles_unmute_address(r);
+    ovnha_roles_admit_peer(r);
     ovnha_resident_refuse(&r->roles->promoting, "the ovnha daemon is stopping");
     ovnha_resident_refuse(&r->roles->handover.at_barrier, "the ovnha daemon is stopping");
     ovnha_resident_refuse(&r->roles->handover.handing_over,

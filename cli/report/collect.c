@@ -465,6 +465,7 @@ static void add_local_state(struct report *r)
 
 static void add_cluster_state(struct report *r)
 {
+    setenv("OVNHA_OWN_REASONS_ONLY", "1", 1);
     add_command(r, "status.txt", "status", "--all");
     add_command(r, "doctor.txt", "doctor", r->has_live_cib ? NULL : "--cib=" SAVED_CIB);
     add_command(r, "status.json", "status", "--json");

@@ -15,12 +15,10 @@
 
 bool ovnha_filter_lists(const char *patterns, const char *word)
 {
-    char pattern[64];
-
     while (*patterns) {
         const size_t length = strcspn(patterns, " ");
+        g_autofree char *pattern = g_strndup(patterns, length);
 
-        snprintf(pattern, sizeof pattern, "%.*s", (int)length, patterns);
         if (fnmatch(pattern, word, FNM_EXTMATCH) == 0) {
             return true;
         }

@@ -333,6 +333,15 @@ static const char *read_replica(const xmlNode *failure, const char *bundle)
     return ovnha_xml_get(failure, "replica");
 }
 
+/* Another agent's reason can quote a password, so "ovnha report" sets this variable. */
+static bool hides_reason(const struct ovnha_cli_resource *resource)
+{
+    if (!getenv("OVNHA_OWN_REASONS_ONLY")) {
+        return false;
+    }
+    return !resource || !resource->provider || strcmp(resource->provider, "ovnha") != 0;
+}
+
 static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "failure"); node;
@@ -340,6 +349,7 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
         const char *key = ovnha_xml_get(node, "op_key");
         struct ovnha_cli_failure *failure =
             OVNHA_CLI_ADD(cluster->failure, cluster->n_failures);
+        const struct ovnha_cli_resource *resource = nullptr;
 
         *failure =
             (struct ovnha_cli_failure){.resource = "",
@@ -354,7 +364,11 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
             if (strncmp(key, id, length) == 0 && key[length] == '_' &&
                 length > strlen(failure->resource)) {
                 failure->resource = id;
+                resource = &cluster->resource[i];
             }
+        }
+        if (hides_reason(resource)) {
+            failure->reason = ovnha_xml_get(node, "exitstatus");
         }
         if (!failure->resource[0] && is_of_replica(cluster, key)) {
             failure->resource = cluster->bundle.id;

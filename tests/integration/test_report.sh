@@ -50,10 +50,17 @@ ovnha=$OVNHA_BUILDDIR/cli/ovnha
 printf '#!/bin/sh\n' >bin/journalctl
 chmod +x bin/journalctl
 
+failure='<status><node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1">'
+failure+='<lrm_resources><lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">'
+failure+='<lrm_rsc_op id="vip_last_failure_0" operation_key="vip_start_0" operation="start" call-id="1" rc-code="1" op-status="0" '
+failure+='interval="0" last-rc-change="1" exit-reason="cannot log in to u:XX-reason@db"/>'
+failure+='</lrm_resource></lrm_resources></lrm></node_state></status>'
 sed -e 's|<resources>|&<primitive id="bmc" class="stonith" type="fence_x"><instance_attributes id="b"><nvpair id="b1" name="password" value="XX-now"/></instance_attributes></primitive>|' \
 	-e "s|<instance_attributes id=\"ovndb-instance_attributes\">|&<nvpair id=\"l\" name=\"ovn_logdir\" value=\"$work/ovn\"/>|" \
 	-e 's|<instance_attributes id="ovndb-instance_attributes">|&<nvpair id="x" name="server_args" value="XX-argument"/>|' \
+	-e "s|</cib>|$failure&|" \
 	"$OVNHA_SRCDIR/tests/data/pacemaker/plain.cib.xml" >cib.xml
+ok "the status has another agent's reason" grep -q XX-reason <("$ovnha" status --all)
 
 line() { # TEXT
 	echo "Nov 21 16:59:00.000 node1 pacemaker-based [1] (log_info) info: $1"

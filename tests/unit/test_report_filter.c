@@ -22,6 +22,7 @@
 /* clang-format off */
 static const char cib[] =
     "<cib><!-- XX --><configuration><crm_config><cluster_property_set id='c'>"
+    PAIR("stonith-watchdog-timeout", "17s")
     PAIR("no-quorum-policy", "demote") PAIR("note", "XX") PAIR("ovnha-db-record", "{state}")
     "</cluster_property_set></crm_config><nodes><node id='1' uname='node1'>"
     PARAMETERS(PAIR("standby", "off") PAIR("bmc", "XX")) "</node></nodes><resources>"
@@ -49,6 +50,7 @@ static const char cib[] =
 static void test_cib(void **state)
 {
     static const char *const included[] = {"demote",
+                                           "17s",
                                            "{state}",
                                            "\"off\"",
                                            "192.0.2.10",

@@ -14,6 +14,7 @@
 #include "agent/host/checks/program_check.h"
 #include "agent/host/listeners/relay_feeder.h"
 #include "agent/host/listeners/relay_mute.h"
+#include "agent/host/listeners/relay_ports.h"
 #include "agent/host/listeners/relay_watcher.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
@@ -132,6 +133,20 @@ static void renew_tls(const struct ovnha_relay *relay)
                       strstr(params->source, "ssl:") != NULL, relay->deadline);
 }
 
+/* Version 1.4.0 started the relay of a TLS database without TLS. */
+static bool lacks_tls(const struct ovnha_relay *relay)
+{
+    const struct ovnha_relay_ports ports =
+        ovnha_relay_ports_find_all(relay->params.ovn_rundir);
+
+    for (size_t i = 0; i < ports.n && relay->params.protocol == OVNHA_SSL; i++) {
+        if (ports.port[i].number == relay->params.port) {
+            return ports.port[i].protocol != OVNHA_SSL;
+        }
+    }
+    return false;
+}
+
 static void report_programs(const struct ovnha_relay *relay)
 {
     struct ovnha_replaced replaced = {""};
@@ -190,6 +205,11 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     switch (state) {
     case OVNHA_RELAY_SERVES:
         ovnha_relay_forget_progress(&relay);
+        if (lacks_tls(&relay)) {
+            return ovnha_program_report(
+                invocation, OVNHA_OCF_DEGRADED,
+                "the relay admits clients without TLS until 'ovnha restart' restarts it");
+        }
         return OVNHA_OCF_SUCCESS;
     case OVNHA_RELAY_CUT_OFF:
         if (ovnha_run_relay_age(&relay) < OVNHA_RELAY_NEW_S) {

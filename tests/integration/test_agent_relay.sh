@@ -377,6 +377,8 @@ expect 1 stop 0 "${tls[@]}"
 expecting="protocol=tcp with a TLS database"
 expect 1 start 0 "${tls[@]}" OCF_RESKEY_protocol=tcp OCF_RESKEY_sb_db="ssl:$vip:6645"
 ok_within 30 "a plain client writes" answers '*"uuid"*' plain_write
+expecting="a plain relay that should have TLS, as after an upgrade"
+expect 1 monitor 190 "without TLS" "${tls[@]}" OCF_RESKEY_protocol= OCF_RESKEY_sb_db="ssl:$vip:6645"
 expect 1 stop 0 "${tls[@]}"
 kill "$(<tls.pid)"
 

@@ -16,10 +16,12 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/start_settings.h"
 #include "libovnha/base/socket_diag.h"
+#include "replica_listeners.h"
 
 struct stall {
     pid_t server;
-    pid_t listener; /* the server, or its gate */
+    pid_t listener;   /* the server, or its gate */
+    pid_t privileged; /* a replica gate that has the privileged port, or 0 */
     uint16_t replication_port;
     bool is_client_port[UINT16_MAX + 1];
     int errnum;
@@ -104,9 +106,9 @@ static bool disconnect_if_behind(struct stall *stall, int fd)
 
 /* Returns whether `visit` has returned true for a socket.  It misses the sessions that
  * the process has yet to accept. */
-static bool visit_sockets(struct stall *stall, socket_visitor *visit)
+static bool visit_process(struct stall *stall, pid_t pid, socket_visitor *visit)
 {
-    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(stall->listener);
+    struct ovnha_socket_walk walk = ovnha_socket_walk_begin(pid);
     bool any = false;
 
     for (int fd; (fd = ovnha_socket_walk_borrow(&walk, OVNHA_ANY_SOCKET)) >= 0;
@@ -118,16 +120,30 @@ static bool visit_sockets(struct stall *stall, socket_visitor *visit)
     return any;
 }
 
-static void find_processes(const struct ovnha_context *context, size_t i,
-                           struct stall *stall)
+static bool visit_sockets(struct stall *stall, socket_visitor *visit)
+{
+    const bool in_gate =
+        stall->privileged && visit_process(stall, stall->privileged, visit);
+
+    return visit_process(stall, stall->listener, visit) || in_gate;
+}
+
+static pid_t find_gate(const struct ovnha_context *context, size_t i)
 {
     struct ovnha_daemon process;
 
+    return ovnha_gate_look(context, i, &process, NULL) == OVNHA_OK ? process.pid : 0;
+}
+
+static void find_processes(const struct ovnha_context *context, size_t i,
+                           struct stall *stall)
+{
     stall->replication_port = context->params.settings.db[i].replication_port;
     stall->server = stall->listener = ovnha_start_settings_pid(context, i);
     if (ovnha_client_gate_is_wanted(context, i)) {
-        stall->listener =
-            ovnha_gate_look(context, i, &process, NULL) == OVNHA_OK ? process.pid : 0;
+        stall->listener = find_gate(context, i);
+    } else if (ovnha_replica_gate_has_privileged_port(context, i)) {
+        stall->privileged = find_gate(context, i);
     }
 }
 
@@ -156,8 +172,9 @@ void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
     find_processes(context, i, &stall);
     (void)visit_sockets(&stall, note_listener);
     while (is_in_time && visit_sockets(&stall, attach)) {
-        is_in_time =
-            await_sleep(stall.listener, deadline) && await_sleep(stall.server, deadline);
+        is_in_time = await_sleep(stall.privileged, deadline) &&
+                     await_sleep(stall.listener, deadline) &&
+                     await_sleep(stall.server, deadline);
     }
     (void)visit_sockets(&stall, disconnect_if_behind);
     if (stall.errnum != 0 || !is_in_time) {

@@ -3,9 +3,36 @@
 #include "private.h"
 
 #include "agent/host/listeners/node_sources.h"
+#include "agent/resident/membership.h"
 
 /* Also the time in which a new daemon hears the others. */
 #define REFRESH_MS 3000
+
+static bool is_present(const struct resident *r, uint32_t id)
+{
+    for (size_t p = 0; p < r->peers->n_peers; p++) {
+        if (r->peers->peer[p].nodeid == id && r->peers->peer[p].state.present) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node with 1.4.0 opens the ports to every host, but only while it runs. */
+static void forget_absent_nodes(const struct resident *r)
+{
+    const struct ovnha_cluster_nodes *nodes = ovnha_membership_nodes(r);
+    json_auto_t *none = json_array();
+
+    if (ovnha_node_sources_have_older(r->context) != OVNHA_YES) {
+        return;
+    }
+    for (size_t i = 0; i < nodes->n; i++) {
+        if (!is_present(r, nodes->node[i].id)) {
+            ovnha_node_sources_note(r->context, nodes->node[i].id, none);
+        }
+    }
+}
 
 json_t *ovnha_peers_own_sources(struct resident *r)
 {
@@ -22,6 +49,7 @@ json_t *ovnha_peers_own_sources(struct resident *r)
         ovnha_node_sources_refresh(r->context);
     } else {
         ovnha_node_sources_note(r->context, 0, sources->own);
+        forget_absent_nodes(r);
     }
     /* The next heartbeats repair a file that was lost. */
     json_object_clear(sources->noted);

@@ -110,6 +110,19 @@ static const struct ovnha_finding *find(const char *code)
 }
 
 /* Runs the doctor, and returns its findings about the bundle. */
+/* Every site without TLS gets this note, which test_cli_security.sh covers. */
+static void drop_plain_ports(void)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < findings.n; i++) {
+        if (strcmp(findings.finding[i].code, "plain-ports") != 0) {
+            findings.finding[n++] = findings.finding[i];
+        }
+    }
+    findings.n = n;
+}
+
 static const char *examine(void)
 {
     static const struct ovnha_overview_node self;
@@ -118,6 +131,7 @@ static const char *examine(void)
     static char text[1024];
 
     ovnha_doctor_examine(&facts, &findings);
+    drop_plain_ports();
     text[0] = '\0';
     for (size_t i = 0; i < findings.n; i++) {
         const struct ovnha_finding *one = &findings.finding[i];

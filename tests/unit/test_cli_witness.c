@@ -129,7 +129,8 @@ static void build(const struct site *site)
     ovnha_overview_take_cluster(&overview, &cluster);
 }
 
-/* Ignores what every such site gets: no daemon answers, and clients need long probes. */
+/* Ignores what every such site gets: no daemon answers, its ports are plain, and clients
+ * need long probes. */
 static void expect(const struct site *site)
 {
     const struct ovnha_finding *last = NULL;
@@ -139,6 +140,9 @@ static void expect(const struct site *site)
         const struct ovnha_finding *one = &findings.finding[i];
         const size_t used = strlen(text);
 
+        if (one->code && strcmp(one->code, "plain-ports") == 0) {
+            continue;
+        }
         if (one->kind == OVNHA_FINDING_NOT_ASKED ||
             (one->severity == OVNHA_FINE && strstr(one->code, "synchronous-probes"))) {
             continue;

@@ -913,7 +913,7 @@ static void test_session_with_witness(void **)
     ovnha_sync_set_flag(r, OVNHA_STATE_UNBROKEN, true);
     ovnha_sync_load_standing(r);
     assert_int_equal(ovnha_membership_witness(r)->shared, 4839);
-    json_auto_t *written = ovnha_membership_witness_to_json(r);
+    json_auto_t *written = ovnha_membership_witness_to_json(r, false);
 
     assert_has_file(RUNTIME "/standing.json", "witness", written);
     ovnha_resident_deallocate(r);

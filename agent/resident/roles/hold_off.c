@@ -27,19 +27,25 @@ static struct ovnha_drop_table table_of(const struct resident *r)
                                      NF_INET_LOCAL_IN};
 }
 
-static bool has_outvoted_peer(const struct resident *r)
+static bool is_peer_off(const struct resident *r)
 {
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        if (ovnha_peers_at(r, p)->state.evidence == OVNHA_EVIDENCE_OUTVOTED) {
-            return true;
+        if (!ovnha_evidence_is_final(ovnha_peers_at(r, p)->state.evidence)) {
+            return false;
         }
     }
-    return false;
+    return true;
 }
 
 static bool awaits_fencing(const struct resident *r)
 {
-    if (ovnha_resident_quorum(r) != OVNHA_YES || !has_outvoted_peer(r)) {
+    if (ovnha_membership_quorum_obstacle(r) != OVNHA_FOLLOWS_QUORUM) {
+        return false;
+    }
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        return false;
+    }
+    if (!ovnha_witness_outvotes_peer(ovnha_membership_witness(r)) || is_peer_off(r)) {
         return false;
     }
     return !ovnha_view_is_unmanaged(r) && !ovnha_view_lacks_fencing(r);

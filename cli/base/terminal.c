@@ -73,14 +73,11 @@ static int close_filter(void *cookie)
     return result;
 }
 
-FILE *ovnha_terminal_filter(FILE *to)
+static FILE *open_filter(struct filter *filter, FILE *to, cookie_close_function_t *end)
 {
-    struct filter *filter = g_new(struct filter, 1);
-
     *filter = (struct filter){to, g_string_new("")};
     FILE *out = fopencookie(
-        filter, "w",
-        (cookie_io_functions_t){.write = write_filtered, .close = close_filter});
+        filter, "w", (cookie_io_functions_t){.write = write_filtered, .close = end});
 
     if (!out) {
         abort();
@@ -88,12 +85,19 @@ FILE *ovnha_terminal_filter(FILE *to)
     return out;
 }
 
+FILE *ovnha_terminal_filter(FILE *to)
+{
+    return open_filter(g_new(struct filter, 1), to, close_filter);
+}
+
 void ovnha_terminal_protect(void)
 {
+    static struct filter output, errors; /* until the process ends */
+
     /* Each write is then one system call, and cannot mix with another process's. */
     setvbuf(stderr, nullptr, _IOFBF, BUFSIZ);
-    stdout = ovnha_terminal_filter(stdout);
-    stderr = ovnha_terminal_filter(stderr);
+    stdout = open_filter(&output, stdout, nullptr);
+    stderr = open_filter(&errors, stderr, nullptr);
     setvbuf(stdout, nullptr, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF, BUFSIZ);
     setvbuf(stderr, nullptr, _IONBF, 0);
 }

@@ -136,20 +136,16 @@ static void the_active_node_survives_a_cut_link(void **state)
     assert_recovers();
 }
 
-/* It begins to remove its late replica before it notices that Corosync is silent. */
+/* Corosync still reports quorum after max_lag, but delivers nothing. */
 static void an_isolated_active_node_acknowledges_nothing_on_a_stale_quorum(void **state)
 {
     (void)state;
     start_witness_site();
     fencing_fails = replica->managed.is_left_alone = true;
-    replica->is_stuck = true;
-    pass(4500);
     isolate_host(active, 30000);
-    replica->is_stuck = false;
     assert_false(acknowledges_within(29000));
     assert_true(accepts_writes(active));
-    assert_non_null(
-        ovnha_members_find(&active->helper->sync->record.leaving, replica->name));
+    assert_true(ovnha_repl_is_listed(&active->helper->sync->record, replica->name));
     active->managed.is_left_alone = true;
     replica->managed.is_left_alone = false;
     assert_serves_soon(replica);

@@ -278,7 +278,8 @@ remedied "other plain rows" "OK rbac-bypass"
 # shellcheck disable=SC2016
 sbctl 1 set-connection 'role=$(reboot)' pssl:6642
 parameters "${tls[@]}"
-both_find "a role is not pasted into a command unchecked" "WARNING connection-role: [^$]*sb_rbac_role=ROLE[^$]*$"
+both_find "a role is quoted in both commands" \
+	"WARNING connection-role: .* => [^$]*sb_rbac_role='[$][(]reboot[)]'[^$]*sb_rbac_role '[$][(]reboot[)]'$"
 
 parameters
 sbctl 1 set-connection role=ovn-controller pssl:7000

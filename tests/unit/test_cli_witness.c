@@ -140,7 +140,7 @@ static void expect(const struct site *site)
         const struct ovnha_finding *one = &findings.finding[i];
         const size_t used = strlen(text);
 
-        if (one->code && strcmp(one->code, "plain-ports") == 0) {
+        if (strcmp(one->code, "plain-ports") == 0) {
             continue;
         }
         if (one->kind == OVNHA_FINDING_NOT_ASKED ||

@@ -100,10 +100,10 @@ expecting="a relay"
 other_agent ovn-relay start 0
 is "it runs as root by default" "$(owners "/proc/$(</run/ovn/relay-ovn-relay.pid)")" root:root
 other_agent ovn-relay stop 0
-other_agent ovn-relay start 0 "${as_user[@]}"
+other_agent ovn-relay start 0 OCF_RESKEY_protocol=tcp "${as_user[@]}"
 is "it runs as the user" "$(owners "/proc/$(</run/ovn/relay-ovn-relay.pid)")" "$account"
 ok "[outage] it serves" ovn-sbctl --timeout=30 --no-leader-only --db=tcp:127.0.0.1:16642 list SB_Global
-other_agent ovn-relay monitor 0 "${as_user[@]}"
+other_agent ovn-relay monitor 0 OCF_RESKEY_protocol=tcp "${as_user[@]}"
 other_agent ovn-relay stop 0 "${as_user[@]}"
 other_agent ovn-relay start 0 OCF_RESKEY_ovn_{run,log}dir="$work/new/relay" "${as_user[@]}"
 other_agent ovn-relay stop 0 OCF_RESKEY_ovn_{run,log}dir="$work/new/relay"

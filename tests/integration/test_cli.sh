@@ -210,7 +210,7 @@ says 2 "the active node is node3, not node1" --yes demote node1
 if [[ -e /etc/default/ovn-central ]]; then
 	printf '%s\r\n' '# OVN_CTL_OPTS=--none' ' OVN_CTL_OPTS="--ovn-northd-n-threads=4"' >"$work/options"
 	mount --bind "$work/options" /etc/default/ovn-central
-	says 2 "old-settings: .*this resource: --ovn-northd-n-threads=4" doctor
+	says 2 "old-settings: .*this resource: '--ovn-northd-n-threads=4'" doctor
 	umount /etc/default/ovn-central
 fi
 expecting="tools that fail"

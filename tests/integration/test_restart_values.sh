@@ -57,7 +57,7 @@ refuses "expected NAME=VALUE" =1
 refuses "unknown parameter 'ovn_usr'" ovn_usr=root
 refuses "server_log_levels: 'file:loud'" server_log_levels=file:loud
 refuses "ovn_logdir: '/srv/ovn logs' has a space" "ovn_logdir=/srv/ovn logs"
-refuses "'ovn_dbdir=/a ' has a control character" $'ovn_dbdir=/a\001'
+refuses "'ovn_dbdir=/a?' has a control character" $'ovn_dbdir=/a\001'
 refuses "requires TLS" sb_rbac_role=ovn-controller
 refuses "give only one of them" max_lag=1s max_lag=2s
 for name in databases guard sb_master_protocol; do

@@ -148,7 +148,7 @@ expect 1 start 1 "^$nb is from a server that left its Raft cluster, and may be o
 expect 1 stop 0
 mv "$work/member" "$nb"
 expecting="a member of a RAFT cluster"
-expect 1 start 1 "^$nb is a Raft database; convert it: ovsdb-tool "
+expect 1 start 1 "^$nb is a Raft database; convert it: .umask 027; ovsdb-tool "
 said=${reason#*convert it: }
 expect 1 stop 0
 ok "what it says converts the file" bash -c "$said"

@@ -67,6 +67,9 @@ enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i)
 
 bool ovnha_peers_lag_never_bars(const struct resident *r)
 {
+    if (!ovnha_synchronous_is_on(r)) {
+        return false;
+    }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         if (ovnha_peers_lag_effect(r, i) == OVNHA_LAG_BARS) {
             return false;

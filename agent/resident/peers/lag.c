@@ -75,7 +75,7 @@ bool ovnha_peers_lag_never_bars(const struct resident *r)
             return false;
         }
     }
-    return ovnha_synchronous_is_on(r);
+    return true;
 }
 
 /* From the opening of a generation until the role is given up, restarts included. */

@@ -188,6 +188,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_flush_state_open \
 	-Wl,--wrap=ovnha_flush_state_stalled_ms \
 	-Wl,--wrap=ovnha_hung_disk_kill_servers \
+	-Wl,--wrap=ovnha_instance_is_still_fed \
 	-Wl,--wrap=ovnha_instance_reconnect \
 	-Wl,--wrap=ovnha_socket_is_bound \
 	-Wl,--wrap=ovnha_state_open \

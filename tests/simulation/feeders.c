@@ -55,6 +55,12 @@ MOCK(enum ovnha_result, ovnha_feeder_stop, const struct ovnha_context *context, 
     return OVNHA_OK;
 }
 
+MOCK(bool, ovnha_instance_is_still_fed, const struct resident *r, size_t i)
+{
+    (void)r;
+    return has_feeder(here, i);
+}
+
 /* The daemon moves a durable replica away from its feeder, or from a direct source. */
 MOCK(bool, ovnha_instance_reconnect, const struct resident *r, size_t i,
      const char *source, const char *excluded)

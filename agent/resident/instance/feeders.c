@@ -317,6 +317,10 @@ static void supervise(struct resident_feeder *feeder)
     if (!may_act || duty == OVNHA_FEEDER_LEAVE) {
         return;
     }
+    /* The session may have ended because an administrator has changed the server. */
+    if (facts.state == OVNHA_FEEDER_IDLE && !ovnha_instance_is_still_fed(r, feeder->i)) {
+        return;
+    }
     if (duty == OVNHA_FEEDER_RETRY) {
         retry(feeder);
         return;

@@ -235,6 +235,10 @@ void ovnha_instance_update_content(struct resident *r);
 /* The facts for the next connection of database `i`. */
 struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, size_t i);
 
+/* Asks the server whether its source is a feeder, since the last check can be outdated.
+ */
+bool ovnha_instance_is_still_fed(const struct resident *r, size_t i);
+
 /* Makes replica `i` connect to `source` at once.  `excluded` is the new list of excluded
  * tables, or NULL.  Returns false, after logging why, if the server was not told to. */
 bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,

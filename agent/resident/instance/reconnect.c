@@ -2,6 +2,7 @@
 /* Makes a replica's server connect again, outside a job. */
 #include "private.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -12,6 +13,23 @@
 /* The event loop blocks for this long at most.  An exit gets no second attempt. */
 #define RECONNECT_MS 200
 #define EXIT_MS      5000
+
+bool ovnha_instance_is_still_fed(const struct resident *r, size_t i)
+{
+    const struct ovnha_unixctl_command question = {.method = "ovsdb-server/sync-status"};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), RECONNECT_MS);
+    struct ovnha_sync_status status;
+    char *reply;
+
+    if (ovnha_ask_daemon(r->context->paths.control[i], &question, 1, &reply, deadline,
+                         nullptr) != OVNHA_OK) {
+        return false;
+    }
+    const bool is_known = ovnha_sync_status_parse(reply, &status, nullptr) == OVNHA_OK;
+
+    free(reply);
+    return is_known && status.is_fed;
+}
 
 /* All commands are in one buffer, so the server accepts no write in between.  After a
  * timeout, it runs only the first one, which must therefore be harmless.  From Open

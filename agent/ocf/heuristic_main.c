@@ -30,7 +30,8 @@ static int judge(const char *root, const char *resource)
             state.has_rank[OVNHA_TIE_PROMOTABLE] && !state.has_outdated_replica,
         .has_no_successor = witness->has_no_successor,
         .has_new_session = witness->shared && witness->shared != session.id,
-        .has_faulty_path = !ovnha_own_path_is_sound(root, session.address),
+        .has_faulty_path =
+            !ovnha_own_path_is_sound(root, session.address, witness->virtual_ip),
         .wins_ties = witness->wins_ties};
     const struct ovnha_tie_answer answer = ovnha_tie_answer(&facts);
 

@@ -20,7 +20,7 @@ readonly YIELDS='fail: this node can be promoted, and wins a tie without passing
 readonly NEW_SESSION='fail: this node has lost its connection to the witness, 1'
 readonly FAULTY='fail: this node has recently lost packets or a carrier, 1'
 readonly CANNOT='fail: this node has no running instance that is in sync, 1'
-readonly LISTENER=6643 UNUSED=6644 WITNESS=5403 WITNESS6=5406
+readonly CLIENT_PORT=6641 LISTENER=6643 UNUSED=6644 WITNESS=5403 WITNESS6=5406
 
 export OVNHA_STATE_DIR
 OVNHA_STATE_DIR=$(mktemp -d)
@@ -28,16 +28,17 @@ on_exit rm -rf "$OVNHA_STATE_DIR"
 readonly MEMORY=$OVNHA_STATE_DIR/.own-path.json
 ip link set lo up
 
-# Holds a replication listener and a session in each address family, until its input ends.
+# Holds a listener for clients, one for replication, and a session in each address family, until its input ends.
 coproc SOCKETS {
 	python3 -IS -c 'import socket, sys
 SO_COOKIE = 57
-listener, witness, witness6 = map(int, sys.argv[1:])
+listener, witness, witness6, clients = map(int, sys.argv[1:])
+for_clients = socket.create_server(("::", clients), family=socket.AF_INET6, dualstack_ipv6=True)
 held = [socket.create_server(("127.0.0.1", listener)), socket.create_server(("127.0.0.1", witness)),
         socket.create_server(("::1", witness6), family=socket.AF_INET6)]
 sessions = [socket.create_connection(server.getsockname()[:2]) for server in held[1:]]
 print(int.from_bytes(sessions[0].getsockopt(socket.SOL_SOCKET, SO_COOKIE, 8), sys.byteorder), flush=True)
-sys.stdin.read()' "$LISTENER" "$WITNESS" "$WITNESS6"
+sys.stdin.read()' "$LISTENER" "$WITNESS" "$WITNESS6" "$CLIENT_PORT"
 }
 read -r session <&"${SOCKETS[0]}"
 
@@ -95,7 +96,7 @@ pass_time() { # SECONDS
 	python3 -IS -c 'import json, pathlib, sys
 path = pathlib.Path(sys.argv[1])
 memory = json.loads(path.read_text())
-for event in "answered", "failed":
+for event in "witness", "client", "failed":
     memory[event] = memory[event] and memory[event] - 1000 * int(sys.argv[2])
 path.write_text(json.dumps(memory))' "$MEMORY" "$1"
 }
@@ -128,6 +129,62 @@ is "one that stays connected all the same ignores pings" "$(verdict)" "$SERVES"
 rm "$MEMORY"
 is "so does one that has never answered" "$(verdict)" "$SERVES"
 lose_replies
+
+# --- clients on another network than the witness ----------------------------------------------
+
+unshare --net tail -f /dev/null &
+readonly REMOTE=$!
+on_exit kill "$REMOTE"
+has_own_network() { [[ $(readlink "/proc/$REMOTE/ns/net") != "$(readlink /proc/self/ns/net)" ]]; }
+remotely() { nsenter --net="/proc/$REMOTE/ns/net" "$@"; }
+has_connection_from() { [[ $(ss -Htn state established "sport = $CLIENT_PORT") == *"$1]"* ]]; }
+
+connect() { # PID SOURCE VIRTUAL-IP: from the network of that process
+	nsenter --net="/proc/$1/ns/net" python3 -IS -c 'import signal, socket, sys
+connection = socket.create_connection((sys.argv[2], int(sys.argv[3])), source_address=(sys.argv[1], 0))
+signal.pause()' "$2" "$3" "$CLIENT_PORT" >/dev/null &
+	on_exit kill $!
+	wait_for 10 has_connection_from "$2"
+}
+
+drop_replies() { # [CONDITION]
+	remotely nft "flush ruleset; table inet loss { chain output { type filter hook output priority 0;
+		${1:+icmp type echo-reply $1 drop; icmpv6 type echo-reply drop;} }; }"
+}
+
+wait_for 10 has_own_network
+ip link add service type veth peer name eth0 netns "$REMOTE"
+ip link set service up
+remotely ip link set eth0 up
+ip address add 198.51.100.100/24 dev service
+ip address add 2001:db8::100/64 dev service nodad
+remotely ip address add 2001:db8::1/64 dev eth0 nodad
+connect "$REMOTE" 2001:db8::1 2001:db8::100
+connect $$ 198.51.100.100 198.51.100.100
+for address in 198.51.100.{1..5}; do
+	remotely ip address add "$address/24" dev eth0
+	connect "$REMOTE" "$address" 198.51.100.100
+done
+
+for virtual_ip in 2001:db8::100 198.51.100.100; do
+	knows "\"virtual-ip\": \"$virtual_ip\""
+	rm "$MEMORY"
+	drop_replies counter
+	is "$virtual_ip: clients that have never answered are no fault" "$(verdict)" "$SERVES"
+	drop_replies
+	is "$virtual_ip: neither are clients that answer" "$(verdict)" "$SERVES"
+	drop_replies counter
+	is "$virtual_ip: their loss is a fault, although the witness answers" "$(verdict)" "$FAULTY"
+done
+pass_time 20
+drop_replies 'ip saddr != 198.51.100.3'
+is "one client that answers is enough" "$(verdict)" "$SERVES"
+drop_replies 'icmp sequence < 2'
+is "unless it loses packets too" "$(verdict)" "$FAULTY"
+knows ''
+rm "$MEMORY"
+
+# --- carriers ---------------------------------------------------------------------------------
 
 for name in unused port eth1; do
 	ip link add "$name" type veth peer name "$name-switch"

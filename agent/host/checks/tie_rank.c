@@ -9,6 +9,7 @@
 #include <jansson.h>
 
 #include <ovnha/facts.h>
+#include <ovnha/text.h>
 
 #include "agent/state/files.h"
 #include "libovnha/base/json_member.h"
@@ -119,7 +120,13 @@ static void add_resource(const char *root, const char *resource, const char *pee
         state->has_outdated_replica |= has_role(memory, OVNHA_ROLE_BACKUP);
         return;
     }
-    add_witness(json_object_get(standing, "witness"), &state->witness);
+    const json_t *witness = json_object_get(standing, "witness");
+
+    add_witness(witness, &state->witness);
+    if (result == OVNHA_TIE_SERVES) {
+        ovnha_text_copy(state->witness.virtual_ip, sizeof state->witness.virtual_ip,
+                        ovnha_json_string_or_empty(witness, "virtual-ip"));
+    }
     if (peer) {
         state->follows_peer |=
             strcasecmp(ovnha_json_string_or_empty(memory, "promoted"), peer) == 0;

@@ -4,6 +4,8 @@
 
 #include <stdint.h>
 
+#include <ovnha/endpoint.h>
+
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
 enum ovnha_tie_rank {
@@ -18,6 +20,7 @@ struct ovnha_tie_witness {
     uint64_t shared;       /* the session with which this node may continue alone, or 0 */
     bool wins_ties;        /* by its node ID */
     bool has_no_successor; /* the other node could not use the vote */
+    char virtual_ip[OVNHA_ADDR_SIZE]; /* of a resource that this node serves, or "" */
 };
 
 struct ovnha_tie_state {

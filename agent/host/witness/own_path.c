@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Judges this host's cables by their carriers, and by pings to the witness. */
+/* Judges this host's cables by their carriers, and by pings to the witness and some
+ * clients. */
 #include "own_path.h"
 
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <ovnha/deadline.h>
+#include <ovnha/text.h>
 
 #include "agent/state/writer.h"
 #include "ping.h"
+#include "remote_clients.h"
 
-#define N_PINGS      10
 #define N_LOST_PINGS 2 /* a sound path can lose one */
 
 /* The quorum device kills a heuristic after half its timeout: 250 ms in the fast profile.
@@ -22,16 +25,16 @@
 /* A flapping cable works between its faults. */
 #define DISTRUST_MS 20000
 
-/* A witness that stays connected without answering a ping for so long ignores pings. */
+/* A host that stays connected without answering a ping for so long ignores pings. */
 #define IGNORING_MS 60000
 
 /* Times are 0 if there was no such event since the boot. */
 struct history {
     json_int_t n_carriers;
-    json_int_t answered_at, failed_at;
+    json_int_t witness_answered_at, client_answered_at, failed_at;
 };
 
-#define LAYOUT "{s:i,s:I,s:I,s:I}"
+#define LAYOUT "{s:i,s:I,s:I,s:I,s:I}"
 
 static struct history load(const char *path)
 {
@@ -40,8 +43,8 @@ static struct history load(const char *path)
     int format;
 
     if (json_unpack(json, LAYOUT, "format", &format, "carriers", &history.n_carriers,
-                    "answered", &history.answered_at, "failed",
-                    &history.failed_at) != 0) {
+                    "witness", &history.witness_answered_at, "client",
+                    &history.client_answered_at, "failed", &history.failed_at) != 0) {
         return (struct history){};
     }
     return history;
@@ -52,8 +55,8 @@ static void store(const char *path, const struct history *history)
 {
     json_auto_t *json =
         json_pack(LAYOUT, "format", OVNHA_STATE_FORMAT(OVNHA_STATE_OWN_PATH), "carriers",
-                  history->n_carriers, "answered", history->answered_at, "failed",
-                  history->failed_at);
+                  history->n_carriers, "witness", history->witness_answered_at, "client",
+                  history->client_answered_at, "failed", history->failed_at);
 
     (void)!ovnha_state_write_json(OVNHA_STATE_OWN_PATH, path, json, JSON_COMPACT,
                                   nullptr);
@@ -93,21 +96,43 @@ static bool is_within(ovnha_msec time, int ms)
     return time && !ovnha_deadline_passed(time + ms, ovnha_now());
 }
 
-static bool loses_packets(const char *witness, struct history *history)
+/* One host that answers well shows that this host's cable is sound. */
+static bool all_lose_packets(const struct ovnha_ping pings[], size_t n,
+                             json_int_t *answered_at)
 {
-    const int n_replies = ovnha_ping(witness, N_PINGS, PING_MS);
+    int most = -1;
 
-    if (n_replies < 0) {
+    for (size_t i = 0; i < n; i++) {
+        if (pings[i].was_tried) {
+            most = MAX(most, pings[i].n_replies);
+        }
+    }
+    if (most < 0) {
         return false;
     }
-    if (n_replies > 0) {
-        history->answered_at = ovnha_now();
+    if (most > 0) {
+        *answered_at = ovnha_now();
     }
-    return N_PINGS - n_replies >= N_LOST_PINGS &&
-           is_within(history->answered_at, IGNORING_MS);
+    return OVNHA_N_PINGS - most >= N_LOST_PINGS && is_within(*answered_at, IGNORING_MS);
 }
 
-bool ovnha_own_path_is_sound(const char *root, const char *witness)
+/* The clients may be on another network than the witness. */
+static bool loses_packets(const char *witness, const char *virtual_ip,
+                          struct history *history)
+{
+    struct ovnha_ping pings[OVNHA_PINGED_MAX] = {};
+    struct ovnha_ping *clients = &pings[1];
+    const size_t n_clients =
+        ovnha_remote_clients(virtual_ip, clients, OVNHA_PINGED_MAX - 1);
+
+    ovnha_text_copy(pings[0].address, sizeof pings[0].address, witness);
+    ovnha_ping(pings, 1 + n_clients, PING_MS);
+    return all_lose_packets(pings, 1, &history->witness_answered_at) ||
+           all_lose_packets(clients, n_clients, &history->client_answered_at);
+}
+
+bool ovnha_own_path_is_sound(const char *root, const char *witness,
+                             const char *virtual_ip)
 {
     char path[OVNHA_PATH_SIZE];
     struct history history =
@@ -116,7 +141,7 @@ bool ovnha_own_path_is_sound(const char *root, const char *witness)
     const bool has_lost_carrier = n_carriers < history.n_carriers;
 
     history.n_carriers = n_carriers;
-    if (has_lost_carrier || loses_packets(witness, &history)) {
+    if (has_lost_carrier || loses_packets(witness, virtual_ip, &history)) {
         history.failed_at = ovnha_now();
     }
     store(path, &history);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Counts the replies to a burst of ICMP echo requests. */
+/* Counts the replies to bursts of ICMP echo requests. */
 #include "ping.h"
 
 #include <netdb.h>
@@ -37,44 +37,63 @@ static bool receive_reply(int fd, int family, uint16_t id)
            reply.un.echo.id == htons(id);
 }
 
-static int count_replies(int fd, int family, int n, int wait_ms)
-{
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
-    const uint16_t id = (uint16_t)getpid();
-    struct pollfd readable = {.fd = fd, .events = POLLIN};
-    int n_replies = 0;
-
-    for (int i = 0; i < n; i++) {
-        send_request(fd, family, id, (uint16_t)i);
-    }
-    while (n_replies < n) {
-        if (poll(&readable, 1, ovnha_deadline_left(deadline, ovnha_now())) <= 0) {
-            break;
-        }
-        n_replies += receive_reply(fd, family, id);
-    }
-    return n_replies;
-}
-
-int ovnha_ping(const char *address, int n, int wait_ms)
+/* Returns -1 if no reply can be expected. */
+static int send_requests(struct ovnha_ping *ping, uint16_t id, int *family)
 {
     const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_RAW};
     struct addrinfo *peer;
-    int n_replies = -1;
 
-    if (getaddrinfo(address, nullptr, &hints, &peer) != 0) {
+    if (getaddrinfo(ping->address, nullptr, &hints, &peer) != 0) {
         return -1;
     }
-    const int family = peer->ai_family;
-    const int fd = socket(family, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC,
-                          family == AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6);
+    *family = peer->ai_family;
+    const int fd = socket(*family, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC,
+                          *family == AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6);
+    const bool has_route = connect(fd, peer->ai_addr, peer->ai_addrlen) == 0;
 
-    if (fd >= 0) {
-        const bool has_route = connect(fd, peer->ai_addr, peer->ai_addrlen) == 0;
-
-        n_replies = has_route ? count_replies(fd, family, n, wait_ms) : 0;
-        close(fd);
-    }
     freeaddrinfo(peer);
-    return n_replies;
+    if (fd < 0) {
+        return -1;
+    }
+    ping->was_tried = true;
+    if (!has_route) {
+        close(fd);
+        return -1;
+    }
+    for (uint16_t i = 0; i < OVNHA_N_PINGS; i++) {
+        send_request(fd, *family, id, i);
+    }
+    return fd;
+}
+
+void ovnha_ping(struct ovnha_ping pings[], size_t n, int wait_ms)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
+    const uint16_t id = (uint16_t)getpid();
+    struct pollfd sockets[OVNHA_PINGED_MAX];
+    int families[OVNHA_PINGED_MAX] = {};
+    int n_awaited = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        const int fd = send_requests(&pings[i], id, &families[i]);
+
+        sockets[i] = (struct pollfd){.fd = fd, .events = POLLIN};
+        n_awaited += fd < 0 ? 0 : OVNHA_N_PINGS;
+    }
+    while (n_awaited > 0) {
+        if (poll(sockets, n, ovnha_deadline_left(deadline, ovnha_now())) <= 0) {
+            break;
+        }
+        for (size_t i = 0; i < n; i++) {
+            if (receive_reply(sockets[i].fd, families[i], id)) {
+                pings[i].n_replies++;
+                n_awaited--;
+            }
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (sockets[i].fd >= 0) {
+            close(sockets[i].fd);
+        }
+    }
 }

@@ -2,9 +2,20 @@
 #ifndef OVNHA_AGENT_HOST_WITNESS_PING_H
 #define OVNHA_AGENT_HOST_WITNESS_PING_H
 
-/* Sends `n` echo requests to the numeric `address` at once, and returns how many are
- * answered within `wait_ms`.  Returns -1 if the address is invalid, or this process may
- * not ping. */
-int ovnha_ping(const char *address, int n, int wait_ms);
+#include <netinet/in.h>
+#include <stddef.h>
+
+#define OVNHA_N_PINGS    10
+#define OVNHA_PINGED_MAX 4
+
+struct ovnha_ping {
+    char address[INET6_ADDRSTRLEN]; /* numeric */
+    bool was_tried;                 /* the address is valid, and this process may ping */
+    int n_replies;
+};
+
+/* Sends OVNHA_N_PINGS echo requests to each of up to OVNHA_PINGED_MAX hosts at once, and
+ * counts the replies within `wait_ms`. */
+void ovnha_ping(struct ovnha_ping pings[], size_t n, int wait_ms);
 
 #endif

@@ -3,14 +3,20 @@
  * stores nothing.  The model has no clock: a paused host is one that takes no step, and
  * each report and heartbeat waits in a queue for any length of time.
  *
+ * That covers bad cables.  One that flaps splits and merges the rings repeatedly.  With a
+ * one-way link, only one side forms its ring or knows that the session has ended.  Packet
+ * loss delays each step for any time, and drops heartbeats.
+ *
  * The peer acknowledges writes as soon as it has the vote alone.  The node must not serve
  * alone after that.  The roles are symmetric, so only one node runs the daemon's rules.
+ * It must also pass the heuristic of protocol/tie only if it could use the vote.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "libovnha/protocol/standing.h"
+#include "libovnha/protocol/tie.h"
 #include "libovnha/protocol/witness.h"
 
 #define SESSIONS_MAX 2
@@ -25,6 +31,7 @@ enum mutation {
     ANY_BEAT_CONFIRMS,
     HANDSHAKE_COUNTS,
     GAP_IS_IGNORED,
+    ANY_SESSION_PASSES,
 };
 
 /* A session, as the witness sees it. */
@@ -260,6 +267,11 @@ static bool read_beat(struct world *w)
     return item;
 }
 
+static bool lose_beat(struct world *w)
+{
+    return pop(w->beats);
+}
+
 static bool read_report(struct world *w)
 {
     struct ovnha_witness_state state = load(w);
@@ -310,6 +322,31 @@ static bool serve_alone(struct world *w)
     return may_serve_alone(w);
 }
 
+static bool passes_heuristic(const struct world *w)
+{
+    const struct ovnha_tie_facts facts = {
+        .serves = ovnha_standing_knows_newest(w->standing),
+        .has_new_session = w->shared != w->session && mutation != ANY_SESSION_PASSES};
+
+    return ovnha_tie_answer(&facts).passes;
+}
+
+/* The heuristic reads what the daemon knows, so that must be up to date.  Until a session
+ * is shared, it cannot tell this site from one that needs none. */
+static bool would_waste_vote(struct world w)
+{
+    if (w.view != AWAITS_VOTE) {
+        return false;
+    }
+    if (w.reports[0] || !w.is_watched) {
+        return false;
+    }
+    if (!w.shared || !passes_heuristic(&w)) {
+        return false;
+    }
+    return vote_for_node(&w) && read_report(&w) && !may_serve_alone(&w);
+}
+
 static const struct {
     bool (*take)(struct world *w);
     const char *text;
@@ -328,6 +365,7 @@ static const struct {
     {search_session, "the daemon searches for the session"},
     {beat, "the daemon sends a heartbeat"},
     {read_beat, "the daemon reads a heartbeat"},
+    {lose_beat, "a heartbeat is lost"},
     {read_report, "the daemon reads a report of Corosync"},
     {replace_daemon, "the daemon is replaced"},
     {resynchronize, "the node gets in sync"},
@@ -402,7 +440,7 @@ static void add_successors(uint32_t parent)
 }
 
 /* Also counts the states in which the node outvotes its peer with a later session. */
-static bool finds_violation(unsigned *n_failovers)
+static const char *find_violation(unsigned *n_failovers)
 {
     const struct visit start = {.world = {.ring = 1,
                                           .judged_ring = 1,
@@ -419,13 +457,17 @@ static bool finds_violation(unsigned *n_failovers)
 
         if (world->has_served_outdated) {
             print_trace(i);
-            return true;
+            return "an outdated node serves";
+        }
+        if (would_waste_vote(*world)) {
+            print_trace(i);
+            return "a node wins a vote that it cannot use";
         }
         *n_failovers += may_serve_alone(world) && ovnha_witness_outvotes_peer(&state) &&
                         world->shared > 1;
         add_successors(i);
     }
-    return false;
+    return nullptr;
 }
 
 int main(void)
@@ -436,18 +478,19 @@ int main(void)
         [ANY_BEAT_CONFIRMS] = "a queued heartbeat confirms a new session",
         [HANDSHAKE_COUNTS] = "a session counts before its first vote",
         [GAP_IS_IGNORED] = "a new daemon trusts its session on a new ring",
+        [ANY_SESSION_PASSES] = "1.4.0: a node that serves passes the heuristic",
     };
     const size_t n = sizeof names / sizeof names[0];
     unsigned n_failed = 0, n_failovers;
 
     printf("1..%zu\n", n);
     for (mutation = NO_MUTATION; mutation < n; mutation++) {
-        const bool is_violated = finds_violation(&n_failovers);
-        const bool is_right = mutation ? is_violated : !is_violated && n_failovers > 0;
+        const char *violation = find_violation(&n_failovers);
+        const bool is_right =
+            mutation ? violation != nullptr : !violation && n_failovers > 0;
 
         printf("%s %u - %s: %s (%u states)\n", is_right ? "ok" : "not ok", mutation + 1,
-               names[mutation], is_violated ? "an outdated node serves" : "no violation",
-               n_visits);
+               names[mutation], violation ? violation : "no violation", n_visits);
         n_failed += !is_right;
     }
     return n_failed ? EXIT_FAILURE : EXIT_SUCCESS;

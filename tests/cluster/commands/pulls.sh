@@ -1,14 +1,14 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# pulls.sh - rounds that pull one cord or cable of the site with a witness.  Source it after fault.sh.
+# pulls.sh - rounds that pull one cord, or pull or damage one cable, of the site with a witness.  Source it after fault.sh.
 #
 # No step is an administrator's remedy: clients must be served during the fault, and the status must become OK after it.
 
 # shellcheck disable=SC2034,SC2154 # shares variables with round.sh, fault.sh and the test
 
 readonly PULLS=(pull_cord:A pull_cord:A pull_cord:B pull_cord:witness pull_cable:A pull_cable:A pull_cable:B
-	pull_cable:witness pull_link pull_link)
+	pull_cable:witness pull_link pull_link flap_cable:A flap_cable:B {lose_packets,drop_sent,drop_received}:{A,B})
 # Seconds until a cable is back: before its loss is noticed, around the promotion, the reset and the end of the fencing.
 readonly BRIEF_PULLS=(0.3 0.8 1.5 2.5 4 6 8 11)
 
@@ -41,6 +41,20 @@ note_pull() { # KIND HOST
 
 step_pull_cord() { note_pull power_off "$1" && sandbox poweroff "$1"; }
 step_pull_cable() { note_pull cut "$1" && sandbox cut --cable "$1"; }
+step_lose_packets() { note_pull cut "$1" && sandbox cut --lose 50 both "$1"; }
+step_drop_sent() { note_pull cut "$1" && sandbox cut --lose 100 sent "$1"; }
+step_drop_received() { note_pull cut "$1" && sandbox cut --lose 100 received "$1"; }
+
+# The cable is out for a little less and a little more than the token, and then stays out.
+step_flap_cable() {
+	local seconds
+	note_pull cut "$1"
+	for seconds in 0.7 1.4; do
+		sandbox cut --cable "$1" && sleep "$seconds" && sandbox heal && sleep 1 || return # fault: its period
+	done
+	sandbox cut --cable "$1"
+}
+
 # The heuristic makes the replica lose.
 step_pull_link() { note_pull cut "${node[B]}" && sandbox cut --between "${node[A]}" "${node[B]}"; }
 

@@ -128,6 +128,11 @@ static bool local_ring_dispatch(const struct ovnha_provider *p, bool *reloaded)
     return ovnha_ring_dispatch(local_of(p)->ring, reloaded);
 }
 
+static bool local_witness_is_awaited(const struct ovnha_provider *p)
+{
+    return local_of(p)->ring && ovnha_ring_has_unreported_loss(local_of(p)->ring);
+}
+
 static bool local_ring_lacks_quorum(const struct ovnha_provider *p)
 {
     return local_of(p)->ring && ovnha_ring_lacks_quorum(local_of(p)->ring);
@@ -292,6 +297,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .ring_dispatch = local_ring_dispatch,
     .ring_lacks_quorum = local_ring_lacks_quorum,
     .witness_session = local_witness_session,
+    .witness_is_awaited = local_witness_is_awaited,
     .witness_has_voted = local_witness_has_voted,
     .read_nodes = ovnha_nodes_read,
     .look_up_nodes = local_look_up_nodes,

@@ -141,10 +141,13 @@ struct ovnha_provider_class {
     bool (*ring_lacks_quorum)(const struct ovnha_provider *p);
 
     /* This host's session with the witness at `port` (protocol/witness.h).  NULL in a
-     * bundle, like the next function. */
+     * bundle, like the next two functions. */
     uint64_t (*witness_session)(const struct ovnha_provider *p, uint16_t port);
     /* Whether the quorum device casts its vote here.  False if that is unknown. */
     bool (*witness_has_voted)(const struct ovnha_provider *p);
+    /* Whether the ring has lost a member, and Corosync has not yet reported its quorum.
+     */
+    bool (*witness_is_awaited)(const struct ovnha_provider *p);
 
     /* The result of the last lookup of the configured nodes, or OVNHA_ERR_MISSING. */
     enum ovnha_result (*read_nodes)(const struct ovnha_context *context,

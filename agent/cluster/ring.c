@@ -203,7 +203,7 @@ void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, s
     discard_count(ring);
 }
 
-static bool has_unreported_loss(const struct ovnha_ring *ring)
+bool ovnha_ring_has_unreported_loss(const struct ovnha_ring *ring)
 {
     size_t remaining = 0;
 
@@ -275,7 +275,7 @@ bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
     struct ovnha_task_outcome outcome;
     struct count count = {0};
 
-    if (ring->counted || !has_unreported_loss(ring)) {
+    if (ring->counted || !ovnha_ring_has_unreported_loss(ring)) {
         return false;
     }
     /* After a failure, the next call tries again. */

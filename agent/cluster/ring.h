@@ -28,6 +28,9 @@ bool ovnha_ring_dispatch(struct ovnha_ring *ring, bool *reloaded);
 /* Notes the members for which Corosync has reported quorum or its loss. */
 void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n);
 
+/* Whether one of those members is missing from the current ring. */
+bool ovnha_ring_has_unreported_loss(const struct ovnha_ring *ring);
+
 /* True only if Corosync has not reported on the current members yet, and they cannot have
  * quorum, even with the vote of a quorum device.  False if that is unknown, or depends on
  * votequorum's last_man_standing, auto_tie_breaker, allow_downscale or master_wins.

@@ -137,6 +137,20 @@ static void the_winner_keeps_its_peer_away_until_it_is_fenced(void **)
     }
 }
 
+static void the_rings_do_not_merge_before_the_vote(void **)
+{
+    start_site(true);
+    others[0]->has_unsettled_ring = true;
+    pass(1000);
+    assert_non_null(dropped);
+    assert_string_equal(dropped, active->addr);
+
+    /* Without the witness, only a merge restores the quorum. */
+    set_witness_power(false);
+    pass(1000);
+    assert_null(dropped);
+}
+
 static void the_peer_is_admitted_if_the_fencing_fails_or_quorum_is_lost(void **)
 {
     for (int loses_witness = 0; loses_witness < 2; loses_witness++) {
@@ -209,6 +223,7 @@ static const struct CMUnitTest stories[] = {
     STORY(an_interruption_that_corosync_survives_moves_nothing),
     STORY(a_replica_that_stays_stuck_after_an_interruption_is_excluded),
     STORY(the_winner_keeps_its_peer_away_until_it_is_fenced),
+    STORY(the_rings_do_not_merge_before_the_vote),
     STORY(the_peer_is_admitted_if_the_fencing_fails_or_quorum_is_lost),
     STORY(the_heuristic_learns_whether_the_replica_could_take_over),
     STORY(the_active_node_is_lost_when_a_restore_has_opened_its_generation),

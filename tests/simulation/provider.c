@@ -330,6 +330,11 @@ static uint64_t witness_session(const struct ovnha_provider *p, uint16_t port)
     return witness_session_of(here);
 }
 
+static bool witness_is_awaited(const struct ovnha_provider *)
+{
+    return here->has_unsettled_ring;
+}
+
 static bool witness_has_voted(const struct ovnha_provider *p)
 {
     (void)p;
@@ -856,6 +861,7 @@ const struct ovnha_provider_class simulated_provider = {
     .ring_dispatch = ring_dispatch,
     .ring_lacks_quorum = ring_lacks_quorum,
     .witness_session = witness_session,
+    .witness_is_awaited = witness_is_awaited,
     .witness_has_voted = witness_has_voted,
     .read_nodes = ovnha_nodes_read,
     .look_up_nodes = look_up_nodes,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps an outvoted node from rejoining until it is fenced.
+/* Keeps a node that has left from rejoining during the vote, and until it is fenced.
  *
  * Pacemaker cannot withdraw that fencing, so the node gains nothing by joining.  It would
  * abort the transition that promotes this node, and the next one waits for the fencing.
@@ -37,7 +37,19 @@ static bool is_peer_off(const struct resident *r)
     return true;
 }
 
+/* If the rings merged before the vote, neither node would be the winner. */
+static bool awaits_vote(const struct resident *r)
+{
+    return ovnha_membership_shares_witness(r) &&
+           r->cluster->ops->witness_is_awaited(r->cluster);
+}
+
 static bool awaits_fencing(const struct resident *r)
+{
+    return ovnha_witness_outvotes_peer(ovnha_membership_witness(r)) && !is_peer_off(r);
+}
+
+static bool must_hold_off(const struct resident *r)
 {
     if (ovnha_membership_quorum_obstacle(r) != OVNHA_FOLLOWS_QUORUM) {
         return false;
@@ -45,7 +57,7 @@ static bool awaits_fencing(const struct resident *r)
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         return false;
     }
-    if (!ovnha_witness_outvotes_peer(ovnha_membership_witness(r)) || is_peer_off(r)) {
+    if (!awaits_vote(r) && !awaits_fencing(r)) {
         return false;
     }
     return !ovnha_view_is_unmanaged(r) && !ovnha_view_lacks_fencing(r);
@@ -87,7 +99,7 @@ void ovnha_roles_hold_off_peer(struct resident *r)
     struct ovnha_drop_rule rules[OVNHA_LINKS_MAX];
     struct ovnha_err err;
 
-    if (!awaits_fencing(r)) {
+    if (!must_hold_off(r)) {
         ovnha_roles_admit_peer(r);
         self->until = 0;
         return;
@@ -102,7 +114,7 @@ void ovnha_roles_hold_off_peer(struct resident *r)
     self->has_filter = ovnha_drop_table_create(&table, rules, list_rules(r, rules),
                                                &self->filter, &err) == OVNHA_OK;
     if (self->has_filter) {
-        qb_log(LOG_INFO, "keeping the other node from rejoining until it is fenced");
+        qb_log(LOG_INFO, "keeping the other node from rejoining");
     } else {
         qb_log(LOG_WARNING, "a return of the other node can delay the failover: %s",
                err.text);

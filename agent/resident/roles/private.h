@@ -62,7 +62,7 @@ struct resident_address {
 };
 
 struct resident_hold_off {
-    ovnha_msec until; /* 0 unless the peer awaits its fencing */
+    ovnha_msec until; /* 0 unless the peer must stay away */
     bool has_filter;
     int filter;
 };

@@ -39,6 +39,8 @@ gate_libgate_a_SOURCES = \
 	gate/drain.h \
 	gate/epoch.c \
 	gate/epoch.h \
+	gate/fanout.c \
+	gate/fanout.h \
 	gate/flush_file.c \
 	gate/flush_file.h \
 	gate/flusher.c \

@@ -8,10 +8,15 @@ int gate_batch_delay(const struct gate_batch *batch, ovnha_msec now)
     return batch->n_unanswered > 0 && left > 0 ? (int)left : 0;
 }
 
+bool gate_batch_is_busy(const struct gate_batch_member *member, ovnha_msec now)
+{
+    return now < member->busy_until;
+}
+
 void gate_batch_note_request(struct gate_batch *batch, struct gate_batch_member *member,
                              ovnha_msec now)
 {
-    const bool is_busy = now < member->busy_until;
+    const bool is_busy = gate_batch_is_busy(member, now);
 
     member->busy_until = now + GATE_BATCH_BUSY_MS;
     if (!is_busy) {

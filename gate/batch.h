@@ -29,6 +29,9 @@ struct gate_batch_member {
     ovnha_msec busy_until;
 };
 
+/* Whether the client has sent something in the last GATE_BATCH_BUSY_MS. */
+bool gate_batch_is_busy(const struct gate_batch_member *member, ovnha_msec now);
+
 void gate_batch_note_request(struct gate_batch *batch, struct gate_batch_member *member,
                              ovnha_msec now);
 

@@ -5,8 +5,11 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 
+#include <qb/qbdefs.h>
+
 #include "batch.h"
 #include "epoch.h"
+#include "fanout.h"
 #include "hold.h"
 #include "log.h"
 #include "session.h"
@@ -22,6 +25,8 @@ struct client {
     struct gate_session session;
     struct qb_list_head node;    /* in `clients` */
     struct qb_list_head holding; /* in `holding_clients` while output is held */
+    struct qb_list_head fresh;   /* in `fresh_clients` while `unstamped` is not 0 */
+    struct gate_watcher watcher;
     struct gate_batch_member member;
     struct gate_hold hold;
     size_t unstamped; /* held bytes that have no epoch yet */
@@ -33,8 +38,10 @@ struct client {
 
 static QB_LIST_DECLARE(clients);
 static QB_LIST_DECLARE(holding_clients);
+static QB_LIST_DECLARE(fresh_clients);
 static size_t n_clients, max_clients;
-static bool has_unstamped;
+static uint64_t stamped;     /* the epoch of the latest output */
+static uint64_t lowest_held; /* no held output has a lower epoch */
 static uint64_t released;
 static struct gate_batch batch;
 static struct ovnha_loop_timer *sweep_timer; /* nullptr if silent clients are kept */
@@ -47,8 +54,22 @@ static struct client *client_of(struct gate_session *session)
 static bool from_client(struct gate_session *session, const char *bytes, size_t size)
 {
     gate_buffer_append(&session->server.output, bytes, size);
+    gate_socket_set_background(&session->server.socket, false);
     gate_batch_note_request(&batch, &client_of(session)->member, ovnha_now());
     return true;
+}
+
+/* A download gains nothing from a pause, and would only fill its socket. */
+static void schedule_reads(struct client *client, size_t size)
+{
+    const ovnha_msec now = ovnha_now();
+    const bool can_wait =
+        !gate_batch_is_busy(&client->member, now) && size < GATE_MIN_READ;
+
+    gate_socket_set_background(&client->session.server.socket, can_wait);
+    if (can_wait) {
+        gate_fanout_note_read(now);
+    }
 }
 
 static bool from_server(struct gate_session *session, const char *bytes, size_t size)
@@ -58,10 +79,13 @@ static bool from_server(struct gate_session *session, const char *bytes, size_t 
     if (session->peer.held == 0) {
         qb_list_add_tail(&client->holding, &holding_clients);
     }
+    if (client->unstamped == 0) {
+        qb_list_add_tail(&client->fresh, &fresh_clients);
+    }
     gate_buffer_append(&session->peer.output, bytes, size);
     session->peer.held += size;
     client->unstamped += size;
-    has_unstamped = true;
+    schedule_reads(client, size);
     gate_batch_note_reply(&batch, &client->member);
     return true;
 }
@@ -73,6 +97,10 @@ static void destroy(struct gate_session *session)
     if (session->peer.held > 0) {
         qb_list_del(&client->holding);
     }
+    if (client->unstamped > 0) {
+        qb_list_del(&client->fresh);
+    }
+    gate_fanout_remove(&client->watcher);
     gate_batch_note_reply(&batch, &client->member);
     qb_list_del(&client->node);
     n_clients--;
@@ -121,6 +149,8 @@ static void open_client(int peer, int server, SSL *tls)
     static const struct gate_session_class class = {from_client, from_server, destroy};
     struct client *client = gate_alloc(sizeof *client);
 
+    client->watcher.session = &client->session;
+    qb_list_init(&client->watcher.node);
     qb_list_add_tail(&client->node, &clients);
     n_clients++;
     if (sweep_timer) {
@@ -152,26 +182,30 @@ void gate_clients_init(size_t limit, bool keeps_silent)
 {
     sweep_timer = keeps_silent ? nullptr : gate_timer_new(reset_dead_clients, nullptr);
     max_clients = limit;
+    gate_fanout_init();
 }
 
 void gate_clients_stamp(void)
 {
     struct client *client;
 
-    if (!has_unstamped) {
+    if (qb_list_empty(&fresh_clients)) {
         return;
     }
     const uint64_t epoch = gate_epoch_refresh();
     const ovnha_msec now = ovnha_now();
 
-    qb_list_for_each_entry(client, &holding_clients, holding)
+    qb_list_for_each_entry(client, &fresh_clients, fresh)
     {
-        if (client->unstamped > 0) {
-            gate_hold_add(&client->hold, epoch, client->unstamped, now);
-            client->unstamped = 0;
-        }
+        gate_hold_add(&client->hold, epoch, client->unstamped, now);
+        client->unstamped = 0;
     }
-    has_unstamped = false;
+    qb_list_init(&fresh_clients);
+    lowest_held = QB_MIN(lowest_held, epoch);
+    if (epoch != stamped) {
+        gate_fanout_note_write(now);
+    }
+    stamped = epoch;
 }
 
 int gate_clients_batch_delay(void)
@@ -183,19 +217,29 @@ static void release(struct client *client, uint64_t safe)
 {
     const size_t size = gate_hold_release(&client->hold, safe, &released);
 
-    if (size > 0) {
-        client->session.peer.held -= size;
-        if (client->session.peer.held == 0) {
-            qb_list_del(&client->holding);
-        }
+    if (size == 0) {
+        return;
+    }
+    client->session.peer.held -= size;
+    if (client->session.peer.held == 0) {
+        qb_list_del(&client->holding);
+    }
+    if (gate_batch_is_busy(&client->member, ovnha_now())) {
         gate_session_run(&client->session);
+    } else {
+        gate_fanout_add(&client->watcher);
     }
 }
 
+/* This runs after each batch, so it must not visit all watchers in vain. */
 void gate_clients_release(uint64_t safe)
 {
     struct client *client, *next;
 
+    if (safe < lowest_held) {
+        return;
+    }
+    lowest_held = safe + 1;
     qb_list_for_each_entry_safe(client, next, &holding_clients, holding)
     {
         release(client, safe);

@@ -9,6 +9,7 @@
 #include "control.h"
 #include "drain.h"
 #include "epoch.h"
+#include "fanout.h"
 #include "replica.h"
 #include "status.h"
 #include "tls.h"
@@ -27,6 +28,7 @@ static void run_status(struct ovnha_request *request, const json_t *args)
     }
     gate_replicas_forward();
     gate_barrier_run();
+    gate_fanout_flush();
     OVNHA_AUTO_FREE char *text = gate_status_text(database_name);
 
     ovnha_request_reply(request, text);

@@ -11,28 +11,45 @@
 
 #define BATCH_SIZE 256
 
+struct poller {
+    struct gate_socket socket; /* an epoll descriptor */
+    struct epoll_event batch[BATCH_SIZE];
+    int batch_size;
+};
+
 static qb_loop_t *loop;
-static int epoll_fd;
+static struct poller foreground, background;
 static void (*batch_done)(void);
-static struct epoll_event batch[BATCH_SIZE];
-static int batch_size;
+
+static void dispatch(struct poller *poller, int limit)
+{
+    poller->batch_size = epoll_wait(poller->socket.fd, poller->batch, limit, 0);
+    for (int i = 0; i < poller->batch_size; i++) {
+        struct gate_socket *socket = poller->batch[i].data.ptr;
+
+        if (socket) {
+            socket->hung_up |= (poller->batch[i].events & EPOLLHUP) != 0;
+            socket->ready(socket, poller->batch[i].events);
+        }
+    }
+    poller->batch_size = 0;
+}
 
 static int32_t run_batch(int32_t fd, int32_t events, void *aux)
 {
+    (void)fd;
     (void)events;
     (void)aux;
-    batch_size = epoll_wait(fd, batch, BATCH_SIZE, 0);
-    for (int i = 0; i < batch_size; i++) {
-        struct gate_socket *socket = batch[i].data.ptr;
-
-        if (socket) {
-            socket->hung_up |= (batch[i].events & EPOLLHUP) != 0;
-            socket->ready(socket, batch[i].events);
-        }
-    }
-    batch_size = 0;
+    dispatch(&foreground, BATCH_SIZE);
     batch_done();
     return 0;
+}
+
+static void run_background(struct gate_socket *socket, uint32_t events)
+{
+    (void)socket;
+    (void)events;
+    dispatch(&background, GATE_SLICE);
 }
 
 static int32_t stop(int32_t signal_number, void *aux)
@@ -60,12 +77,21 @@ void gate_loop_open(void (*after_batch)(void))
 {
     batch_done = after_batch;
     loop = qb_loop_create();
-    epoll_fd = epoll_create1(EPOLL_CLOEXEC);
-    if (!loop || epoll_fd < 0 ||
-        qb_loop_poll_add(loop, QB_LOOP_HIGH, epoll_fd, POLLIN, NULL, run_batch) != 0) {
+    foreground.socket.fd = epoll_create1(EPOLL_CLOEXEC);
+    background.socket.fd = epoll_create1(EPOLL_CLOEXEC);
+    background.socket.ready = run_background;
+    if (!loop || foreground.socket.fd < 0 || background.socket.fd < 0 ||
+        qb_loop_poll_add(loop, QB_LOOP_HIGH, foreground.socket.fd, POLLIN, NULL,
+                         run_batch) != 0) {
         gate_fatal("cannot create the event loop: %s", strerror(errno));
     }
+    gate_loop_suspend_background(false);
     handle_signals();
+}
+
+void gate_loop_suspend_background(bool suspend)
+{
+    gate_socket_watch(&background.socket, suspend ? 0 : EPOLLIN);
 }
 
 qb_loop_t *gate_loop(void)
@@ -75,9 +101,10 @@ qb_loop_t *gate_loop(void)
 
 static void control(struct gate_socket *socket, int operation)
 {
+    const struct poller *poller = socket->in_background ? &background : &foreground;
     struct epoll_event event = {.events = socket->events, .data.ptr = socket};
 
-    if (epoll_ctl(epoll_fd, operation, socket->fd, &event) != 0) {
+    if (epoll_ctl(poller->socket.fd, operation, socket->fd, &event) != 0) {
         gate_fatal("cannot poll a socket: %s", strerror(errno));
     }
     socket->registered = operation != EPOLL_CTL_DEL;
@@ -100,13 +127,31 @@ void gate_socket_watch(struct gate_socket *socket, uint32_t events)
     }
 }
 
-void gate_socket_close(struct gate_socket *socket)
+void gate_socket_set_background(struct gate_socket *socket, bool in_background)
 {
-    for (int i = 0; i < batch_size; i++) {
-        if (batch[i].data.ptr == socket) {
-            batch[i].data.ptr = NULL;
+    if (socket->in_background == in_background) {
+        return;
+    }
+    if (socket->registered) {
+        control(socket, EPOLL_CTL_DEL);
+    }
+    socket->in_background = in_background;
+    gate_socket_watch(socket, socket->events);
+}
+
+static void forget_events(struct poller *poller, const struct gate_socket *socket)
+{
+    for (int i = 0; i < poller->batch_size; i++) {
+        if (poller->batch[i].data.ptr == socket) {
+            poller->batch[i].data.ptr = NULL;
         }
     }
+}
+
+void gate_socket_close(struct gate_socket *socket)
+{
+    forget_events(&foreground, socket);
+    forget_events(&background, socket);
     close(socket->fd);
 }
 

@@ -13,11 +13,14 @@
  * visits all of its descriptors in every iteration, and because one confirmation should
  * cover a whole batch of output. */
 
+/* A batch includes at most this many sockets of the background. */
+#define GATE_SLICE 16
+
 struct gate_socket {
     int fd;
     void (*ready)(struct gate_socket *socket, uint32_t events);
     uint32_t events;
-    bool registered, hung_up;
+    bool registered, hung_up, in_background;
 };
 
 /* `after_batch` runs after each batch of socket events.  Exits on failure. */
@@ -26,6 +29,11 @@ qb_loop_t *gate_loop(void);
 
 /* Sets the level-triggered events to report.  Errors are reported regardless. */
 void gate_socket_watch(struct gate_socket *socket, uint32_t events);
+
+/* Sockets in the background take turns, so that the others never wait for all of them.
+ * While the background is suspended, their events do not even wake the process. */
+void gate_socket_set_background(struct gate_socket *socket, bool in_background);
+void gate_loop_suspend_background(bool suspend);
 
 /* No event is reported for the socket afterwards, not even from the current batch. */
 void gate_socket_close(struct gate_socket *socket);

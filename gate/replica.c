@@ -175,6 +175,19 @@ static bool admit_reads(struct replica *replica, const char *bytes, size_t size,
     return valid;
 }
 
+/* Either side's answer can be the one that ends a round. */
+static void count_round(struct replica *replica, uint64_t confirmed_before)
+{
+    if (replica->round.confirmed != confirmed_before) {
+        replica->rounds++;
+        replica->waited_ms +=
+            replica->late_ms +
+            (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
+        replica->is_late = false;
+        replica->late_ms = 0;
+    }
+}
+
 static bool from_replica(struct gate_session *session, const char *bytes, size_t size)
 {
     struct replica *replica = replica_of(session);
@@ -183,14 +196,7 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
     const bool valid = admit_reads(replica, bytes, size, &refusals);
 
     gate_inactivity_reset(&replica->inactivity, ovnha_now());
-    if (replica->round.confirmed != before) {
-        replica->rounds++;
-        replica->waited_ms +=
-            replica->late_ms +
-            (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
-        replica->is_late = false;
-        replica->late_ms = 0;
-    }
+    count_round(replica, before);
     return send_refusals(replica, &refusals) &&
            check_input(replica, valid, "the peer did not send JSON-RPC of at most 1 MB");
 }
@@ -214,11 +220,13 @@ static bool from_server(struct gate_session *session, const char *bytes, size_t 
     struct gate_channel *peer = &session->peer;
     const size_t sendable = peer->output.length - peer->held;
     const enum gate_stage stage = replica->round.stage;
+    const uint64_t before = replica->round.confirmed;
     const bool valid = gate_round_from_server(&replica->round, bytes, size);
     const bool defer = has_rounds(replica) && replica->round.stage == stage &&
                        peer->output.length < MAX_DEFERRED;
 
     peer->held = defer ? peer->output.length - sendable : 0;
+    count_round(replica, before);
     return check_input(replica, valid, "the server did not send JSON-RPC");
 }
 
@@ -345,16 +353,20 @@ static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_ms
     const bool has_output =
         can_start || (session->peer.held > 0 &&
                       (replica->round.stage != GATE_ASKED_SERVER || due == 0));
+    bool must_send = has_output && !postpone;
 
-    if (has_output && !postpone) {
-        if (can_start) {
-            gate_round_start(&replica->round, due, gate_random(), gate_random());
-        } else {
-            session->peer.held = 0;
-        }
-        if (!gate_session_run(session)) {
-            return false;
-        }
+    if (must_send && can_start) {
+        gate_round_start(&replica->round, due, gate_random(), gate_random());
+    } else if (must_send) {
+        session->peer.held = 0;
+    }
+    if (gate_round_should_ask_early(&replica->round)) {
+        gate_round_ask_early(&replica->round, gate_random());
+        session->peer.held = 0;
+        must_send = true;
+    }
+    if (must_send && !gate_session_run(session)) {
+        return false;
     }
     update_lateness(replica, now);
     return has_output && postpone;

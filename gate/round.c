@@ -37,6 +37,7 @@ void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_
              server_nonce);
     snprintf(round->replica_id, sizeof round->replica_id, "\"r%016" PRIx64 "\"",
              replica_nonce);
+    round->early_id[0] = '\0';
     round->asked = epoch;
     round->stage = GATE_ASKED_SERVER;
     append_echo(round->from_replica.output, round->server_id);
@@ -87,6 +88,47 @@ static void ask_replica(struct gate_round *round)
     round->stage = GATE_ASKED_REPLICA;
 }
 
+bool gate_round_should_ask_early(const struct gate_round *round)
+{
+    const bool can_ask = round->stage == GATE_ASKED_SERVER && !round->early_id[0] &&
+                         !gate_round_is_in_message(round);
+
+    return can_ask && round->n_updates == 1 && round->n_previous_updates == 1;
+}
+
+void gate_round_ask_early(struct gate_round *round, uint64_t nonce)
+{
+    snprintf(round->early_id, sizeof round->early_id, "\"e%016" PRIx64 "\"", nonce);
+    gate_ask_for_confirmation(round->from_server.output, round->early_id);
+    round->stage = GATE_ASKED_BOTH;
+}
+
+static void confirm(struct gate_round *round)
+{
+    round->confirmed = round->asked;
+    round->stage = GATE_IDLE;
+}
+
+static bool awaits_server(const struct gate_round *round)
+{
+    return round->stage != GATE_IDLE && round->stage != GATE_ASKED_REPLICA;
+}
+
+/* All updates of the epoch are now in the stream. */
+static void handle_server_answer(struct gate_round *round)
+{
+    if (round->stage == GATE_ANSWERED_EARLY) {
+        confirm(round);
+    } else if (round->stage == GATE_ASKED_BOTH) {
+        memcpy(round->replica_id, round->early_id, sizeof round->replica_id);
+        round->stage = GATE_ASKED_REPLICA;
+    } else {
+        ask_replica(round);
+    }
+    round->n_previous_updates = round->n_updates;
+    round->n_updates = 0;
+}
+
 static bool answers(const struct gate_token *members, const char *id)
 {
     return gate_token_is(&members[GATE_ID], id) && gate_is_success(members);
@@ -124,8 +166,13 @@ static bool handle_replica_message(struct gate_round *round,
 {
     if (is_short && round->stage == GATE_ASKED_REPLICA &&
         answers(members, round->replica_id)) {
-        round->confirmed = round->asked;
-        round->stage = GATE_IDLE;
+        confirm(round);
+        return true;
+    }
+    if (is_short && round->early_id[0] && answers(members, round->early_id)) {
+        if (round->stage == GATE_ASKED_BOTH) {
+            round->stage = GATE_ANSWERED_EARLY;
+        }
         return true;
     }
     if (requests_monitor(round, members)) {
@@ -142,10 +189,13 @@ static bool handle_replica_message(struct gate_round *round,
 static bool handle_server_message(struct gate_round *round,
                                   const struct gate_token *members, bool is_short)
 {
-    if (is_short && round->stage == GATE_ASKED_SERVER &&
-        answers(members, round->server_id)) {
-        ask_replica(round);
+    if (is_short && awaits_server(round) && answers(members, round->server_id)) {
+        handle_server_answer(round);
         return true;
+    }
+    round->n_updates++;
+    if (awaits_server(round)) {
+        round->stage = GATE_ASKED_SERVER; /* An early request does not cover this. */
     }
     if (answers_monitor(round, members)) {
         round->monitoring = gate_is_success(members);

@@ -32,7 +32,13 @@
  * `id` is JSON. */
 void gate_ask_for_confirmation(struct gate_buffer *to_replica, const char *id);
 
-enum gate_stage { GATE_IDLE, GATE_ASKED_SERVER, GATE_ASKED_REPLICA };
+enum gate_stage {
+    GATE_IDLE,
+    GATE_ASKED_SERVER,
+    GATE_ASKED_BOTH,     /* the server has sent nothing since the early request */
+    GATE_ANSWERED_EARLY, /* the same, and the replica has answered it */
+    GATE_ASKED_REPLICA,  /* the server has answered */
+};
 
 struct gate_direction {
     struct gate_framer framer;
@@ -50,8 +56,13 @@ struct gate_round {
     bool monitoring;
     bool flushes; /* the peer has sent GATE_FLUSH_PROMISE_MESSAGE */
     enum gate_stage stage;
-    uint64_t asked, confirmed;          /* epochs */
-    char server_id[24], replica_id[24]; /* of the echo requests, as JSON */
+    uint64_t asked, confirmed; /* epochs */
+
+    /* Of the echo requests, as JSON.  The last is empty without an early request. */
+    char server_id[24], replica_id[24], early_id[24];
+
+    /* The server's messages since its last answer to a round, and before that answer. */
+    uint64_t n_updates, n_previous_updates;
 };
 
 void gate_round_init(struct gate_round *round, const char *database,
@@ -69,6 +80,13 @@ bool gate_round_can_start(const struct gate_round *round, uint64_t epoch);
  * second only after all updates of `epoch`, so it cannot confirm early. */
 void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_nonce,
                       uint64_t replica_nonce);
+
+/* A server may write an update to all other clients before it answers.  The replica can
+ * meanwhile be asked to confirm what it has so far.  That answer counts only if the
+ * server's answer is its next message.  Otherwise it has cost the replica a flush, so the
+ * first function returns false while rounds have several updates. */
+bool gate_round_should_ask_early(const struct gate_round *round);
+void gate_round_ask_early(struct gate_round *round, uint64_t nonce);
 
 /* Whether the server has sent only a part of a message. */
 bool gate_round_is_in_message(const struct gate_round *round);

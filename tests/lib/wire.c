@@ -25,7 +25,7 @@
 #include "libovnha/base/subprocess.h"
 #include "wait_until.h"
 
-#define MAX_SOCKETS 64
+#define MAX_SOCKETS 512
 #define MAX_WORDS   32
 #define TEXT_SIZE   1024
 

@@ -21,6 +21,7 @@
 #define MONITOR_REPLY "{'id':7,'result':{},'error':null}"
 #define SERVER_REPLY  "{'result':[],'id':'s0000000000000001','error':null}"
 #define CONFIRMATION  "{'result':[],'id':'r0000000000000002','error':null}"
+#define EARLY_ANSWER  "{'result':[],'id':'e0000000000000003','error':null}"
 #define N_OF(array)   (sizeof(array) / sizeof((array)[0]))
 
 static struct gate_round session;
@@ -172,6 +173,94 @@ static void test_a_canceled_monitor_voids_the_open_round(void **state)
     from_server("{'method':'monitor_canceled','params':['DB']}" SERVER_REPLY);
     from_replica(CONFIRMATION);
     assert_int_equal(session.confirmed, 0);
+}
+
+/* The monitor's reply is the only message in the first round. */
+static void ask_early(void)
+{
+    start_round();
+    from_server(SERVER_REPLY);
+    from_replica(CONFIRMATION);
+    gate_round_start(&session, 6, 1, 2);
+    assert_false(gate_round_should_ask_early(&session));
+    from_server("{'method':'update'}");
+    assert_true(gate_round_should_ask_early(&session));
+    discard_output();
+    gate_round_ask_early(&session, 3);
+    for (int i = 0; i < 50; i++) {
+        expect_output(&to_replica, "{'id':'echo','result':0}");
+    }
+    expect_output(&to_replica, "{'method':'echo','params':[],'id':'e0000000000000003'}");
+    assert_false(gate_round_should_ask_early(&session));
+}
+
+static void test_an_early_request_needs_both_answers_in_any_order(void **state)
+{
+    (void)state;
+    ask_early();
+    from_replica(EARLY_ANSWER);
+    assert_int_equal(session.confirmed, 5);
+    from_server(SERVER_REPLY);
+    assert_int_equal(session.confirmed, 6);
+    assert_int_equal(to_server.length + to_replica.length, 0);
+
+    ask_early();
+    from_server(SERVER_REPLY);
+    assert_int_equal(session.confirmed, 5);
+    from_replica(EARLY_ANSWER);
+    assert_int_equal(session.confirmed, 6);
+    assert_int_equal(to_server.length + to_replica.length, 0);
+}
+
+static void test_an_early_answer_covers_no_later_update(void **state)
+{
+    static const char *const messages[] = {"{'method':", "'update'}", SERVER_REPLY};
+
+    (void)state;
+    for (size_t answer_at = 0; answer_at <= N_OF(messages); answer_at++) {
+        ask_early();
+        for (size_t i = 0; i <= N_OF(messages); i++) {
+            from_replica(i == answer_at ? EARLY_ANSWER : "");
+            from_server(i < N_OF(messages) ? messages[i] : "");
+            assert_false(gate_round_should_ask_early(&session));
+        }
+        assert_int_equal(session.confirmed, 5);
+        from_replica(CONFIRMATION);
+        assert_int_equal(session.confirmed, 6);
+        assert_int_equal(to_server.length, 0);
+    }
+}
+
+static void test_an_early_answer_counts_in_no_later_round(void **state)
+{
+    (void)state;
+    ask_early();
+    from_replica(EARLY_ANSWER);
+    from_server(SERVER_REPLY);
+    gate_round_start(&session, 7, 1, 2);
+    from_server("{'method':'update'}");
+    gate_round_ask_early(&session, 4);
+    from_replica(EARLY_ANSWER);
+    from_server(SERVER_REPLY);
+    assert_int_equal(session.confirmed, 6);
+}
+
+static void test_no_early_request_splits_a_message_or_a_series_of_updates(void **state)
+{
+    (void)state;
+    ask_early();
+    from_server("{'method':'update'}" SERVER_REPLY);
+    from_replica(EARLY_ANSWER CONFIRMATION);
+    gate_round_start(&session, 7, 1, 2);
+    from_server("{'method':'update'}");
+    assert_false(gate_round_should_ask_early(&session));
+    from_server(SERVER_REPLY);
+    from_replica(CONFIRMATION);
+    gate_round_start(&session, 8, 1, 2);
+    from_server("{'method':'update'}");
+    assert_true(gate_round_should_ask_early(&session));
+    from_server("{'method':");
+    assert_false(gate_round_should_ask_early(&session));
 }
 
 static void test_no_echo_is_inserted_into_a_long_message(void **state)
@@ -362,6 +451,10 @@ int main(void)
         cmocka_unit_test(test_only_the_answer_to_the_echo_confirms),
         cmocka_unit_test(test_rounds_need_an_accepted_monitor_of_the_database),
         cmocka_unit_test(test_a_canceled_monitor_voids_the_open_round),
+        cmocka_unit_test(test_an_early_request_needs_both_answers_in_any_order),
+        cmocka_unit_test(test_an_early_answer_covers_no_later_update),
+        cmocka_unit_test(test_an_early_answer_counts_in_no_later_round),
+        cmocka_unit_test(test_no_early_request_splits_a_message_or_a_series_of_updates),
         cmocka_unit_test(test_no_echo_is_inserted_into_a_long_message),
         cmocka_unit_test(test_invalid_streams_stay_invalid),
         cmocka_unit_test(test_output_is_never_released_before_its_epoch),

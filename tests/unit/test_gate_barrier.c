@@ -9,11 +9,13 @@
 #include <stdio.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
+#include "gate/fanout.h"
 #include "gate/round.h"
 #include "libovnha/base/flush_state.h"
 #include "tests/lib/fake_disk.h"
@@ -40,11 +42,30 @@ static const char *database;
 static int client_backend, replica_backend, replica_port;
 static pid_t gate_pid;
 
+static bool stops_clock, is_gate;
+
+/* With a stopped clock, the gate's choices do not depend on the speed of the machine. Its
+ * timers still expire. */
+int clock_gettime(clockid_t clock_id, struct timespec *tp)
+{
+    if (is_gate && stops_clock) {
+        *tp = (struct timespec){.tv_sec = 1};
+        return 0;
+    }
+    return (int)syscall(SYS_clock_gettime, clock_id, tp);
+}
+
+static int be_gate(int argc, char **argv)
+{
+    is_gate = true;
+    return gate_main(argc, argv);
+}
+
 static void run_gate(const char *more)
 {
     const char *control = fake_disk_path("control");
 
-    gate_pid = wire_start(gate_main, control,
+    gate_pid = wire_start(be_gate, control,
                           "--database=%s --control=%s --pidfile=%s --user=%u "
                           "--client=unix:%s=unix:%s --replica=127.0.0.1:%d "
                           "--replica-backend=unix:%s %s",
@@ -67,6 +88,12 @@ static void end_gate(int signal_number)
     WAIT_UNTIL(waitpid(gate_pid, NULL, WNOHANG) == gate_pid);
 }
 
+static void pause_gate(void)
+{
+    assert_int_equal(kill(gate_pid, SIGSTOP), 0);
+    assert_int_equal(waitpid(gate_pid, NULL, WUNTRACED), gate_pid);
+}
+
 static int set_up(void **state)
 {
     assert_int_equal(fake_disk_set_up(state), 0);
@@ -76,6 +103,7 @@ static int set_up(void **state)
     client_backend = wire_listen(fake_disk_path("client-backend"));
     replica_backend = wire_listen(fake_disk_path("replica-backend"));
     replica_port = wire_reserve_port();
+    stops_clock = false;
     return 0;
 }
 
@@ -495,8 +523,7 @@ static void a_write_behind_many_other_events_waits(void **state)
     struct replica replica = await_new_replica();
     const struct client writer = connect_client();
 
-    assert_int_equal(kill(gate_pid, SIGSTOP), 0);
-    assert_int_equal(waitpid(gate_pid, NULL, WUNTRACED), gate_pid);
+    pause_gate();
     assert_int_equal(mkdir(others[0], 0700), 0);
     for (int i = 0; i < 1000; i++) {
         assert_int_equal(rename(others[i % 2], others[1 - i % 2]), 0);
@@ -538,6 +565,210 @@ static void held_output_is_lost_with_its_gate(void **state)
 
     end_gate(SIGTERM);
     assert_false(wire_has_input(writer.peer));
+}
+
+/*
+ * Many watchers.
+ */
+
+#define N_WATCHERS 100
+
+static struct client watchers[N_WATCHERS];
+
+/* Returns a client that has sent a request.  The watchers have had an update. */
+static struct client start_with_watchers(void)
+{
+    stops_clock = true;
+    run_gate("");
+    await_nobody();
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        watchers[i] = read_rows();
+        expect_reply(watchers[i]);
+    }
+    const struct client writer = connect_client();
+
+    wire_send(writer.peer, "{'id':'request'}");
+    wire_expect(writer.server, "id", "request");
+    return writer;
+}
+
+/* Does not wait for the gate to read it. */
+static void queue_message(int fd)
+{
+    assert_int_equal(send(fd, "{}", 2, 0), 2);
+}
+
+static void add_to_poll(int poller, int fd, uint32_t events)
+{
+    struct epoll_event event = {.events = events, .data.fd = fd};
+
+    assert_int_equal(epoll_ctl(poller, EPOLL_CTL_ADD, fd, &event), 0);
+}
+
+/* Resumes the gate, and returns how many watchers get output before `fd` has `events`.
+ * The kernel lists sockets in the order in which they became ready. */
+static int count_watchers_before(int fd, uint32_t events)
+{
+    struct epoll_event ready[N_WATCHERS + 1];
+    const int poller = epoll_create1(0);
+    int n = 0;
+
+    add_to_poll(poller, fd, events);
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        add_to_poll(poller, watchers[i].peer, EPOLLIN);
+    }
+    assert_int_equal(kill(gate_pid, SIGCONT), 0);
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        WAIT_UNTIL(wire_has_input(watchers[i].peer));
+    }
+    assert_non_null(ask_status());
+    assert_int_equal(epoll_wait(poller, ready, N_WATCHERS + 1, 0), N_WATCHERS + 1);
+    close(poller);
+    while (ready[n].data.fd != fd) {
+        n++;
+    }
+    return n;
+}
+
+/* Pauses the gate just before the confirmation of an update for all watchers, and of the
+ * writer's reply after them. */
+static void pause_before_release(struct client writer)
+{
+    struct replica replica = await_new_replica();
+
+    fake_disk_commit(database, "row");
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        send_output(watchers[i]);
+    }
+    send_output(writer);
+    receive_round(&replica);
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        assert_true(is_held(watchers[i]));
+    }
+    pause_gate();
+    wire_send(replica.peer, "{'id':'%s','result':[],'error':null}", replica.echo);
+}
+
+static void a_reply_is_sent_before_the_updates_of_watchers(void **state)
+{
+    (void)state;
+    const struct client writer = start_with_watchers();
+
+    pause_before_release(writer);
+    assert_int_equal(count_watchers_before(writer.peer, EPOLLIN), 0);
+}
+
+/* The request takes two reads, so the gate sees the end of the writer's input only in the
+ * second batch after the release. */
+static void input_is_forwarded_between_the_updates_of_watchers(void **state)
+{
+    static const char request[100000];
+
+    (void)state;
+    const struct client writer = start_with_watchers();
+
+    pause_before_release(writer);
+    assert_int_equal(send(writer.peer, request, sizeof request, 0), sizeof request);
+    assert_int_equal(shutdown(writer.peer, SHUT_WR), 0);
+    assert_in_range(count_watchers_before(writer.server, EPOLLRDHUP), 0, 2 * GATE_SLICE);
+}
+
+static void a_status_follows_all_released_output(void **state)
+{
+    (void)state;
+    start_with_watchers();
+    assert_non_null(wire_command("gate/await", "--hold"));
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        send_output(watchers[i]);
+    }
+    await_nobody();
+    assert_true(wire_has_input(watchers[N_WATCHERS - 1].peer));
+}
+
+/* Returns a time before the pause began. */
+static ovnha_msec start_longest_pause(struct client writer)
+{
+    for (int i = 0; i < GATE_FANOUT_MAX_PAUSE_MS * GATE_FANOUT_READS_PER_MS; i++) {
+        send_output(watchers[0]);
+        expect_reply(watchers[0]);
+    }
+    const ovnha_msec now = ovnha_now();
+
+    fake_disk_commit(database, "row");
+    send_output(writer);
+    expect_reply(writer);
+    return now;
+}
+
+static void updates_of_watchers_accumulate_after_a_further_write(void **state)
+{
+    (void)state;
+    const ovnha_msec paused_at = start_longest_pause(start_with_watchers());
+
+    send_output(watchers[1]);
+    assert_true(ovnha_now() - paused_at >= GATE_FANOUT_MAX_PAUSE_MS);
+    expect_reply(watchers[1]);
+}
+
+static void assert_served_first(struct client client)
+{
+    pause_gate();
+    for (size_t i = 0; i < N_WATCHERS; i++) {
+        queue_message(watchers[i].server);
+    }
+    queue_message(client.server);
+    assert_in_range(count_watchers_before(client.peer, EPOLLIN), 0, GATE_SLICE);
+}
+
+static void a_watcher_with_a_request_is_read_before_the_others(void **state)
+{
+    (void)state;
+    start_with_watchers();
+    const struct client client = read_rows();
+
+    expect_reply(client);
+    wire_send(client.peer, "{'id':'request'}");
+    assert_served_first(client);
+}
+
+static void a_download_is_read_before_the_updates_of_watchers(void **state)
+{
+    char piece[GATE_MIN_READ] = {};
+
+    (void)state;
+    start_with_watchers();
+    const struct client client = connect_client();
+
+    assert_int_equal(send(client.server, piece, sizeof piece, 0), sizeof piece);
+    assert_int_equal(recv(client.peer, piece, sizeof piece, MSG_WAITALL), sizeof piece);
+    assert_served_first(client);
+}
+
+static void a_replica_is_asked_while_the_server_writes_to_watchers(void **state)
+{
+    (void)state;
+    run_gate("");
+    struct replica replica = await_new_replica();
+    char server_echo[32];
+
+    assert_write_waits_for(&replica);
+    const struct client writer = write_row("row");
+
+    snprintf(server_echo, sizeof server_echo, "%s",
+             wire_expect(replica.server, "method", "echo"));
+    wire_send(replica.server, "{'id':null,'method':'update','params':[]}");
+    assert_true(is_held(writer));
+    assert_true(wire_has_input(replica.peer));
+    wire_expect(replica.peer, "method", "update");
+    wire_send(replica.peer, "{'id':'%s','result':[],'error':null}{'id':'last'}",
+              wire_expect(replica.peer, "method", "echo"));
+    wire_expect(replica.server, "id", "last");
+    assert_true(is_held(writer));
+    const json_int_t rounds = number_in(status_of(&replica), "rounds");
+
+    wire_send(replica.server, "{'id':'%s','result':[],'error':null}", server_echo);
+    expect_reply(writer);
+    assert_int_equal(number_in(status_of(&replica), "rounds"), rounds + 1);
 }
 
 /*
@@ -723,6 +954,13 @@ int main(void)
         TEST(all_output_waits_without_a_watch),
         TEST(held_output_is_lost_with_its_server),
         TEST(held_output_is_lost_with_its_gate),
+        TEST(a_reply_is_sent_before_the_updates_of_watchers),
+        TEST(input_is_forwarded_between_the_updates_of_watchers),
+        TEST(a_status_follows_all_released_output),
+        TEST(updates_of_watchers_accumulate_after_a_further_write),
+        TEST(a_watcher_with_a_request_is_read_before_the_others),
+        TEST(a_download_is_read_before_the_updates_of_watchers),
+        TEST(a_replica_is_asked_while_the_server_writes_to_watchers),
         TEST(a_new_gate_flushes_what_it_finds),
         TEST(a_running_flush_covers_no_later_write),
         TEST(a_failed_flush_holds_output_until_the_file_is_rewritten),

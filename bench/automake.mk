@@ -3,7 +3,7 @@
 noinst_PROGRAMS += bench/crowd bench/empty bench/load bench/measure
 bench_crowd_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 bench_empty_LDADD =
-bench_load_LDADD = $(bench_crowd_LDADD)
+bench_load_LDADD = $(core_libs) $(JANSSON_LIBS) $(OPENSSL_LIBS)
 bench_measure_LDADD =
 noinst_LTLIBRARIES += bench/flush_delay.la
 bench_flush_delay_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /nowhere
@@ -25,6 +25,7 @@ EXTRA_DIST += \
 	bench/lib/cords.sh \
 	bench/lib/driver.sh \
 	bench/lib/durable_table.py \
+	bench/lib/loopback.py \
 	bench/lib/mode_tables.py \
 	bench/lib/modes.sh \
 	bench/lib/ovsdb_client.py \
@@ -46,7 +47,8 @@ EXTRA_DIST += \
 	bench/scale_report \
 	bench/session \
 	bench/soak \
-	bench/timeline
+	bench/timeline \
+	bench/watchers
 
 # All need root, what is installed at $(prefix), and time; see bench.
 BENCH_ENVIRONMENT = OVNHA_PREFIX='$(prefix)' OVNHA_SRCDIR='$(abs_top_srcdir)' \

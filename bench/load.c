@@ -1,22 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* load - many clients of a Northbound database, in one process that uses little CPU.
+/* load - many clients of an OVN database, in one process that uses little CPU.
  *
- *   load write CLIENTS ADDRESS PORT SECONDS
- *   load idle CLIENTS ADDRESS PORT
+ *   load [OPTION...] write CLIENTS ADDRESS PORT SECONDS
+ *   load [OPTION...] idle|watch CLIENTS ADDRESS PORT
+ *
+ *   -s        use Controller_Event in Southbound, instead of DHCP_Options in Northbound
+ *   -t NAME   use TLS, with NAME.key and NAME.pem
+ *   -m        the writers also monitor the table, as an IDL does
+ *   -r ROWS   insert this many rows in each transaction, instead of one
+ *   -k KEYS   insert one row with this many keys, and then replace one key in each
+ *             transaction; only for one client
  *
  * Each client connects, requests the schema, and from then on answers probes.
  *
- * With "write", each client then inserts one DHCP_Options row per transaction, and starts
- * the next transaction when it has the reply.  The output is lines "METRIC VALUE".  Only
- * committed transactions count for the rate and the latency.
+ * With "write", each client then sends transactions, each when it has the reply to the
+ * previous one.  The output is lines "METRIC VALUE".  Only committed transactions count
+ * for the rate and the latency.
  *
- * With "idle", it prints "connected" and keeps the connections open until SIGTERM.
+ * With "idle", it prints "connected" and keeps the connections open until SIGTERM.  With
+ * "watch", the clients also monitor the table.  At the end, it prints the latency from a
+ * writer's request to the update, as the first and the last client have seen it.
  *
  * It exits with 1 if a connection ends, a reply takes more than a minute or no
  * transaction commits, and with 2 for invalid arguments. */
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <limits.h>
 #include <netinet/tcp.h>
 #include <signal.h>
 #include <stdint.h>
@@ -30,8 +40,11 @@
 #include <unistd.h>
 
 #include <jansson.h>
+#include <openssl/ssl.h>
 
 #include <ovnha/json_stream.h>
+
+#include "libovnha/base/cleanup.h"
 
 #define US_PER_S       1000000
 #define REPLY_LIMIT_US (60LL * US_PER_S)
@@ -39,27 +52,43 @@
 #define EVENTS         64
 #define MAX_NUMBER     65535
 
-static const char schema_request[] =
-    "{\"id\":1,\"method\":\"get_schema\",\"params\":[\"OVN_Northbound\"]}";
-static const char insert_request[] =
-    "{\"id\":2,\"method\":\"transact\",\"params\":[\"OVN_Northbound\",{\"op\":\"insert\","
-    "\"table\":\"DHCP_Options\",\"row\":{\"cidr\":\"10.0.0.0/24\"}}]}";
+/* A writer puts this and the time into each transaction, for the watchers. */
+#define STAMP "sent@"
+
+#define PROBE_REPLY "{\"id\":\"echo\",\"result\":[],\"error\":null}"
+
+/* ovn-northd leaves the rows of these tables alone. */
+struct table {
+    const char *database, *name, *map;
+    const char *column, *value; /* of each new row */
+};
+
+static const struct table northbound = {"OVN_Northbound", "DHCP_Options", "external_ids",
+                                        "cidr", "10.0.0.0/24"};
+static const struct table southbound = {"OVN_Southbound", "Controller_Event",
+                                        "event_info", "event_type", "empty_lb_backends"};
 
 struct client {
     int fd;
+    SSL *tls; /* or nullptr */
     struct ovnha_json_stream *stream;
     int64_t sent_us;
+    bool is_watching, is_timed;
 };
 
 static struct {
+    const struct table *table;
+    SSL_CTX *tls;
+    long rows, keys;
+    bool writers_monitor;
     struct client *clients;
     int epoll;
     long pending; /* requests without a reply */
     int64_t last_reply_us;
     int64_t end_us; /* of the writes; 0 before they start */
     int64_t *latencies_us;
-    size_t committed, capacity, failed;
-} load;
+    size_t n_latencies, capacity, failed;
+} load = {.table = &northbound, .rows = 1};
 
 static volatile sig_atomic_t stopped;
 
@@ -86,22 +115,75 @@ static int64_t clock_us(clockid_t clock)
 static void send_text(const struct client *client, const char *text)
 {
     const size_t size = strlen(text);
+    const ssize_t sent = client->tls ? SSL_write(client->tls, text, (int)size)
+                                     : send(client->fd, text, size, 0);
 
-    if (send(client->fd, text, size, MSG_NOSIGNAL) != (ssize_t)size) {
+    if (sent != (ssize_t)size) {
         fail("cannot send", strerror(errno));
     }
 }
 
-static void request(struct client *client, const char *text)
+/* Takes over `params`. */
+static void request(struct client *client, const char *method, json_t *params)
 {
+    json_auto_t *message =
+        json_pack("{s:i, s:s, s:o}", "id", 1, "method", method, "params", params);
+    OVNHA_AUTO_FREE char *text = json_dumps(message, JSON_COMPACT);
+
+    if (!text) {
+        fail("cannot create a request", strerror(errno));
+    }
     client->sent_us = clock_us(CLOCK_MONOTONIC);
     load.pending++;
     send_text(client, text);
 }
 
+/* Takes over `pairs`. */
+static json_t *new_insertion(json_t *pairs)
+{
+    const struct table *table = load.table;
+
+    return json_pack("{s:s, s:s, s:{s:s, s:[s,o]}}", "op", "insert", "table", table->name,
+                     "row", table->column, table->value, table->map, "map", pairs);
+}
+
+static json_t *new_replacement(json_t *pairs)
+{
+    const struct table *table = load.table;
+
+    return json_pack("{s:s, s:s, s:[[s,s,[s,[[s,s]]]]], s:[[s,s,s], [s,s,[s,o]]]}", "op",
+                     "mutate", "table", table->name, "where", table->map, "includes",
+                     "map", "key0", "", "mutations", table->map, "delete", "time",
+                     table->map, "insert", "map", pairs);
+}
+
+static void insert_large_row(struct client *client)
+{
+    json_t *pairs = json_array();
+
+    for (long i = 0; i < load.keys; i++) {
+        json_array_append_new(pairs, json_pack("[o,s]", json_sprintf("key%ld", i), ""));
+    }
+    request(client, "transact",
+            json_pack("[s,o]", load.table->database, new_insertion(pairs)));
+}
+
+static void start_transaction(struct client *client)
+{
+    const long long now = clock_us(CLOCK_MONOTONIC);
+    json_t *stamp = json_pack("[[s,o]]", "time", json_sprintf(STAMP "%lld", now));
+    json_t *params = json_pack("[s,o]", load.table->database,
+                               load.keys ? new_replacement(stamp) : new_insertion(stamp));
+
+    for (long i = 1; i < load.rows; i++) {
+        json_array_append_new(params, new_insertion(json_array()));
+    }
+    request(client, "transact", params);
+}
+
 static void add_latency(int64_t us)
 {
-    if (load.committed == load.capacity) {
+    if (load.n_latencies == load.capacity) {
         const size_t capacity = 2 * load.capacity + 1024;
         int64_t *larger = realloc(load.latencies_us, capacity * sizeof *larger);
 
@@ -111,7 +193,7 @@ static void add_latency(int64_t us)
         load.latencies_us = larger;
         load.capacity = capacity;
     }
-    load.latencies_us[load.committed++] = us;
+    load.latencies_us[load.n_latencies++] = us;
 }
 
 /* A commit that fails appends its error to the results of the operations. */
@@ -119,14 +201,17 @@ static bool is_committed(const json_t *reply)
 {
     const json_t *results = json_object_get(reply, "result");
 
-    return json_array_size(results) == 1 &&
-           json_object_get(json_array_get(results, 0), "uuid");
+    return json_array_size(results) == (size_t)load.rows &&
+           !json_object_get(json_array_get(results, 0), "error");
 }
 
 static void handle_reply(struct client *client, const json_t *reply)
 {
     load.pending--;
     load.last_reply_us = clock_us(CLOCK_MONOTONIC);
+    if (!json_is_null(json_object_get(reply, "error"))) {
+        fail("a request was refused", "is this the right database?");
+    }
     if (!load.end_us) {
         return;
     }
@@ -136,7 +221,7 @@ static void handle_reply(struct client *client, const json_t *reply)
         load.failed++;
     }
     if (load.last_reply_us < load.end_us) {
-        request(client, insert_request);
+        start_transaction(client);
     }
 }
 
@@ -151,24 +236,48 @@ static json_t *next_message(struct client *client)
     return message;
 }
 
+/* Parsing the updates would take more CPU time than the server needs to send them.  A
+ * probe comes only after seconds of silence, so it is never split between two reads. */
+static void skim_updates(const struct client *client, const char *text)
+{
+    if (strstr(text, "\"echo\"")) {
+        send_text(client, PROBE_REPLY);
+    }
+    while (client->is_timed && (text = strstr(text, STAMP))) {
+        char *end;
+        const int64_t sent_us = strtoll(text + strlen(STAMP), &end, 10);
+
+        if (*end == '"') {
+            add_latency(clock_us(CLOCK_MONOTONIC) - sent_us);
+        }
+        text = end;
+    }
+}
+
 static void receive(struct client *client)
 {
     static char bytes[65536];
-    const ssize_t size = recv(client->fd, bytes, sizeof bytes, 0);
+    const ssize_t size = client->tls ? SSL_read(client->tls, bytes, sizeof bytes - 1)
+                                     : recv(client->fd, bytes, sizeof bytes - 1, 0);
     struct ovnha_err err;
     json_t *message;
 
     if (size <= 0) {
         fail("connection lost", size ? strerror(errno) : "closed by the server");
     }
+    if (client->is_watching) {
+        bytes[size] = '\0';
+        skim_updates(client, bytes);
+        return;
+    }
     if (ovnha_json_stream_feed(client->stream, bytes, (size_t)size, &err) != OVNHA_OK) {
         fail("invalid message", err.text);
     }
     while ((message = next_message(client))) {
-        if (json_object_get(message, "method")) {
-            send_text(client, "{\"id\":\"echo\",\"result\":[],\"error\":null}");
-        } else {
+        if (!json_object_get(message, "method")) {
             handle_reply(client, message);
+        } else if (!json_is_null(json_object_get(message, "id"))) {
+            send_text(client, PROBE_REPLY);
         }
         json_decref(message);
     }
@@ -208,6 +317,13 @@ static void connect_client(struct client *client, const struct sockaddr_in *serv
         epoll_ctl(load.epoll, EPOLL_CTL_ADD, client->fd, &event) != 0) {
         fail("cannot connect", strerror(errno));
     }
+    if (load.tls) {
+        client->tls = SSL_new(load.tls);
+        SSL_set_fd(client->tls, client->fd);
+        if (SSL_connect(client->tls) != 1) {
+            fail("cannot connect", "the TLS handshake failed");
+        }
+    }
 }
 
 static void raise_file_limit(void)
@@ -231,7 +347,7 @@ static void connect_clients(long n, const struct sockaddr_in *server)
     }
     for (long i = 0; i < n; i++) {
         connect_client(&load.clients[i], server);
-        request(&load.clients[i], schema_request);
+        request(&load.clients[i], "get_schema", json_pack("[s]", load.table->database));
         await_replies();
     }
 }
@@ -248,29 +364,50 @@ static void print_metric(const char *name, int64_t value)
     printf("%s %lld\n", name, (long long)value);
 }
 
-static void print_results(int64_t elapsed_us, int64_t cpu_us)
+static void print_latencies(void)
 {
-    if (!load.committed) {
+    if (!load.n_latencies) {
         fail("no transaction was committed", "the server returned only errors");
     }
-    qsort(load.latencies_us, load.committed, sizeof *load.latencies_us,
+    qsort(load.latencies_us, load.n_latencies, sizeof *load.latencies_us,
           compare_latencies);
-    print_metric("committed", (int64_t)load.committed);
+    print_metric("median_us", load.latencies_us[load.n_latencies / 2]);
+    print_metric("p99_us", load.latencies_us[load.n_latencies * 99 / 100]);
+}
+
+static void print_results(int64_t elapsed_us, int64_t cpu_us)
+{
+    print_latencies();
+    print_metric("committed", (int64_t)load.n_latencies);
     print_metric("errors", (int64_t)load.failed);
-    print_metric("rate_tps", (int64_t)load.committed * US_PER_S / elapsed_us);
-    print_metric("median_us", load.latencies_us[load.committed / 2]);
-    print_metric("p99_us", load.latencies_us[load.committed * 99 / 100]);
+    print_metric("rate_tps", (int64_t)load.n_latencies * US_PER_S / elapsed_us);
     print_metric("client_core_ppm", cpu_us * 1000000 / elapsed_us);
+}
+
+static void monitor_table(struct client *client)
+{
+    request(client, "monitor_cond_since",
+            json_pack("[s, n, {s:[{s:{s:b}}]}, s]", load.table->database,
+                      load.table->name, "select", "initial", false,
+                      "00000000-0000-0000-0000-000000000000"));
+    await_replies();
 }
 
 static void write_rows(long n, long seconds)
 {
+    for (long i = 0; i < n && load.writers_monitor; i++) {
+        monitor_table(&load.clients[i]);
+    }
+    if (load.keys) {
+        insert_large_row(&load.clients[0]);
+        await_replies();
+    }
     const int64_t start_us = clock_us(CLOCK_MONOTONIC);
     const int64_t cpu_us = clock_us(CLOCK_PROCESS_CPUTIME_ID);
 
     load.end_us = start_us + seconds * US_PER_S;
     for (long i = 0; i < n; i++) {
-        request(&load.clients[i], insert_request);
+        start_transaction(&load.clients[i]);
     }
     await_replies();
     print_results(load.last_reply_us - start_us,
@@ -289,33 +426,103 @@ static void stay_idle(void)
     }
 }
 
-/* Returns 0 unless `text` is a number from 1 to MAX_NUMBER. */
+static void watch_rows(long n)
+{
+    for (long i = 0; i < n; i++) {
+        monitor_table(&load.clients[i]);
+        load.clients[i].is_watching = true;
+    }
+    load.clients[0].is_timed = load.clients[n - 1].is_timed = true;
+    stay_idle();
+    print_latencies();
+}
+
+static void load_certificate(const char *name)
+{
+    char key[PATH_MAX], certificate[PATH_MAX];
+
+    snprintf(key, sizeof key, "%s.key", name);
+    snprintf(certificate, sizeof certificate, "%s.pem", name);
+    load.tls = SSL_CTX_new(TLS_client_method());
+    if (SSL_CTX_use_PrivateKey_file(load.tls, key, SSL_FILETYPE_PEM) != 1) {
+        fail("cannot load", key);
+    }
+    if (SSL_CTX_use_certificate_chain_file(load.tls, certificate) != 1) {
+        fail("cannot load", certificate);
+    }
+}
+
+static _Noreturn void exit_with_usage(void)
+{
+    fputs(
+        "usage: load [-ms] [-t NAME] [-r ROWS | -k KEYS] write CLIENTS ADDRESS PORT SECONDS\n"
+        "       load [-s] [-t NAME] idle|watch CLIENTS ADDRESS PORT\n",
+        stderr);
+    exit(2);
+}
+
 static long parse_number(const char *text)
 {
     char *end;
     const long number = strtol(text, &end, 10);
 
-    return *end || number < 1 || number > MAX_NUMBER ? 0 : number;
+    if (*end || number < 1 || number > MAX_NUMBER) {
+        exit_with_usage();
+    }
+    return number;
+}
+
+static void parse_options(int argc, char *argv[])
+{
+    for (int option; (option = getopt(argc, argv, "smt:r:k:")) != -1;) {
+        switch (option) {
+        case 's':
+            load.table = &southbound;
+            break;
+        case 'm':
+            load.writers_monitor = true;
+            break;
+        case 't':
+            load_certificate(optarg);
+            break;
+        case 'r':
+            load.rows = parse_number(optarg);
+            break;
+        case 'k':
+            load.keys = parse_number(optarg);
+            break;
+        default:
+            exit_with_usage();
+        }
+    }
 }
 
 int main(int argc, char *argv[])
 {
-    const bool writes = argc == 6 && !strcmp(argv[1], "write") && parse_number(argv[5]);
-    const bool idles = argc == 5 && !strcmp(argv[1], "idle");
-    const long clients = writes || idles ? parse_number(argv[2]) : 0;
+    parse_options(argc, argv);
+    char **words = argv + optind;
+    const int n_words = argc - optind;
+    const bool writes = n_words == 5 && !strcmp(words[0], "write");
+    const bool watches = n_words == 4 && !strcmp(words[0], "watch");
+    const bool idles = n_words == 4 && !strcmp(words[0], "idle");
     struct sockaddr_in server = {.sin_family = AF_INET};
 
-    if (!clients || inet_pton(AF_INET, argv[3], &server.sin_addr) != 1 ||
-        !parse_number(argv[4])) {
-        fputs("usage: load write CLIENTS ADDRESS PORT SECONDS\n"
-              "       load idle CLIENTS ADDRESS PORT\n",
-              stderr);
-        return 2;
+    if (!writes && !watches && !idles) {
+        exit_with_usage();
     }
-    server.sin_port = htons((uint16_t)parse_number(argv[4]));
+    if (inet_pton(AF_INET, words[2], &server.sin_addr) != 1) {
+        exit_with_usage();
+    }
+    const long clients = parse_number(words[1]);
+    const long seconds = writes ? parse_number(words[4]) : 0;
+
+    server.sin_port = htons((uint16_t)parse_number(words[3]));
+    signal(SIGPIPE, SIG_IGN);
     connect_clients(clients, &server);
     if (writes) {
-        write_rows(clients, parse_number(argv[5]));
+        write_rows(clients, seconds);
+    } else if (watches) {
+        watch_rows(clients);
     } else {
         stay_idle();
     }

@@ -51,6 +51,16 @@ port=$(sed -n 's/.*listening on port //p' "$work/log")
 is "every row is counted once" "$(sed -n 's/^committed //p' "$work/metrics")" "$(rows)"
 ok "no transaction failed" grep -qx 'errors 0' "$work/metrics"
 
+"$load" watch 3 127.0.0.1 "$port" >"$work/watch" &
+watch=$!
+wait_for 60 test -s "$work/watch"
+before=$(rows)
+"$load" -m -r 5 write 2 127.0.0.1 "$port" 1 >"$work/metrics"
+is "a transaction can have several rows" $((5 * $(sed -n 's/^committed //p' "$work/metrics"))) $(($(rows) - before))
+kill -TERM $watch
+wait $watch
+ok "watchers time the updates" grep -q '^median_us [1-9]' "$work/watch"
+
 start_idle
 ok "idle clients are connected" grep -q 'sessions:20\b' <<<"$(control memory/show)"
 kill -TERM $idle

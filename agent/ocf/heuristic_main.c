@@ -31,7 +31,7 @@ static int judge(const char *root, const char *resource)
         .has_no_successor = witness->has_no_successor,
         .has_new_session = witness->shared && witness->shared != session.id,
         .has_faulty_path =
-            !ovnha_own_path_is_sound(root, session.address, witness->virtual_ip),
+            !ovnha_own_path_is_sound(root, session.address, &state.clients),
         .wins_ties = witness->wins_ties};
     const struct ovnha_tie_answer answer = ovnha_tie_answer(&facts);
 

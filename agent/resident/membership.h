@@ -13,6 +13,8 @@
 
 /* All configured nodes, online or not. */
 const struct ovnha_cluster_nodes *ovnha_membership_nodes(const struct resident *r);
+/* Returns nullptr unless exactly two nodes are configured. */
+const struct ovnha_cluster_node *ovnha_membership_other_node(const struct resident *r);
 /* This node's ID in the voter set. */
 const char *ovnha_membership_voter_id(const struct resident *r);
 /* As Corosync reports it.  Decisions use ovnha_resident_quorum(). */

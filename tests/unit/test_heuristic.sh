@@ -96,8 +96,8 @@ pass_time() { # SECONDS
 	python3 -IS -c 'import json, pathlib, sys
 path = pathlib.Path(sys.argv[1])
 memory = json.loads(path.read_text())
-for event in "witness", "client", "failed":
-    memory[event] = memory[event] and memory[event] - 1000 * int(sys.argv[2])
+for times, key in (memory["witness"], 1), (memory["client"], 1), (memory, "failed"):
+    times[key] = times[key] and times[key] - 1000 * int(sys.argv[2])
 path.write_text(json.dumps(memory))' "$MEMORY" "$1"
 }
 
@@ -181,6 +181,20 @@ drop_replies 'ip saddr != 198.51.100.3'
 is "one client that answers is enough" "$(verdict)" "$SERVES"
 drop_replies 'icmp sequence < 2'
 is "unless it loses packets too" "$(verdict)" "$FAULTY"
+pass_time 60
+is "clients that go on like that limit the rate of pings" "$(verdict)" "$SERVES"
+
+drop_replies
+verdict >/dev/null
+knows '"virtual-ip": "198.51.100.100", "peer": ["198.51.100.5", "198.51.100.3"]'
+drop_replies counter
+is "the remaining clients are no fault if they have never answered" "$(verdict)" "$SERVES"
+
+knows '"virtual-ip": "2001:db8::100", "peer": ["2001:db8::1"]'
+drop_replies
+verdict >/dev/null
+drop_replies counter
+is "a client on the other node does not count" "$(verdict)" "$SERVES"
 knows ''
 rm "$MEMORY"
 

@@ -105,6 +105,19 @@ static void add_witness(const json_t *witness, struct ovnha_tie_witness *sum)
     sum->has_no_successor |= json_is_true(json_object_get(witness, "no-successor"));
 }
 
+static void take_client_side(const json_t *witness, struct ovnha_client_side *side)
+{
+    const json_t *peer = json_object_get(witness, "peer");
+
+    ovnha_text_copy(side->virtual_ip, sizeof side->virtual_ip,
+                    ovnha_json_string_or_empty(witness, "virtual-ip"));
+    for (size_t i = 0; i < OVNHA_LINKS_MAX; i++) {
+        const char *address = json_string_value(json_array_get(peer, i));
+
+        ovnha_text_copy(side->peer[i], sizeof side->peer[i], address ? address : "");
+    }
+}
+
 static void add_resource(const char *root, const char *resource, const char *peer,
                          struct ovnha_tie_state *state)
 {
@@ -124,8 +137,7 @@ static void add_resource(const char *root, const char *resource, const char *pee
 
     add_witness(witness, &state->witness);
     if (result == OVNHA_TIE_SERVES) {
-        ovnha_text_copy(state->witness.virtual_ip, sizeof state->witness.virtual_ip,
-                        ovnha_json_string_or_empty(witness, "virtual-ip"));
+        take_client_side(witness, &state->clients);
     }
     if (peer) {
         state->follows_peer |=

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include <ovnha/endpoint.h>
+#include "agent/host/witness/remote_clients.h"
 
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
@@ -20,11 +20,11 @@ struct ovnha_tie_witness {
     uint64_t shared;       /* the session with which this node may continue alone, or 0 */
     bool wins_ties;        /* by its node ID */
     bool has_no_successor; /* the other node could not use the vote */
-    char virtual_ip[OVNHA_ADDR_SIZE]; /* of a resource that this node serves, or "" */
 };
 
 struct ovnha_tie_state {
     struct ovnha_tie_witness witness;
+    struct ovnha_client_side clients; /* of a resource that this node serves */
     bool has_outdated_replica;
     bool has_rank[OVNHA_TIE_SERVES + 1]; /* for any resource */
     bool has_idle_instance;              /* which does not serve, or is stopped */

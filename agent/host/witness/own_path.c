@@ -7,14 +7,12 @@
 #include <net/if.h>
 #include <netinet/in.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/text.h>
 
 #include "agent/state/writer.h"
 #include "ping.h"
-#include "remote_clients.h"
 
 #define N_LOST_PINGS 2 /* a sound path can lose one */
 
@@ -25,28 +23,39 @@
 /* A flapping cable works between its faults. */
 #define DISTRUST_MS 20000
 
-/* A host that stays connected without answering a ping for so long ignores pings. */
+/* A host that stays connected without answering well for so long ignores or limits pings.
+ */
 #define IGNORING_MS 60000
+
+/* The last host of a kind that has answered well. */
+struct answer {
+    char address[INET6_ADDRSTRLEN];
+    json_int_t at;
+};
 
 /* Times are 0 if there was no such event since the boot. */
 struct history {
     json_int_t n_carriers;
-    json_int_t witness_answered_at, client_answered_at, failed_at;
+    struct answer witness, client;
+    json_int_t failed_at;
 };
 
-#define LAYOUT "{s:i,s:I,s:I,s:I,s:I}"
+#define LAYOUT "{s:i,s:I,s:[s,I],s:[s,I],s:I}"
 
 static struct history load(const char *path)
 {
     json_auto_t *json = json_load_file(path, 0, nullptr);
     struct history history;
+    const char *witness, *client;
     int format;
 
     if (json_unpack(json, LAYOUT, "format", &format, "carriers", &history.n_carriers,
-                    "witness", &history.witness_answered_at, "client",
-                    &history.client_answered_at, "failed", &history.failed_at) != 0) {
+                    "witness", &witness, &history.witness.at, "client", &client,
+                    &history.client.at, "failed", &history.failed_at) != 0) {
         return (struct history){};
     }
+    ovnha_text_copy(history.witness.address, sizeof history.witness.address, witness);
+    ovnha_text_copy(history.client.address, sizeof history.client.address, client);
     return history;
 }
 
@@ -55,8 +64,9 @@ static void store(const char *path, const struct history *history)
 {
     json_auto_t *json =
         json_pack(LAYOUT, "format", OVNHA_STATE_FORMAT(OVNHA_STATE_OWN_PATH), "carriers",
-                  history->n_carriers, "witness", history->witness_answered_at, "client",
-                  history->client_answered_at, "failed", history->failed_at);
+                  history->n_carriers, "witness", history->witness.address,
+                  history->witness.at, "client", history->client.address,
+                  history->client.at, "failed", history->failed_at);
 
     (void)!ovnha_state_write_json(OVNHA_STATE_OWN_PATH, path, json, JSON_COMPACT,
                                   nullptr);
@@ -96,43 +106,40 @@ static bool is_within(ovnha_msec time, int ms)
     return time && !ovnha_deadline_passed(time + ms, ovnha_now());
 }
 
-/* One host that answers well shows that this host's cable is sound. */
+/* One host that answers well shows that this host's cable is sound.  Only one that used
+ * to can show the opposite. */
 static bool all_lose_packets(const struct ovnha_ping pings[], size_t n,
-                             json_int_t *answered_at)
+                             struct answer *last)
 {
-    int most = -1;
+    bool misses_answers = false;
 
     for (size_t i = 0; i < n; i++) {
-        if (pings[i].was_tried) {
-            most = MAX(most, pings[i].n_replies);
+        if (OVNHA_N_PINGS - pings[i].n_replies < N_LOST_PINGS) {
+            ovnha_text_copy(last->address, sizeof last->address, pings[i].address);
+            last->at = ovnha_now();
+            return false;
         }
+        misses_answers |= strcmp(pings[i].address, last->address) == 0;
     }
-    if (most < 0) {
-        return false;
-    }
-    if (most > 0) {
-        *answered_at = ovnha_now();
-    }
-    return OVNHA_N_PINGS - most >= N_LOST_PINGS && is_within(*answered_at, IGNORING_MS);
+    return misses_answers && is_within(last->at, IGNORING_MS);
 }
 
 /* The clients may be on another network than the witness. */
-static bool loses_packets(const char *witness, const char *virtual_ip,
+static bool loses_packets(const char *witness, const struct ovnha_client_side *side,
                           struct history *history)
 {
     struct ovnha_ping pings[OVNHA_PINGED_MAX] = {};
     struct ovnha_ping *clients = &pings[1];
-    const size_t n_clients =
-        ovnha_remote_clients(virtual_ip, clients, OVNHA_PINGED_MAX - 1);
+    const size_t n_clients = ovnha_remote_clients(side, clients, OVNHA_PINGED_MAX - 1);
 
     ovnha_text_copy(pings[0].address, sizeof pings[0].address, witness);
     ovnha_ping(pings, 1 + n_clients, PING_MS);
-    return all_lose_packets(pings, 1, &history->witness_answered_at) ||
-           all_lose_packets(clients, n_clients, &history->client_answered_at);
+    return all_lose_packets(pings, 1, &history->witness) ||
+           all_lose_packets(clients, n_clients, &history->client);
 }
 
 bool ovnha_own_path_is_sound(const char *root, const char *witness,
-                             const char *virtual_ip)
+                             const struct ovnha_client_side *clients)
 {
     char path[OVNHA_PATH_SIZE];
     struct history history =
@@ -141,7 +148,7 @@ bool ovnha_own_path_is_sound(const char *root, const char *witness,
     const bool has_lost_carrier = n_carriers < history.n_carriers;
 
     history.n_carriers = n_carriers;
-    if (has_lost_carrier || loses_packets(witness, virtual_ip, &history)) {
+    if (has_lost_carrier || loses_packets(witness, clients, &history)) {
         history.failed_at = ovnha_now();
     }
     store(path, &history);

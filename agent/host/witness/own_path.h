@@ -2,11 +2,12 @@
 #ifndef OVNHA_AGENT_HOST_WITNESS_OWN_PATH_H
 #define OVNHA_AGENT_HOST_WITNESS_OWN_PATH_H
 
-/* Whether this host has, for some time, lost neither a carrier, nor packets to the
- * `witness` or to the clients of `virtual_ip`.  Each is an address or "".  Each call
- * takes a sample, and keeps the result in the runtime directory `root`, so call it about
- * once a second. */
+#include "remote_clients.h"
+
+/* Whether this host has, for some time, lost neither a carrier, nor packets to its remote
+ * clients or to the `witness`, which is an address or "".  Each call takes a sample, and
+ * keeps the result in the runtime directory `root`, so call it about once a second. */
 bool ovnha_own_path_is_sound(const char *root, const char *witness,
-                             const char *virtual_ip);
+                             const struct ovnha_client_side *clients);
 
 #endif

@@ -38,7 +38,7 @@ static bool receive_reply(int fd, int family, uint16_t id)
 }
 
 /* Returns -1 if no reply can be expected. */
-static int send_requests(struct ovnha_ping *ping, uint16_t id, int *family)
+static int send_requests(const struct ovnha_ping *ping, uint16_t id, int *family)
 {
     const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_RAW};
     struct addrinfo *peer;
@@ -55,7 +55,6 @@ static int send_requests(struct ovnha_ping *ping, uint16_t id, int *family)
     if (fd < 0) {
         return -1;
     }
-    ping->was_tried = true;
     if (!has_route) {
         close(fd);
         return -1;
@@ -66,16 +65,21 @@ static int send_requests(struct ovnha_ping *ping, uint16_t id, int *family)
     return fd;
 }
 
+/* Each socket for one address receives all replies from there. */
+static uint16_t id_for(size_t i)
+{
+    return (uint16_t)((size_t)getpid() * OVNHA_PINGED_MAX + i);
+}
+
 void ovnha_ping(struct ovnha_ping pings[], size_t n, int wait_ms)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
-    const uint16_t id = (uint16_t)getpid();
     struct pollfd sockets[OVNHA_PINGED_MAX];
     int families[OVNHA_PINGED_MAX] = {};
     int n_awaited = 0;
 
     for (size_t i = 0; i < n; i++) {
-        const int fd = send_requests(&pings[i], id, &families[i]);
+        const int fd = send_requests(&pings[i], id_for(i), &families[i]);
 
         sockets[i] = (struct pollfd){.fd = fd, .events = POLLIN};
         n_awaited += fd < 0 ? 0 : OVNHA_N_PINGS;
@@ -85,7 +89,7 @@ void ovnha_ping(struct ovnha_ping pings[], size_t n, int wait_ms)
             break;
         }
         for (size_t i = 0; i < n; i++) {
-            if (receive_reply(sockets[i].fd, families[i], id)) {
+            if (receive_reply(sockets[i].fd, families[i], id_for(i))) {
                 pings[i].n_replies++;
                 n_awaited--;
             }

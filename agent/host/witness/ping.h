@@ -10,7 +10,6 @@
 
 struct ovnha_ping {
     char address[INET6_ADDRSTRLEN]; /* numeric */
-    bool was_tried;                 /* the address is valid, and this process may ping */
     int n_replies;
 };
 

@@ -10,7 +10,7 @@
 #include "libovnha/base/socket_diag.h"
 
 struct search {
-    const char *virtual_ip;
+    const struct ovnha_client_side *side;
     struct ovnha_ping *hosts; /* in descending order, so that unused ones come last */
     size_t max;
 };
@@ -22,6 +22,17 @@ static const char *unmapped(const char *address)
                                                         : address;
 }
 
+/* Packets that the other node loses do not show whose cable is bad. */
+static bool is_node(const struct ovnha_client_side *side, const char *address)
+{
+    for (size_t i = 0; i < OVNHA_LINKS_MAX; i++) {
+        if (strcmp(side->peer[i], address) == 0) {
+            return true;
+        }
+    }
+    return ovnha_client_address_is_here(address);
+}
+
 static void insert(const struct search *search, const char *address)
 {
     for (size_t i = 0; i < search->max; i++) {
@@ -31,7 +42,7 @@ static void insert(const struct search *search, const char *address)
         if (order < 0) {
             continue;
         }
-        if (order > 0 && !ovnha_client_address_is_here(address)) {
+        if (order > 0 && !is_node(search->side, address)) {
             memmove(place + 1, place, (search->max - i - 1) * sizeof *place);
             ovnha_text_copy(place->address, sizeof place->address, address);
         }
@@ -43,16 +54,17 @@ static bool take_socket(const struct ovnha_socket *socket, void *aux)
 {
     const struct search *search = aux;
 
-    if (strcmp(unmapped(socket->local), search->virtual_ip) == 0) {
+    if (strcmp(unmapped(socket->local), search->side->virtual_ip) == 0) {
         insert(search, unmapped(socket->remote));
     }
     return true;
 }
 
-size_t ovnha_remote_clients(const char *virtual_ip, struct ovnha_ping hosts[], size_t max)
+size_t ovnha_remote_clients(const struct ovnha_client_side *side,
+                            struct ovnha_ping hosts[], size_t max)
 {
     static const unsigned char families[] = {AF_INET, AF_INET6};
-    struct search search = {virtual_ip, hosts, max};
+    struct search search = {side, hosts, max};
     size_t n = 0;
 
     memset(hosts, 0, max * sizeof *hosts);

@@ -207,17 +207,38 @@ const struct ovnha_witness_state *ovnha_membership_witness(const struct resident
  * The next daemon, and ovnha-heuristic.
  */
 
-static bool wins_ties(const struct resident *r)
+const struct ovnha_cluster_node *ovnha_membership_other_node(const struct resident *r)
 {
     const struct ovnha_cluster_nodes *nodes = &r->membership->configured;
 
     if (nodes->n != 2) {
+        return nullptr;
+    }
+    return &nodes->node[strcmp(nodes->node[0].name, ovnha_instance_node(r)) == 0 ? 1 : 0];
+}
+
+static bool wins_ties(const struct resident *r)
+{
+    const struct ovnha_cluster_nodes *nodes = &r->membership->configured;
+    const struct ovnha_cluster_node *peer = ovnha_membership_other_node(r);
+
+    if (!peer) {
         return false;
     }
-    const size_t self = strcmp(nodes->node[0].name, ovnha_instance_node(r)) == 0 ? 0 : 1;
+    const struct ovnha_cluster_node *self = &nodes->node[peer == nodes->node ? 1 : 0];
 
-    return ovnha_quorum_wins_ties(&nodes->quorum, nodes->node[self].id,
-                                  nodes->node[1 - self].id);
+    return ovnha_quorum_wins_ties(&nodes->quorum, self->id, peer->id);
+}
+
+static json_t *list_peer_addresses(const struct resident *r)
+{
+    const struct ovnha_cluster_node *peer = ovnha_membership_other_node(r);
+    json_t *addresses = json_array();
+
+    for (size_t i = 0; peer && i < peer->n_links; i++) {
+        json_array_append_new(addresses, json_string(peer->link[i].addr));
+    }
+    return addresses;
 }
 
 /* A node that has a standing while it is alone has kept the vote.  An asynchronous
@@ -248,6 +269,7 @@ json_t *ovnha_membership_witness_to_json(const struct resident *r, bool is_unman
         {"peer-follows", json_boolean(state->peer_follows)},
         {"port", json_integer(witness_port(r))},
         {"virtual-ip", json_string(ovnha_instance_settings(r)->master_ip)},
+        {"peer", list_peer_addresses(r)},
         {"wins-ties", json_boolean(wins_ties(r))},
         {"no-successor", json_boolean(has_no_successor(r, is_unmanaged))},
         {NULL, NULL}});

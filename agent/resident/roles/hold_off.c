@@ -7,7 +7,6 @@
 #include "private.h"
 
 #include <netinet/in.h>
-#include <string.h>
 
 #include <linux/netfilter.h>
 #include <qb/qblog.h>
@@ -44,11 +43,6 @@ static bool awaits_vote(const struct resident *r)
            r->cluster->ops->witness_is_awaited(r->cluster);
 }
 
-static bool awaits_fencing(const struct resident *r)
-{
-    return ovnha_witness_outvotes_peer(ovnha_membership_witness(r)) && !is_peer_off(r);
-}
-
 static bool must_hold_off(const struct resident *r)
 {
     if (ovnha_membership_quorum_obstacle(r) != OVNHA_FOLLOWS_QUORUM) {
@@ -57,7 +51,10 @@ static bool must_hold_off(const struct resident *r)
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         return false;
     }
-    if (!awaits_vote(r) && !awaits_fencing(r)) {
+    if (is_peer_off(r)) {
+        return false;
+    }
+    if (!awaits_vote(r) && !ovnha_witness_outvotes_peer(ovnha_membership_witness(r))) {
         return false;
     }
     return !ovnha_view_is_unmanaged(r) && !ovnha_view_lacks_fencing(r);
@@ -67,9 +64,7 @@ static bool must_hold_off(const struct resident *r)
 static size_t list_rules(const struct resident *r,
                          struct ovnha_drop_rule rules[OVNHA_LINKS_MAX])
 {
-    const struct ovnha_cluster_node *nodes = ovnha_membership_nodes(r)->node;
-    const bool is_first = strcmp(nodes[0].name, ovnha_instance_node(r)) == 0;
-    const struct ovnha_cluster_node *peer = &nodes[is_first ? 1 : 0];
+    const struct ovnha_cluster_node *peer = ovnha_membership_other_node(r);
     size_t n = 0;
 
     for (size_t i = 0; i < peer->n_links; i++) {

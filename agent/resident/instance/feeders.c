@@ -319,6 +319,7 @@ static void supervise(struct resident_feeder *feeder)
     }
     /* The session may have ended because an administrator has changed the server. */
     if (facts.state == OVNHA_FEEDER_IDLE && !ovnha_instance_is_still_fed(r, feeder->i)) {
+        feeder->act_at = ovnha_deadline_after(ovnha_now(), RETRY_MS);
         return;
     }
     if (duty == OVNHA_FEEDER_RETRY) {

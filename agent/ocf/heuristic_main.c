@@ -35,6 +35,10 @@ static int judge(const char *root, const char *resource)
         .wins_ties = witness->wins_ties};
     const struct ovnha_tie_answer answer = ovnha_tie_answer(&facts);
 
+    /* Only with a shared session does the vote decide at once which node is reset. */
+    if (witness->shared) {
+        ovnha_own_path_keep_sampling(root, session.address, &state.clients);
+    }
     printf("%s: %s\n", answer.passes ? "pass" : "fail", answer.reason);
     return answer.passes ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -109,6 +109,14 @@ is "it fails with another" "$(verdict)" "$NEW_SESSION"
 knows "\"shared\": $((session + 100)), \"no-successor\": true"
 is "unless no other node is in sync" "$(verdict)" "$ALONE"
 
+# The pipe stays open until the last sample after this run.
+interrupt_after_a_run() { "$HEURISTIC" | { read -r && lose_replies 1 && cat; } && lose_replies; }
+
+knows "\"shared\": $session"
+ok "the path is interrupted between two runs" interrupt_after_a_run
+is "that is a fault" "$(verdict)" "$FAULTY"
+pass_time 20
+
 for port in "$WITNESS" "$WITNESS6"; do
 	knows "\"port\": $port"
 	lose_replies 10

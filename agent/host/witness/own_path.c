@@ -6,7 +6,10 @@
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netinet/in.h>
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
+#include <unistd.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/text.h>
@@ -19,6 +22,11 @@
 /* The quorum device kills a heuristic after half its timeout: 250 ms in the fast profile.
  */
 #define PING_MS 150
+
+/* The quorum device runs the heuristic at most once a second, but an interruption of half
+ * that time can split the ring. */
+#define SAMPLE_EVERY_MS 300
+#define N_LATER_SAMPLES 3
 
 /* A flapping cable works between its faults. */
 #define DISTRUST_MS 20000
@@ -124,33 +132,46 @@ static bool all_lose_packets(const struct ovnha_ping pings[], size_t n,
     return misses_answers && is_within(last->at, IGNORING_MS);
 }
 
-/* The clients may be on another network than the witness. */
-static bool loses_packets(const char *witness, const struct ovnha_client_side *side,
-                          struct history *history)
+/* Samples can overlap, so the file is read only after the wait for the replies. */
+bool ovnha_own_path_is_sound(const char *root, const char *witness,
+                             const struct ovnha_client_side *side)
 {
     struct ovnha_ping pings[OVNHA_PINGED_MAX] = {};
     struct ovnha_ping *clients = &pings[1];
     const size_t n_clients = ovnha_remote_clients(side, clients, OVNHA_PINGED_MAX - 1);
+    char path[OVNHA_PATH_SIZE];
 
     ovnha_text_copy(pings[0].address, sizeof pings[0].address, witness);
     ovnha_ping(pings, 1 + n_clients, PING_MS);
-    return all_lose_packets(pings, 1, &history->witness) ||
-           all_lose_packets(clients, n_clients, &history->client);
-}
 
-bool ovnha_own_path_is_sound(const char *root, const char *witness,
-                             const struct ovnha_client_side *clients)
-{
-    char path[OVNHA_PATH_SIZE];
     struct history history =
         load(ovnha_state_path(root, OVNHA_STATE_OWN_PATH, nullptr, path));
     const json_int_t n_carriers = count_carriers();
     const bool has_lost_carrier = n_carriers < history.n_carriers;
+    const bool misses_witness = all_lose_packets(pings, 1, &history.witness);
+    const bool misses_clients = all_lose_packets(clients, n_clients, &history.client);
 
     history.n_carriers = n_carriers;
-    if (has_lost_carrier || loses_packets(witness, clients, &history)) {
+    if (has_lost_carrier || misses_witness || misses_clients) {
         history.failed_at = ovnha_now();
     }
     store(path, &history);
     return !is_within(history.failed_at, DISTRUST_MS);
+}
+
+void ovnha_own_path_keep_sampling(const char *root, const char *witness,
+                                  const struct ovnha_client_side *side)
+{
+    const struct timespec pause = {.tv_nsec = SAMPLE_EVERY_MS * 1000000L};
+
+    if (fork() != 0) {
+        return;
+    }
+    for (int i = 0; i < N_LATER_SAMPLES; i++) {
+        nanosleep(&pause, nullptr);
+        if (!ovnha_own_path_is_sound(root, witness, side)) {
+            break;
+        }
+    }
+    _exit(EXIT_SUCCESS);
 }

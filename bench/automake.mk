@@ -66,7 +66,7 @@ soak: all
 memory-bench: all tests/lib/fake_helper
 	$(BENCH_ENVIRONMENT) $(srcdir)/bench/memory
 
-# How the cost of undo, timeline and restore grows with their input; see bench/growth.
+# How the cost of undo and restore grows with their input; see bench/growth.
 .PHONY: growth-bench
 growth-bench: all tests/lib/fake_helper
 	$(BENCH_ENVIRONMENT) $(srcdir)/bench/growth

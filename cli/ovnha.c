@@ -47,9 +47,9 @@ static const struct {
      "Try the schemas of a new OVN version on the data", "/root/new-ovn", false},
     {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
      "--cib cib.xml", false},
-    {"history", ovnha_cli_history, "", "List past role changes with cause and duration",
+    {"history", ovnha_cli_history, "", "List past incidents with their causes and outages",
      "--json", false},
-    {"timeline", ovnha_cli_timeline, "[LOG...]", "Show the steps of the last failover",
+    {"timeline", ovnha_cli_timeline, "[REPORT...]", "Show the steps of the last incident",
      "--since 2h", false},
     {"report", ovnha_cli_report, "[FILE]", "Write an archive for a support ticket",
      "/tmp/report.tar.gz", true},
@@ -126,16 +126,16 @@ static const struct {
      &cli.convert, DECISIVE},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list, DECISIVE},
     {"since", 's', "TIME", "undo, timeline",
-     "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since, DECISIVE},
+     "Show all incidents since TIME: '2026-01-31 09:30', 2h", &cli.since, DECISIVE},
     {"until", 'u', "TIME", "undo", "End the window at TIME instead of now", &cli.until,
      DECISIVE},
     {"table", 'b', "TABLES", "undo", "Select transactions that change one of these: NAT,ACL",
      &cli.table, DECISIVE},
     {"action", 'k', "ACTIONS", "undo", "Select by kind of change: inserted, updated, deleted",
      &cli.action, DECISIVE},
-    {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated",
+    {"log", 'L', "FILE", "timeline", "Read this report, like an operand; can be repeated",
      cli.log, DECISIVE},
-    {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file",
+    {"svg", 'g', "FILE", "timeline", "Draw the last incident as an SVG file",
      &cli.svg, DECISIVE},
     {"cib", 'c', "FILE", "doctor, timeline", "Read this CIB file instead of the cluster's",
      &cli.cib, DECISIVE},
@@ -179,6 +179,7 @@ static const struct {
     {"switchover", "force", "Wait at most a minute for a relay; accept an unverified node"},
     {"salvage", "force", "Also apply changes that conflict with later ones"},
     {"undo", "force", "Also revert values that later transactions have changed"},
+    {"timeline", "cib", "Select the resource of this CIB file"},
     {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},
     {"manual", "force", "Proceed even if Pacemaker manages the resource"},
     {"restart", "force", "Proceed even if clients lose the service"},
@@ -279,7 +280,7 @@ static bool take_option(size_t i, struct given *given)
         return false;
     }
     if (options[i].sets == cli.log && cli.n_logs == OVNHA_CLI_LOGS_MAX) {
-        fprintf(stderr, "ovnha: too many logs: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
+        fprintf(stderr, "ovnha: too many --log options: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
         return false;
     }
     if (options[i].sets == cli.log) {

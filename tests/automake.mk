@@ -69,7 +69,6 @@ unit_tests = \
 	tests/unit/test_role_probe \
 	tests/unit/test_http \
 	tests/unit/test_json_stream \
-	tests/unit/test_log_line \
 	tests/unit/test_log_qb \
 	tests/unit/test_loop_timer \
 	tests/unit/test_marks \
@@ -149,6 +148,7 @@ unit_tests = \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_resident_withdrawal \
 	tests/unit/test_role \
+	tests/unit/test_journal \
 	tests/unit/test_role_change \
 	tests/unit/test_row_digest \
 	tests/unit/test_row_store \
@@ -222,7 +222,6 @@ tests_unit_test_overview_print_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_read_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_cluster_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_doctor_LDADD = $(cli_libs) $(LDADD)
-tests_unit_test_log_line_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_stamp_LDADD = $(cli_libs) $(LDADD)
 # With what the OCF binary does without libqb.
 tests_unit_test_log_qb_SOURCES = tests/unit/test_log_qb.c agent/base/log_module.c
@@ -396,6 +395,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/flushes.c \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \
+	tests/simulation/journal_stories.c \
 	tests/simulation/hosts.c \
 	tests/simulation/host_stories.c \
 	tests/lib/resident_state.h \

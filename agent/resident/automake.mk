@@ -104,9 +104,15 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/answer_fields.h \
 	agent/resident/reporting/client_wait.c \
+	agent/resident/reporting/client_wait.h \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/deciding_rows.c \
 	agent/resident/reporting/inquiry.c \
+	agent/resident/reporting/journal.c \
+	agent/resident/reporting/journal.h \
+	agent/resident/reporting/journal_sharing.c \
+	agent/resident/reporting/journal_state.h \
+	agent/resident/reporting/journal_watch.c \
 	agent/resident/reporting/northd_stall.c \
 	agent/resident/reporting/own_history.c \
 	agent/resident/reporting/private.h \

@@ -54,6 +54,8 @@ bool ovnha_reachability_has_given_way(const struct resident *r, const char *node
 enum ovnha_tristate ovnha_reachability_crosses_network(const struct resident *r);
 /* Whether clients can connect only at master_ip, and that is not on this host. */
 bool ovnha_reachability_lacks_address(const struct resident *r);
+/* Since when a confirmed failure keeps clients from this node's databases, or 0. */
+ovnha_msec ovnha_reachability_failed_since(const struct resident *r);
 /* Whether a client port of this active node may be failing. */
 bool ovnha_reachability_is_in_doubt(const struct resident *r);
 /* Whether only the nodes' own attempts have ever connected to this client port. */

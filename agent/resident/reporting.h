@@ -54,14 +54,4 @@ void ovnha_resident_end_where(struct resident *r);
 /* Call on every turn.  Finds out in a task whether ovn-northd applies the changes. */
 void ovnha_reporting_watch_northd(struct resident *r);
 
-/* What clients wait for although this node serves.  It is only reported. */
-enum ovnha_client_wait {
-    OVNHA_CLIENTS_DO_NOT_WAIT,
-    OVNHA_CLIENTS_LACK_SERVER,
-    OVNHA_CLIENTS_LACK_ADDRESS,
-    OVNHA_CLIENTS_LACK_REPLICA,
-};
-
-enum ovnha_client_wait ovnha_clients_wait(const struct resident *r);
-
 #endif

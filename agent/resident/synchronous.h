@@ -42,6 +42,8 @@ bool ovnha_synchronous_awaits_replica(const struct resident *r);
 /* Whether a write would have to wait, because a replica that must confirm it has no
  * session, or does not answer. */
 bool ovnha_synchronous_lacks_replica(const struct resident *r);
+/* The same, or a gate has held a reply for a second. */
+bool ovnha_synchronous_holds_clients(const struct resident *r);
 /* Whether a reply can escape the gates: a listener bypasses a gate, or the server has
  * failed the ordering probe. */
 bool ovnha_synchronous_may_leak(const struct resident *r);

@@ -4,6 +4,8 @@
 agent_libagent_a_SOURCES += \
 	agent/state/bounded_io.c \
 	agent/state/bounded_io.h \
+	agent/state/event.c \
+	agent/state/event.h \
 	agent/state/file_summary.c \
 	agent/state/file_summary.h \
 	agent/state/files.c \
@@ -11,6 +13,8 @@ agent_libagent_a_SOURCES += \
 	agent/state/kept_directory.h \
 	agent/state/kept_list.c \
 	agent/state/kept_list.h \
+	agent/state/journal.c \
+	agent/state/journal.h \
 	agent/state/json_file.c \
 	agent/state/json_file.h \
 	agent/state/last_backup.c \

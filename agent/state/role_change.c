@@ -107,6 +107,18 @@ bool ovnha_role_change_update(struct ovnha_role_change *change,
     return changed;
 }
 
+void ovnha_role_change_count_from_outage(struct ovnha_role_change *change,
+                                         int64_t duration_ms)
+{
+    if (change->ms[OVNHA_TIME_DURATION] >= 0 || duration_ms < 0) {
+        return;
+    }
+    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
+        change->ms[i] += change->ms[i] >= 0 ? duration_ms : 0;
+    }
+    change->ms[OVNHA_TIME_DURATION] = duration_ms;
+}
+
 bool ovnha_role_changes_add(struct ovnha_role_changes *list,
                             const struct ovnha_role_change *change)
 {
@@ -299,21 +311,27 @@ static enum ovnha_result merge(const char *path, const struct ovnha_role_changes
     return changed ? write_all(path, &list, err) : OVNHA_OK;
 }
 
-/* The writer of a daemon that has exited may still be running, hence the lock. */
+int ovnha_history_lock(const char *path, struct ovnha_err *err)
+{
+    char lock[OVNHA_PATH_SIZE];
+
+    ovnha_state_sibling(path, OVNHA_STATE_HISTORY_LOCK, lock);
+    const int fd = ovnha_state_open(OVNHA_STATE_HISTORY_LOCK, lock, O_WRONLY | O_CREAT);
+
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0) {
+        return fd;
+    }
+    (void)ovnha_fail_errno(err, errno, "cannot lock %s", lock);
+    ovnha_close(fd);
+    return -1;
+}
+
 enum ovnha_result ovnha_role_changes_merge(const char *path,
                                            const struct ovnha_role_changes *fresh,
                                            size_t *n_damaged, struct ovnha_err *err)
 {
-    char lock[OVNHA_PATH_SIZE];
+    OVNHA_AUTO_CLOSE const int lock = ovnha_history_lock(path, err);
 
     *n_damaged = 0;
-    ovnha_state_sibling(path, OVNHA_STATE_HISTORY_LOCK, lock);
-    const int fd = ovnha_state_open(OVNHA_STATE_HISTORY_LOCK, lock, O_WRONLY | O_CREAT);
-    const enum ovnha_result result =
-        fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0
-            ? merge(path, fresh, n_damaged, err)
-            : ovnha_fail_errno(err, errno, "cannot lock %s", lock);
-
-    ovnha_close(fd);
-    return result;
+    return lock >= 0 ? merge(path, fresh, n_damaged, err) : OVNHA_ERR_SYSTEM;
 }

@@ -55,15 +55,6 @@ enum ovnha_role_time {
     OVNHA_N_TIMES,
 };
 
-/* The active node logs these for `ovnha timeline`. */
-#define OVNHA_LINE_CLIENTS_WAIT   "clients wait for %s"
-#define OVNHA_LINE_CLIENTS_SERVED "clients can write"
-
-/* Such a promotion succeeds for Pacemaker, but serves no client. */
-#define OVNHA_LINE_PROMOTION_SKIPPED "skipping the promotion: %s"
-#define OVNHA_LINE_PROMOTION_ABANDONED                                                   \
-    "abandoning the promotion, which lacks votes or the CIB"
-
 struct ovnha_role_change {
     int64_t at;                 /* seconds since the epoch */
     char from[OVNHA_NODE_SIZE]; /* "": none, or unknown */
@@ -85,6 +76,11 @@ bool ovnha_role_change_parse(json_t *json, struct ovnha_role_change *change);
 bool ovnha_role_change_update(struct ovnha_role_change *change,
                               const struct ovnha_role_change *news);
 
+/* Gives a duration to a change that lacks one, and whose times therefore count from the
+ * promotion.  Does nothing if `duration_ms` is -1. */
+void ovnha_role_change_count_from_outage(struct ovnha_role_change *change,
+                                         int64_t duration_ms);
+
 #define OVNHA_ROLE_CHANGES_MAX 100
 
 /* Oldest first. */
@@ -104,6 +100,10 @@ bool ovnha_role_changes_add(struct ovnha_role_changes *list,
                                                         struct ovnha_role_changes *list,
                                                         size_t *n_damaged,
                                                         struct ovnha_err *err);
+
+/* Locks the role history and the journal, either of which is at `path`.  The writer of a
+ * daemon that has exited may still be running.  Returns a descriptor to close, or -1. */
+int ovnha_history_lock(const char *path, struct ovnha_err *err);
 
 /* Adds `fresh` to the file and drops its damaged lines.  Waits for the disk. */
 [[nodiscard]] enum ovnha_result

@@ -11,4 +11,8 @@ cli_libcli_a_SOURCES += \
 cli_ovnha_SOURCES += \
 	cli/report/collect.c \
 	cli/report/collect.h \
+	cli/report/local_logs.c \
+	cli/report/local_logs.h \
+	cli/report/log_set.c \
+	cli/report/log_set.h \
 	cli/report/report.c

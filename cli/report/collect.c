@@ -18,7 +18,7 @@
 #include "agent/cib/xml.h"
 #include "cli/base/common.h"
 #include "cli/base/container_exec.h"
-#include "cli/timeline/local_logs.h"
+#include "cli/timeline/sources.h"
 #include "cli/view/bundle.h"
 #include "cli/view/relay.h"
 #include "filter.h"
@@ -26,6 +26,7 @@
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
 #include "libovnha/base/subprocess.h"
+#include "local_logs.h"
 
 #define MIB ((off_t)1024 * 1024)
 
@@ -326,19 +327,14 @@ static void add_cib(struct report *r)
  * Logs.
  */
 
-static void copy_log_line(void *to, char *line, time_t written)
-{
-    ovnha_filter_log_line(to, line, written);
-}
-
 /* Empties `logs`. */
 static void add_log(struct report *r, const char *name, struct ovnha_log_set *logs)
 {
-    FILE *to = logs->n ? create(r, name) : NULL;
+    FILE *to = logs->texts ? create(r, name) : NULL;
 
     if (to) {
-        ovnha_log_set_visit(logs, copy_log_line, to);
-        finish(r, to, name, "");
+        ovnha_log_set_copy(logs, to);
+        finish(r, to, name, logs->is_cut ? "only the latest part is included" : "");
     } else {
         list(r, name, "missing: there is no such log, or it cannot be read");
     }
@@ -387,7 +383,7 @@ static void add_ovn_logs(struct report *r)
             n_same += strcmp(strrchr(found.gl_pathv[k], '/') + 1, base) == 0;
         }
         snprintf(name, sizeof name, n_same ? "%.200s.%zu" : "%.200s", base, n_same);
-        (void)ovnha_log_set_add_rotated(&logs, found.gl_pathv[i]);
+        ovnha_log_set_add_rotated(&logs, found.gl_pathv[i]);
         add_log(r, name, &logs);
     }
     globfree(&found);
@@ -406,7 +402,7 @@ static void add_relay_logs(struct report *r)
             snprintf(name, sizeof name, "relay-%.200s.log", relay->id);
             snprintf(path, sizeof path, "%.2000s/%s",
                      set && set[0] == '/' ? set : "/var/log/ovn", name);
-            (void)ovnha_log_set_add_rotated(&logs, path);
+            ovnha_log_set_add_rotated(&logs, path);
             add_log(r, name, &logs);
         }
     }
@@ -417,7 +413,7 @@ static void add_logs(struct report *r)
     const struct ovnha_log_set empty = {.limit = CLUSTER_LOG_LIMIT};
     struct ovnha_log_set logs = empty;
 
-    (void)ovnha_add_pacemaker_log(&logs);
+    ovnha_add_pacemaker_log(&logs);
     add_log(r, "pacemaker.log", &logs);
     logs = empty;
     ovnha_add_corosync_log(&logs);
@@ -431,13 +427,13 @@ static void add_logs(struct report *r)
     add_relay_logs(r);
 }
 
-static void add_journal(struct report *r)
+static void add_system_journal(struct report *r)
 {
     struct ovnha_log_set logs = {.limit = CLUSTER_LOG_LIMIT};
     struct ovnha_err err;
 
     if (may_continue(r, &err)) {
-        (void)ovnha_log_set_add_journal(&logs, INT64_MAX);
+        ovnha_log_set_add_journal(&logs);
         add_log(r, "journal.log", &logs);
     } else {
         list(r, "journal.log", err.text);
@@ -447,6 +443,41 @@ static void add_journal(struct report *r)
 /*
  * Everything.  What needs no running cluster comes first.
  */
+
+static void filter_events(const struct ovnha_journal *from, struct ovnha_journal *to)
+{
+    ovnha_text_copy(to->resource, sizeof to->resource, from->resource);
+    for (size_t i = 0; i < from->n; i++) {
+        json_auto_t *event = json_loads(from->entry[i].line, 0, nullptr);
+
+        ovnha_filter_own_json(event);
+        (void)ovnha_journal_add(to, event);
+    }
+}
+
+/* `ovnha timeline` reads this file, which includes the role history. */
+static void add_journal(struct report *r)
+{
+    [[gnu::cleanup(ovnha_journal_clear)]] struct ovnha_journal journal = {};
+    [[gnu::cleanup(ovnha_journal_clear)]] struct ovnha_journal filtered = {};
+    struct ovnha_err err;
+
+    ovnha_text_copy(journal.resource, sizeof journal.resource,
+                    r->resource ? r->resource : "");
+    if (ovnha_journal_add_local(&journal, &err) != OVNHA_OK) {
+        ovnha_err_wrap(&err, "missing");
+        list(r, OVNHA_JOURNAL_FILE, err.text);
+        return;
+    }
+    FILE *to = create(r, OVNHA_JOURNAL_FILE);
+
+    if (to) {
+        filter_events(&journal, &filtered);
+        ovnha_journal_print(&filtered, to);
+        finish(r, to, OVNHA_JOURNAL_FILE,
+               journal.n_damaged ? "damaged lines are left out" : "");
+    }
+}
 
 static void add_local_state(struct report *r)
 {
@@ -459,7 +490,9 @@ static void add_local_state(struct report *r)
                  ovnha_filter_own_line);
     }
     add_file(r, "corosync.conf", OVNHA_COROSYNC_CONF, ovnha_filter_corosync_line);
+    add_journal(r);
     add_command(r, "history.txt", "history", NULL);
+    add_command(r, "timeline.txt", "timeline", "--all");
     add_command(r, "kept.txt", "kept", NULL);
 }
 
@@ -475,36 +508,16 @@ static void add_cluster_state(struct report *r)
                TOOL_MS, include_line);
 }
 
-/* These programs quote the CIB and the logs, so they read the report's own copies. */
-static void add_summaries(struct report *r)
+/* crm_mon quotes the CIB, so it reads the report's own copy. */
+static void add_summary(struct report *r)
 {
-    static const char *const logs[] = {"pacemaker.log", "corosync.log", "containers.log",
-                                       "journal.log"};
-    const char *directory = r->order->directory;
-    g_autofree char *cib = g_build_filename(directory, "cib.xml", nullptr);
-    g_autoptr(GStrvBuilder) timeline = g_strv_builder_new();
+    g_autofree char *cib = g_build_filename(r->order->directory, "cib.xml", nullptr);
 
     if (r->has_live_cib) {
         add_output(r, "crm_mon.txt",
                    (const char *const[]){"crm_mon", "-1Arf", "--xml-file", cib, NULL},
                    TOOL_MS, include_line);
     }
-    g_strv_builder_add_many(timeline, SELF, "timeline", "--all", "--cib", cib, nullptr);
-    if (r->resource) {
-        g_strv_builder_add_many(timeline, "--resource", r->resource, nullptr);
-    }
-    /* Without any log, the command would read this host's. */
-    g_strv_builder_add(timeline, "/dev/null");
-    for (size_t i = 0; i < G_N_ELEMENTS(logs); i++) {
-        g_autofree char *log = g_build_filename(directory, logs[i], nullptr);
-
-        if (access(log, R_OK) == 0) {
-            g_strv_builder_add(timeline, log);
-        }
-    }
-    g_auto(GStrv) argv = g_strv_builder_end(timeline);
-
-    add_output(r, "timeline.txt", (const char *const *)argv, COMMAND_MS, include_line);
 }
 
 bool ovnha_report_collect(const struct ovnha_report_order *order)
@@ -526,8 +539,8 @@ bool ovnha_report_collect(const struct ovnha_report_order *order)
     add_local_state(&r);
     add_versions(&r);
     add_cluster_state(&r);
-    add_journal(&r);
-    add_summaries(&r);
+    add_system_journal(&r);
+    add_summary(&r);
     ovnha_cli_cluster_free(&r.cluster);
     return fclose(r.index) == 0 && r.is_complete;
 }

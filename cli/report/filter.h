@@ -3,7 +3,6 @@
 #define OVNHA_CLI_REPORT_FILTER_H
 
 #include <stdio.h>
-#include <time.h>
 
 #include <jansson.h>
 #include <libxml/tree.h>
@@ -41,8 +40,10 @@ void ovnha_filter_cib(FILE *out, const xmlDoc *cib);
 void ovnha_filter_own_line(FILE *out, const char *line);
 void ovnha_filter_corosync_line(FILE *out, const char *line);
 
-/* Of Pacemaker, Corosync, the journal or an OVN daemon.  `now` is for
- * ovnha_stamp_read(). */
-void ovnha_filter_log_line(FILE *out, const char *line, time_t now);
+/* Of Pacemaker, Corosync, systemd's journal or an OVN daemon.  A longer line is omitted.
+ */
+#define OVNHA_LOG_LINE_MAX 4096
+
+void ovnha_filter_log_line(FILE *out, const char *line);
 
 #endif

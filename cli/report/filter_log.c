@@ -7,9 +7,9 @@
 
 #include <glib.h>
 
-#include <ovnha/log_line.h>
+#include "cli/base/stamp.h"
 
-#include "cli/timeline/events.h"
+#define WORD_SIZE 256
 
 /* OVN's daemons quote rows in many messages and without a pattern, as in "Duplicate IP
  * set on switch NAME".  These are the messages that do not, as "MODULE|LEVEL|TEXT". */
@@ -146,19 +146,19 @@ static bool filter_ovn_line(FILE *out, const char *line)
 }
 
 /* Copies the next word, and returns what follows it. */
-static const char *take_word(const char *text, char word[OVNHA_LINE_VALUE_SIZE])
+static const char *take_word(const char *text, char word[WORD_SIZE])
 {
     text += strspn(text, " ");
     const size_t length = strcspn(text, " ");
 
-    snprintf(word, OVNHA_LINE_VALUE_SIZE, "%.*s", (int)length, text);
+    snprintf(word, WORD_SIZE, "%.*s", (int)length, text);
     return text + length;
 }
 
 /* The length of the beginning of `message` that matches, or 0. */
 static size_t match_words(const char *patterns, const char *message)
 {
-    char pattern[OVNHA_LINE_VALUE_SIZE], word[OVNHA_LINE_VALUE_SIZE];
+    char pattern[WORD_SIZE], word[WORD_SIZE];
     const char *rest = message;
 
     while (*patterns) {
@@ -193,32 +193,58 @@ static size_t measure_cluster_message(const char *message)
     return length;
 }
 
+/* The replication state has quotes, but only names and IDs. */
 static size_t measure_own_message(const char *message)
 {
-    struct ovnha_line_values values;
-    const struct ovnha_log_line *line = ovnha_log_line_find(message, &values);
-    const bool has_state = line && line->kind == OVNHA_LINE_IS_RECORD;
+    const bool has_state =
+        fnmatch("@(records|obeys|has recorded, perhaps not in the CIB,) {*", message,
+                FNM_EXTMATCH) == 0;
 
     return has_state ? strlen(message) : ovnha_filter_own_length(message);
 }
 
-void ovnha_filter_log_line(FILE *out, const char *line, time_t now)
+/* What follows the time: Corosync's PID, the host, the program, its PID, the function and
+ * the priority.  Corosync has its subsystem behind that. */
+static GRegex *origin_pattern(void)
 {
-    struct ovnha_log_entry entry;
+    static GRegex *pattern;
+
+    if (!pattern) {
+        pattern = g_regex_new(
+            "^\\s+(?:\\[[^]]*+]\\s*)?(\\S++)\\s+([^\\s[:]++)\\s*(?:\\[[^]]*+]\\s*)?:?\\s*"
+            "(?:\\([^)]*+\\)\\s*)?"
+            "(?:(?:trace|debug|info|notice|warning|error|crit|emerg|alert)(?::|(?=\\s*\\[))\\s*)?"
+            "(?:\\[[A-Z ]++]\\s*)?",
+            G_REGEX_RAW, 0, nullptr);
+    }
+    return pattern;
+}
+
+void ovnha_filter_log_line(FILE *out, const char *line)
+{
+    g_autoptr(GMatchInfo) origin = nullptr;
+    struct ovnha_stamp stamp;
+    int length;
 
     if (filter_ovn_line(out, line)) {
         return;
     }
-    if (!ovnha_log_entry_parse(line, now, &entry)) {
+    const char *rest = ovnha_stamp_read(line, time(nullptr), &stamp);
+
+    if (!rest || !g_regex_match(origin_pattern(), rest, 0, &origin)) {
         return; /* it continues an unknown message */
     }
-    const size_t start = (size_t)(entry.text - line);
+    g_match_info_fetch_pos(origin, 0, nullptr, &length);
+    g_autofree char *host = g_match_info_fetch(origin, 1);
+    g_autofree char *program = g_match_info_fetch(origin, 2);
+    const char *message = rest + length;
+    const size_t start = (size_t)(message - line);
 
-    if (ovnha_filter_lists(cluster_programs, entry.program)) {
-        ovnha_filter_write(out, line, start + measure_cluster_message(entry.text));
-    } else if (ovnha_filter_lists(own_programs, entry.program)) {
-        ovnha_filter_write(out, line, start + measure_own_message(entry.text));
-    } else if (g_str_has_prefix(entry.host, "IPaddr2(")) {
+    if (ovnha_filter_lists(cluster_programs, program)) {
+        ovnha_filter_write(out, line, start + measure_cluster_message(message));
+    } else if (ovnha_filter_lists(own_programs, program)) {
+        ovnha_filter_write(out, line, start + measure_own_message(message));
+    } else if (g_str_has_prefix(host, "IPaddr2(")) {
         ovnha_filter_own_line(out, line); /* a shell agent logs no host */
     }
 }

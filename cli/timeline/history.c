@@ -1,160 +1,122 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovnha history: the role changes that this node's daemon has recorded. */
+/* ovnha history: the incidents in this node's journal. */
 
 #include "cli/base/common.h"
 
-#include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "agent/state/role_change.h"
 #include "cli/base/stamp.h"
-#include "cli/view/kept_list.h"
+#include "sources.h"
+#include "timeline_print.h"
 
-/* By the state directory, so that the cluster need not be running. */
-static bool choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SIZE])
+enum column { TIME, OUTAGE, CAUSE, GENERATION, FROM, TO, NORTHD, IN_SYNC, N_COLUMNS };
+
+static void add_row(GPtrArray *cells, const char *const row[N_COLUMNS])
 {
-    const char *directory = ovnha_cli_durable_dir();
-    char path[PATH_MAX];
-    size_t n = 1;
-
-    if (cli->resource && !ovnha_cli_choose_resource(cli, name)) {
-        return false;
+    for (size_t c = 0; c < N_COLUMNS; c++) {
+        g_ptr_array_add(cells, g_strdup(row[c] ? row[c] : ""));
     }
-    if (!cli->resource) {
-        n = ovnha_cli_find_resources(OVNHA_STATE_HISTORY, name);
-        n = n ? n : ovnha_cli_find_database_resources(name);
-        n = n ? n : ovnha_cli_find_resources(OVNHA_STATE_DIRECTORY, name);
-    }
-    snprintf(path, sizeof path, "%s/%s", directory, n == 1 ? name : "");
-    if (access(path, R_OK | X_OK) != 0 && errno == EACCES) {
-        fprintf(stderr, "ovnha: cannot read %s: run this command as root\n", path);
-    } else if (n > 1) {
-        fprintf(stderr,
-                "ovnha: %zu resources have state in %s: name one with --resource\n", n,
-                directory);
-    } else if (n == 0) {
-        fprintf(stderr,
-                "ovnha: no resource has state in %s: run this command on a node that "
-                "has run the databases\n",
-                directory);
-    } else if (access(path, F_OK) != 0) {
-        fprintf(stderr,
-                "ovnha: resource '%s' has no state in %s: check the name, which is that "
-                "of the primitive and not of the clone\n",
-                name, directory);
-    } else {
-        return true;
-    }
-    return false;
 }
 
-static const char *format_duration(int64_t ms, char text[32])
+/* Each further role change of an incident has a row of its own. */
+static void add_incident(GPtrArray *cells, const struct ovnha_incident *incident)
 {
-    const long long seconds = ms / 1000;
+    char at[OVNHA_STAMP_SIZE], text[N_COLUMNS][OVNHA_DURATION_SIZE];
+    const char *row[N_COLUMNS] = {[TIME] = at,
+                                  [OUTAGE] = ovnha_outage_text(incident, text[OUTAGE]),
+                                  [CAUSE] = incident->cause};
 
-    if (ms < 0) {
-        snprintf(text, 32, "-");
-    } else if (seconds < 60) {
-        snprintf(text, 32, "%lld.%03d s", seconds, (int)(ms % 1000));
-    } else if (seconds < 3600) {
-        snprintf(text, 32, "%lld min %d s", seconds / 60, (int)(seconds % 60));
-    } else {
-        snprintf(text, 32, "%lld h %d min", seconds / 3600, (int)(seconds / 60 % 60));
+    ovnha_stamp_local(incident->begin, at);
+    if (incident->changes->len == 0) {
+        add_row(cells, row);
     }
-    return text;
+    for (size_t i = 0; i < incident->changes->len; i++) {
+        const struct ovnha_role_change *change = incident->changes->pdata[i];
+
+        snprintf(text[GENERATION], sizeof text[GENERATION], "%llu",
+                 (unsigned long long)change->generation.counter);
+        row[GENERATION] = text[GENERATION];
+        row[FROM] = change->from[0] ? change->from : "-";
+        row[TO] = change->to;
+        row[NORTHD] = ovnha_duration_text(change->ms[OVNHA_TIME_NORTHD], text[NORTHD]);
+        row[IN_SYNC] = ovnha_duration_text(change->ms[OVNHA_TIME_IN_SYNC], text[IN_SYNC]);
+        add_row(cells, row);
+        row[TIME] = row[OUTAGE] = row[CAUSE] = "";
+    }
 }
 
-static int widen(int width, const char *text)
+static void print_table(const GPtrArray *incidents)
 {
-    return (int)strlen(text) > width ? (int)strlen(text) : width;
-}
+    static const char *const titles[] = {"TIME", "OUTAGE", "CAUSE",  "GENERATION",
+                                         "FROM", "TO",     "NORTHD", "IN-SYNC"};
+    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GString) line = g_string_new("");
+    int width[N_COLUMNS] = {};
 
-/* The columns up to CAUSE are as released, and the later ones follow them. */
-static void print_table(const struct ovnha_role_changes *list)
-{
-    int from = widen(0, "FROM"), to = widen(0, "TO"), cause = widen(0, "CAUSE");
-    int width[OVNHA_N_TIMES] = {[OVNHA_TIME_DURATION] = widen(0, "DURATION"),
-                                [OVNHA_TIME_NORTHD] = widen(0, "NORTHD"),
-                                [OVNHA_TIME_IN_SYNC] = widen(0, "IN-SYNC")};
-    char at[OVNHA_STAMP_SIZE], text[32];
+    add_row(cells, titles);
+    for (size_t i = 0; i < incidents->len; i++) {
+        add_incident(cells, incidents->pdata[i]);
+    }
+    for (size_t i = 0; i < cells->len; i++) {
+        width[i % N_COLUMNS] = MAX(width[i % N_COLUMNS], (int)strlen(cells->pdata[i]));
+    }
+    for (size_t i = 0; i < cells->len; i++) {
+        const size_t c = i % N_COLUMNS;
+        const bool is_number = c == OUTAGE || c == GENERATION || c >= NORTHD;
 
-    for (size_t i = 0; i < list->n; i++) {
-        from = widen(from, list->change[i].from);
-        to = widen(to, list->change[i].to);
-        cause = widen(cause, ovnha_role_cause_describe(list->change[i].cause));
-        for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
-            width[t] = widen(width[t], format_duration(list->change[i].ms[t], text));
+        g_string_append_printf(line, "%*s  ", is_number ? width[c] : -width[c],
+                               (const char *)cells->pdata[i]);
+        if (c == N_COLUMNS - 1) {
+            puts(g_strchomp(line->str));
+            g_string_truncate(line, 0);
         }
     }
-    printf("%-19s  GENERATION  %-*s  %-*s  %*s  %-*s  %*s  %*s\n", "TIME", from, "FROM",
-           to, "TO", width[OVNHA_TIME_DURATION], "DURATION", cause, "CAUSE",
-           width[OVNHA_TIME_NORTHD], "NORTHD", width[OVNHA_TIME_IN_SYNC], "IN-SYNC");
-    for (size_t i = 0; i < list->n; i++) {
-        const struct ovnha_role_change *change = &list->change[i];
-
-        ovnha_stamp_local(change->at * 1000, at);
-        printf("%-19s  %10llu  %-*s  %-*s", at,
-               (unsigned long long)change->generation.counter, from,
-               change->from[0] ? change->from : "-", to, change->to);
-        for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
-            printf("  %*s", width[t], format_duration(change->ms[t], text));
-            if (t == OVNHA_TIME_DURATION) {
-                printf("  %-*s", cause, ovnha_role_cause_describe(change->cause));
-            }
-        }
-        putchar('\n');
-    }
 }
 
-static void print_json(const char *resource, const struct ovnha_role_changes *list,
-                       size_t n_damaged)
+static void print_json(const struct ovnha_journal *journal,
+                       const struct ovnha_chronicle *chronicle)
 {
-    json_t *all = ovnha_cli_json_begin(OVNHA_SCHEMA_HISTORY), *changes = json_array();
+    json_t *all = ovnha_cli_json_begin(OVNHA_SCHEMA_HISTORY);
+    json_t *changes = json_array(), *incidents = json_array();
 
-    for (size_t i = 0; i < list->n; i++) {
-        json_array_append_new(changes, ovnha_role_change_to_json(&list->change[i]));
+    for (size_t i = 0; i < chronicle->changes->len; i++) {
+        json_array_append_new(changes,
+                              ovnha_role_change_to_json(chronicle->changes->pdata[i]));
     }
-    json_object_set_new(all, "resource", json_string(resource));
+    for (size_t i = 0; i < chronicle->incidents->len; i++) {
+        json_array_append_new(incidents,
+                              ovnha_incident_json(chronicle->incidents->pdata[i]));
+    }
+    json_object_set_new(all, "resource", json_string(journal->resource));
+    json_object_set_new(all, "incidents", incidents);
     json_object_set_new(all, "changes", changes);
-    json_object_set_new(all, "damaged_lines", json_integer((json_int_t)n_damaged));
+    json_object_set_new(all, "damaged_lines",
+                        json_integer((json_int_t)journal->n_damaged));
     ovnha_cli_json_print(stdout, all);
 }
 
 int ovnha_cli_history(const struct ovnha_cli *cli)
 {
-    char resource[OVNHA_NODE_SIZE], path[PATH_MAX];
-    struct ovnha_role_changes list;
+    [[gnu::cleanup(ovnha_journal_clear)]] struct ovnha_journal journal = {};
+    struct ovnha_chronicle chronicle;
     struct ovnha_err err;
-    size_t n_damaged;
 
-    if (!choose_resource(cli, resource)) {
+    if (cli->resource && !ovnha_cli_choose_resource(cli, journal.resource)) {
         return EXIT_UNKNOWN;
     }
-    ovnha_cli_state_path(resource, OVNHA_STATE_HISTORY, path);
-    if (ovnha_role_changes_read(path, &list, &n_damaged, &err) != OVNHA_OK) {
-        const bool is_denied = access(path, R_OK) != 0 && errno == EACCES;
-
-        fprintf(stderr, "ovnha: %s%s\n", err.text,
-                is_denied ? "; run this command as root" : "");
+    if (ovnha_journal_add_local(&journal, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: %s\n", err.text);
         return EXIT_UNKNOWN;
     }
+    ovnha_chronicle_init(&chronicle, &journal);
     if (cli->json) {
-        print_json(resource, &list, n_damaged);
-    } else if (list.n > 0) {
-        print_table(&list);
+        print_json(&journal, &chronicle);
+    } else if (chronicle.incidents->len > 0) {
+        print_table(chronicle.incidents);
     } else {
-        printf("This node has recorded no role changes of %s.\n", resource);
+        printf("This node has recorded no incidents of %s.\n", journal.resource);
     }
-    if (n_damaged) {
-        fflush(stdout);
-        fprintf(stderr,
-                "ovnha: skipped %zu damaged line%s of %s; the ovnha daemon repairs the "
-                "file at the next role change, and other nodes may have the missing "
-                "entries\n",
-                n_damaged, n_damaged == 1 ? "" : "s", path);
-    }
-    return n_damaged ? EXIT_WARNING : EXIT_OK;
+    ovnha_chronicle_clear(&chronicle);
+    return ovnha_journal_warn(&journal);
 }

@@ -21,7 +21,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/digest.h \
 	libovnha/base/hash.h \
 	libovnha/base/json_member.h \
-	libovnha/base/log_line.c \
 	libovnha/base/pem_file.c \
 	libovnha/base/pem_file.h \
 	libovnha/base/printable.c \

@@ -2,7 +2,6 @@
 /* The names of enum values, in their order.  Files and messages contain them. */
 #include <ovnha/candidacy.h>
 #include <ovnha/condition.h>
-#include <ovnha/log_line.h>
 #include <ovnha/recovery.h>
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
@@ -95,11 +94,4 @@ const char *ovnha_sync_link_to_str(enum ovnha_sync_link link)
     static const char *const names[] = {"none", "connecting", "replicating"};
 
     return name(names, N(names), link);
-}
-
-const char *ovnha_line_kind_to_str(enum ovnha_line_kind kind)
-{
-    static const char *const names[] = {"sign", "decision", "record", "step"};
-
-    return name(names, N(names), kind);
 }

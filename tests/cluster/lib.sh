@@ -1123,10 +1123,10 @@ steps_were_followed() { # DOCUMENT STEPS [EXCEPTION...]
 	is "doc/$1.md: nothing was left out" "$missing" ""
 }
 
-# `ovnha timeline` on HOST, with what that host has: these patterns, in this order.
+# `ovnha timeline` on HOST has these patterns, in this order.
 timeline_tells() { # HOST PATTERN...
 	local told rest
-	told=$(on "$1" "$PREFIX/sbin/ovnha" timeline) || return
+	told=$(on "$1" "$PREFIX/sbin/ovnha" timeline --since 2min) || return
 	rest=$told
 	shift
 	while (($#)); do

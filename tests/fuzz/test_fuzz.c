@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Short texts and the logs of a timeline: no parser may read beyond its input, hang, or
+/* Short texts and journals: no parser may read beyond its input, hang, or
  * fail without a message.  README.md describes OVNHA_FUZZ_ROUNDS and OVNHA_FUZZ_SEED. */
 #include "fuzz.h"
 
@@ -12,7 +12,8 @@
 #include "agent/cib/managed.h"
 #include "agent/cib/node_status.h"
 #include "agent/cib/xml.h"
-#include "cli/timeline/failover.h"
+#include "cli/report/filter.h"
+#include "cli/timeline/timeline_print.h"
 #include "cli/view/cluster.h"
 #include "tests/unit/pacemaker_data.h"
 
@@ -261,11 +262,14 @@ static void seed_fencings(void)
 
 static bool check_log_line(const char *bytes, size_t length)
 {
-    struct ovnha_log_entry entry;
-    const bool ok = ovnha_log_entry_parse(bytes, NOW, &entry);
+    g_autofree char *line = g_strndup(bytes, MIN(length, OVNHA_LOG_LINE_MAX));
+    g_autofree char *included = nullptr;
+    size_t size;
+    FILE *out = open_memstream(&included, &size);
 
-    assert_true(!ok || (entry.text >= bytes && entry.text <= bytes + length));
-    return ok;
+    ovnha_filter_log_line(out, line);
+    fclose(out);
+    return size > 0;
 }
 
 static void seed_log_line(void)
@@ -277,51 +281,40 @@ static void seed_log_line(void)
         "2026-11-21T16:58:40.123456+01:00 node1 ovndb-servers(ovndb)[416]: promote: done");
 }
 
-static void print_failovers(const struct ovnha_events *events)
+static void print_incidents(const GPtrArray *incidents)
 {
     FILE *out = fopen("/dev/null", "we");
-    struct ovnha_failover failover;
 
     assert_non_null(out);
-    for (size_t from = 0; ovnha_failover_next(events, from, &failover);
-         from = failover.last) {
-        assert_in_range(failover.last, from + 1, events->n);
-        ovnha_timeline_text(out, events, &failover, true);
-        ovnha_timeline_svg(out, events, &failover);
-        json_decref(ovnha_timeline_json(events, &failover));
+    for (size_t i = 0; i < incidents->len; i++) {
+        json_auto_t *json = ovnha_timeline_json(incidents->pdata[i], "ovndb");
+
+        assert_non_null(json);
+        ovnha_timeline_text(out, incidents->pdata[i], true);
+        ovnha_timeline_svg(out, incidents->pdata[i]);
     }
     fclose(out);
 }
 
-/* The input is a log or a CIB. */
-static bool check_timeline(const char *bytes, size_t length)
+static bool check_journal(const char *bytes, size_t length)
 {
-    struct ovnha_events events = {.resource = "ovndb"};
+    [[gnu::cleanup(ovnha_journal_clear)]] struct ovnha_journal journal = {};
+    const char *path = fuzz_file(OVNHA_JOURNAL_FILE, bytes, length);
+    struct ovnha_chronicle chronicle;
+    struct ovnha_err err = {""};
 
-    ovnha_events_add_address(&events, "vip");
-    xmlDoc *cib = ovnha_xml_parse(bytes);
-
-    ovnha_events_add_cib(&events, cib);
-    xmlFreeDoc(cib);
-    for (size_t at = 0, n; at < length; at += n + 1) {
-        n = strcspn(bytes + at, "\n");
-        char *line = strndup(bytes + at, n);
-
-        ovnha_events_add_line(&events, line, NOW);
-        free(line);
+    if (!fuzz_is_ok(ovnha_journal_read(&journal, path, &err), &err)) {
+        return false;
     }
-    ovnha_events_settle(&events);
-    for (size_t i = 1; i < events.n; i++) {
-        assert_true(events.event[i - 1].from <= events.event[i].from);
-    }
-    print_failovers(&events);
-    free(events.event);
-    return events.n > 0;
+    ovnha_chronicle_init(&chronicle, &journal);
+    print_incidents(chronicle.incidents);
+    ovnha_chronicle_clear(&chronicle);
+    return journal.n_damaged == 0;
 }
 
-static void seed_timeline(void)
+static void seed_journal(void)
 {
-    fuzz_seed_files("", "data/timeline/*");
+    fuzz_seed_files("", "data/journal/*");
 }
 
 const struct fuzz_target fuzz_targets[] = {
@@ -333,6 +326,6 @@ const struct fuzz_target fuzz_targets[] = {
     {"cib_rules", check_cib_rules, seed_cib_rules, 10000},
     {"fencings", check_fencings, seed_fencings, 500},
     {"log_line", check_log_line, seed_log_line, 4000},
-    {"timeline", check_timeline, seed_timeline, 200},
+    {"journal", check_journal, seed_journal, 1000},
     {0},
 };

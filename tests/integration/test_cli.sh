@@ -331,8 +331,7 @@ answers_programs() { # NAME-IN-THE-SCHEMA ARGUMENTS...
 STATE=busy
 ok "--json: status" answers_programs status status
 ok "--json: doctor" answers_programs doctor doctor --cib "$OVNHA_SRCDIR/tests/data/pacemaker/busy.cib.xml"
-ok "--json: timeline" answers_programs timeline timeline --cib "$OVNHA_SRCDIR/tests/data/timeline/move-cib.xml" \
-	"$OVNHA_SRCDIR"/tests/data/timeline/kill-node?.txt
+ok "--json: timeline" answers_programs timeline timeline "$OVNHA_SRCDIR/tests/data/journal/failover.jsonl"
 ok "--json: salvage" answers_programs salvage salvage
 ok "--json: verify" answers_programs verify verify
 ok "--json: switchover" answers_programs operation --dry-run switchover node1

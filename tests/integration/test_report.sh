@@ -66,7 +66,7 @@ line() { # TEXT
 	echo "Nov 21 16:59:00.000 node1 pacemaker-based [1] (log_info) info: $1"
 }
 
-gzip <"$OVNHA_SRCDIR/tests/data/timeline/kill-node1.txt" >pacemaker.log.1.gz
+echo "Nov 21 15:59:00.000 node1 ovndb-servers(ovndb)[7] (f) info: promote: open-clients nb: done" | gzip >pacemaker.log.1.gz
 touch -d "1 hour ago" pacemaker.log.1.gz
 {
 	line "+  /cib/configuration//nvpair[@id='b1']:  @value=XX-earlier"
@@ -86,13 +86,24 @@ unpack() { # ARGUMENT...: of a report, into ./report
 		tar -xzf "$archive" --strip-components=1 -C report
 }
 
+mkdir state/ovndb
+cp "$OVNHA_SRCDIR/tests/released/0.3.0/host/var/lib/ovnha/ovndb/history.jsonl" state/ovndb
+{
+	cat "$OVNHA_SRCDIR/tests/data/journal/failover.jsonl"
+	echo '{"number":20,"at":1800000700000,"node":"node1","kind":"operation","subject":"demote","detail":"row \"XX-event\""}'
+} >state/ovndb/journal.jsonl
+
 ok "a report into a directory" unpack out/
+is "its timeline is that of the node, on a machine without state" \
+	"$(OVNHA_DURABLE_DIR=/none "$ovnha" timeline --since 2020-01-01 out/ovnha-report-*.tar.gz | grep -v failed:)" \
+	"$("$ovnha" timeline --since 2020-01-01 | grep -v failed:)"
 is "only its owner can read it" "$(stat -c %a out/ovnha-report-*.tar.gz)" 600
 refused "it has no password and no row" grep -r XX- report
 for wanted in "status.txt:started by node3" "doctor.txt:check" "versions.txt:ovsdb-server (Open vSwitch)" \
 	cib.xml:10.77.0.100 "pacemaker.log:promote: open-clients" "pacemaker.log:info: (omitted)" "crm_mon.txt:ovndb-clone" \
 	"corosync.conf:exec_bmc: (omitted)" "corosync.conf:token: 3000" "doctor.txt:ovn-central sets options" \
-	"ovsdb-server-nb.log:opened log file" "contents.txt:history.txt: ovnha failed" "timeline.txt:opened nb to clients"; do
+	"ovsdb-server-nb.log:opened log file" "contents.txt:record.json: missing" "timeline.txt:node1 was fenced" \
+	"history.txt:switchover" journal.jsonl:role-history; do
 	ok "$wanted" grep -qF "${wanted#*:}" "report/${wanted%%:*}"
 done
 ok "its JSON is valid" python3 -m json.tool report/status.json
@@ -113,7 +124,6 @@ printf '#!/bin/sh\nexec flock --shared "%s" sleep 600\n' "$work/waits" >bin/crm_
 chmod +x bin/crm_mon
 
 # Pacemaker hangs, and so does the disk of a file.
-mkdir state/ovndb
 mkfifo state/ovndb/record.json
 ok "a hung disk ends with the time limit" unpack --timeout 1 hung.tgz
 ok "the index says so" grep -q "the time limit was reached" report/contents.txt
@@ -139,5 +149,6 @@ rm bin/crm_mon
 } >ovn/ovn-northd.log
 ok "a report of a large log" unpack large.tgz
 ok "has its end" grep -q newest report/ovn-northd.log
+ok "the index says that it is cut" grep -q "ovn-northd.log: only the latest part" report/contents.txt
 ok "and at most 4 MiB" test "$(stat -c %s report/ovn-northd.log)" -le $((4 << 20))
 finish

@@ -88,8 +88,7 @@ def print_json():
     data = f"{sources}/tests/data"
     for name, words in (
             ("doctor", f"doctor --cib {data}/pacemaker/busy.cib.xml"),
-            ("timeline", f"timeline --cib {data}/timeline/move-cib.xml "
-                         f"--log {data}/timeline/kill-node1.txt --log {data}/timeline/kill-node2.txt"),
+            ("timeline", f"timeline {data}/journal/failover.jsonl"),
             ("salvage", "--resource ovndb salvage")):
         print_keys(name, json.loads(run(ovnha, "--json", *words.split()).stdout))
     durable = f"{sources}/tests/released/0.3.0/host/var/lib/ovnha"

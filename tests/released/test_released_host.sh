@@ -145,7 +145,7 @@ is "$version: without that list, they are offered" "$(lost_changes)" \
 check_preserved "$name" 17893 4
 ok "$version: the stored report is used, not replaced" \
 	cmp {"$durable","$released/0.3.0/host/var/lib/ovnha/ovndb"}/aside/$name.lost.json
-ok "$version: the history is listed" answers "*node1  node3 * 0.516 s  switchover*" ovnha history
+ok "$version: the history is listed" answers "* 0.516 s  switchover * node1  node3 *" ovnha history
 check_backup
 
 check_kept_file() { # DESCRIPTION FILE

@@ -46,7 +46,7 @@ int rename(const char *from, const char *to)
 static int (*const format_line)(char *line, size_t size, const char *format,
                                 va_list values) = vsnprintf;
 
-/* `ovnha timeline` reads the records that are logged.  libqb makes lines only once it has
+/* A record must be logged whole.  libqb makes lines only once it has
  * begun. */
 void qb_log_real_(struct qb_log_callsite *site, ...)
 {

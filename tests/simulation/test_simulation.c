@@ -21,6 +21,7 @@ static const struct {
     {"attempt", &attempt_stories},
     {"lag", &lag_stories},
     {"history", &history_stories},
+    {"journal", &journal_stories},
     {"synchronous", &synchronous_stories},
     {"power", &power_stories},
     {"durable", &durable_stories},

@@ -101,8 +101,8 @@ for command in $commands; do
 	kind=strict
 	[[ $READ_ONLY != *" $command "* ]] || kind=lenient
 	choose_operands "$command"
-	# The logs of this machine are no part of the test.
-	[[ $command != timeline ]] || operands=(missing.log)
+	# The journal of this machine is no part of the test.
+	[[ $command != timeline ]] || operands=(missing.tar.gz)
 	is "$command is $kind with every option" "$(mishandled "$kind" "$command" "${operands[@]}")" ""
 done
 for option in --apply --done; do

@@ -92,7 +92,7 @@ static void a_line_goes_to_syslog_and_to_the_detail_log(void **state)
     assert_int_equal(lines, 1);
     assert_true(is_in_file("a line"));
 
-    /* "ovnha timeline" finds a resource's lines by their tag. */
+    /* An administrator finds a resource's lines by their tag. */
     for (size_t length = 1; length < OVNHA_NODE_SIZE; length++) {
         struct ovnha_invocation invocation = logging_to("none");
         char tag[OVNHA_NODE_SIZE];

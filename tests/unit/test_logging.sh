@@ -25,7 +25,6 @@ fits() { # FORMAT EXAMPLE
 row=0
 while read -r name format; do
 	ok "$name is written" grep -rqw "$name" "$OVNHA_SRCDIR/agent" --include="*.c"
-	ok "$name is read" grep -qw "$name" "$OVNHA_SRCDIR/libovnha/base/log_line.c"
 	ok "$name is explained" fits "$format" "${examples[row]-}"
 	row=$((row + 1))
 	is "$name: nobody repeats its words" \

@@ -149,11 +149,6 @@ static void test_own_messages(void **state)
 #define CONTROLLER    LINE("pacemaker-controld")
 #define RESULT        CONTROLLER "Result of start operation for db on ovn1: error"
 
-static void filter_log_line(FILE *out, const char *line)
-{
-    ovnha_filter_log_line(out, line, 1795280400);
-}
-
 static void test_logs(void **state)
 {
     static const char *const cases[][2] = {
@@ -166,6 +161,14 @@ static void test_logs(void **state)
         {LINE("ovndb-servers(ovndb)") "records {\"active\":\"ovn1\"}", NULL},
         {"Nov 21 16:53:53  IPaddr2(vip)[3]:    INFO: Bringing device eth0 up", NULL},
         {"Nov 21 16:53:53  galera(db)[3]:    INFO: mysql XX", ""},
+        {"Nov 21 16:59:00.128 [86] ovn1 corosync notice  [TOTEM ] Retransmit List: 7",
+         NULL},
+        {"Nov 21 16:59:00 ovn1 corosync[86]:   [QUORUM] Members[2]: 1 2", NULL},
+        {"Nov 21 16:59:00 ovn1 pacemaker-controld[12]:  notice: Quorum lost", NULL},
+        {"2026-11-21T17:59:00.25+01:00 ovn1 ovndb-servers(ovndb)[7]: quorum: no", NULL},
+        {"Nov 21 16:59:00.123 ovn1 pacemaker-execd     [111] (f) info: Shutdown complete",
+         NULL},
+        {"Nov 21 16:59:00.123", ""},
         {LINE("/usr/sbin/fence_x") "login XX", ""},
         {LINE("ovnha-alert") "sent to XX", ""},
         {LINE("crm_resource") "Invoked: crm_resource -v XX", ""},
@@ -185,7 +188,7 @@ static void test_logs(void **state)
     };
 
     (void)state;
-    expect(filter_log_line, cases, G_N_ELEMENTS(cases));
+    expect(ovnha_filter_log_line, cases, G_N_ELEMENTS(cases));
 }
 
 int main(void)

@@ -365,7 +365,7 @@ static void log_to(const char *path)
     qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
 }
 
-/* libqb cuts lines, and `ovnha timeline` reads them. */
+/* libqb cuts long lines. */
 static void test_a_record_is_logged_whole(void **state)
 {
     static const char *const nodes[] = {"controller-0.example", "controller-1.example",

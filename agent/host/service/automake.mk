@@ -6,6 +6,8 @@ agent_libagent_a_SOURCES += \
 	agent/host/service/disk_watch.h \
 	agent/host/service/feeder_notes.c \
 	agent/host/service/feeder_notes.h \
+	agent/host/service/exit_status.c \
+	agent/host/service/exit_status.h \
 	agent/host/service/feeder_process.c \
 	agent/host/service/feeder_process.h \
 	agent/host/service/gate_process.c \

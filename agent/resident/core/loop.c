@@ -11,6 +11,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
@@ -93,6 +94,7 @@ static void look(struct resident *r)
     }
     ovnha_instance_service_observed(r, ovnha_resident_is_seen_serving(r));
     note_phase(r);
+    ovnha_journal_watch(r);
     ovnha_role_history_observe(r);
 }
 
@@ -174,7 +176,9 @@ static void tidy_up(struct resident *r)
     ovnha_synchronous_audit(r);
     ovnha_synchronous_probe(r);
     ovnha_resident_write_attributes(r);
+    ovnha_journal_watch(r);
     ovnha_role_history_run(r);
+    ovnha_journal_write(r);
     ovnha_reporting_watch_northd(r);
 }
 
@@ -186,6 +190,8 @@ void ovnha_resident_turn(struct resident *r)
         if (!ovnha_membership_awaits_provider(r)) {
             ovnha_resident_stop_without_corosync(r);
         }
+        ovnha_journal_watch(r);
+        ovnha_role_history_observe(r);
         ovnha_reporting_refuse(r);
         ovnha_resident_check_exit(r);
         ovnha_resident_turn_by(r, ovnha_deadline_after(ovnha_now(), CALM_MS));

@@ -16,6 +16,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
@@ -75,6 +76,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_divergence_load(r);
         ovnha_ports_load(r);
         ovnha_resident_load_change(r);
+        ovnha_journal_open(r);
         ovnha_role_history_create(r);
         ovnha_view_start(r);
         ovnha_sync_obey_shared(r);
@@ -87,6 +89,7 @@ static void tear_down(struct resident *r)
 {
     ovnha_sync_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
     ovnha_role_history_destroy(r);
+    ovnha_journal_close(r);
     ovnha_pacemaker_stop_attributes(r);
     ovnha_resident_release_job(r);
     ovnha_roles_stop(r);

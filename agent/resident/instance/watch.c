@@ -11,7 +11,10 @@
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
 #include <poll.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <qb/qblog.h>
@@ -19,7 +22,9 @@
 #include <ovnha/log_line.h>
 #include <ovnha/process_handle.h>
 
+#include "agent/host/service/exit_status.h"
 #include "agent/host/service/ovs_monitor.h"
+#include "agent/resident/reporting/journal.h"
 
 /* From a process's letting go of its locks, which a look sees, to its end. */
 #define END_MS 100
@@ -37,9 +42,53 @@ static void unpin(struct resident *r, struct resident_pin *pin)
     }
 }
 
-static void log_end(const struct resident_pin *pin)
+/* Any job but a monitor may ask a process to exit. */
+static bool was_asked_to_exit(const struct resident *r, bool has_signal)
 {
+    const bool has_job = ovnha_pacemaker_job(r) != RESIDENT_IDLE &&
+                         ovnha_pacemaker_operation(r)->action != OVNHA_MONITOR;
+
+    return ovnha_pacemaker_is_stopping(r) || (has_job && !has_signal);
+}
+
+static bool keeps_serving(const struct resident *r)
+{
+    return ovnha_resident_may_acknowledge(r) &&
+           ovnha_decision(r)->service == OVNHA_SERVING_CONTINUES;
+}
+
+static void note_death(struct resident *r, size_t i, int status)
+{
+    const bool has_signal = status > 0 && WIFSIGNALED(status);
+    char process[32] = "ovn-northd", cause[64] = "cause unknown";
+
+    if (was_asked_to_exit(r, has_signal)) {
+        return;
+    }
+    if (i == OVNHA_DB_MAX && !keeps_serving(r)) {
+        return; /* the daemon ends ovn-northd when the databases become read-only */
+    }
+    if (i < OVNHA_DB_MAX) {
+        snprintf(process, sizeof process, "the %.16s server",
+                 ovnha_instance_settings(r)->db[i].database->name);
+    }
+    if (has_signal) {
+        snprintf(cause, sizeof cause, "signal %d, %.40s", WTERMSIG(status),
+                 strsignal(WTERMSIG(status)));
+    } else if (status >= 0) {
+        snprintf(cause, sizeof cause, "exit status %d", WEXITSTATUS(status));
+    }
+    ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_PROCESS_DIED,
+                                               .subject = process,
+                                               .detail = cause});
+}
+
+static void log_end(struct resident *r, const struct resident_pin *pin)
+{
+    const int status = ovnha_exit_status(pin->pid, pin->pidfd);
+
     qb_log(LOG_NOTICE, OVNHA_LINE_PROCESS_ENDED, (int)pin->pid);
+    note_death(r, (size_t)(pin - r->instance->watch.pin), status);
 }
 
 static int32_t has_ended(int32_t fd, int32_t events, void *aux)
@@ -50,7 +99,7 @@ static int32_t has_ended(int32_t fd, int32_t events, void *aux)
     for (size_t i = 0;
          i < sizeof r->instance->watch.pin / sizeof r->instance->watch.pin[0]; i++) {
         if (r->instance->watch.pin[i].pid && r->instance->watch.pin[i].pidfd == fd) {
-            log_end(&r->instance->watch.pin[i]);
+            log_end(r, &r->instance->watch.pin[i]);
             unpin(r, &r->instance->watch.pin[i]);
         }
     }
@@ -74,7 +123,7 @@ static void let_go(struct resident *r, struct resident_pin *pin)
 {
     if (pin->pid &&
         ovnha_process_wait(pin->pidfd, ovnha_deadline_after(ovnha_now(), END_MS)) > 0) {
-        log_end(pin);
+        log_end(r, pin);
     }
     unpin(r, pin);
 }

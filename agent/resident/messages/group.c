@@ -14,6 +14,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
@@ -54,6 +55,10 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     ovnha_feeder_answers_hear(r, message, is_own);
     ovnha_feeder_hashes_hear(r, message, nodeid, is_own);
     ovnha_feeders_hear(r, message);
+    if (!is_own) {
+        ovnha_journal_hear(r,
+                           json_object_get(json_object_get(message, "beat"), "journal"));
+    }
     if (ovnha_resident_hear_inquiry(r, nodeid, message)) {
         return;
     }

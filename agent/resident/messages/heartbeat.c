@@ -10,6 +10,8 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
+#include "agent/resident/reporting/client_wait.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
@@ -72,6 +74,7 @@ static json_t *make_urgent(const struct resident *r)
 
 void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
 {
+    const struct ovnha_client_wait wait = ovnha_clients_wait(r);
     json_t *beat = ovnha_json_object((const struct ovnha_json_member[]){
         {"at", json_integer(ovnha_now())},
         {"ineligible", json_boolean(ovnha_decision_memory(r)->is_ineligible)},
@@ -84,8 +87,9 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
         {"flushed", json_boolean(ovnha_storage_is_flushed(r))},
         {"reach", ovnha_reachability_to_json(r)},
         {"unmanaged", json_boolean(ovnha_view_is_unmanaged(r))},
-        {"clients-wait",
-         json_boolean(ovnha_clients_wait(r) != OVNHA_CLIENTS_DO_NOT_WAIT)},
+        {"clients-wait", json_boolean(wait.awaited)},
+        {"waited-ms", wait.awaited ? json_integer(ovnha_now() - wait.since) : NULL},
+        {"journal", ovnha_journal_tell(r)},
         {"has-address", json_boolean(serves_at_address(r))},
         {"rival", json_boolean(ovnha_view_has_rival(r))},
         {NULL, NULL}});
@@ -101,11 +105,17 @@ void ovnha_resident_tell_beat(struct resident *r)
     ovnha_resident_beat_with(r, NULL, NULL);
 }
 
+/* A daemon that is about to exit may send no other heartbeat. */
+static bool has_last_events(const struct resident *r)
+{
+    return ovnha_core_is_exiting(r) && ovnha_journal_has_news(r);
+}
+
 void ovnha_messages_tell_changes(struct resident *r)
 {
     json_auto_t *urgent = make_urgent(r);
 
-    if (!ovnha_peers_has_told(r, urgent)) {
+    if (!ovnha_peers_has_told(r, urgent) || has_last_events(r)) {
         ovnha_resident_tell_beat(r);
     }
 }

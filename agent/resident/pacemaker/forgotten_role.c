@@ -14,7 +14,6 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
-#include "agent/state/role_change.h"
 
 /* A promote needs the CIB, which may be restarting. */
 #define CIB_MS 5000
@@ -88,15 +87,15 @@ enum ovnha_response ovnha_pacemaker_review(struct resident *r, struct resident_c
     if (response == OVNHA_RESPONSE_CLAIM && !call->claims) {
         qb_log(LOG_NOTICE, "asking %s to hand over before the promotion", record->active);
     } else if (skips_promote && *ovnha_storage_hung_disk(r)) {
-        qb_log(LOG_NOTICE, OVNHA_LINE_PROMOTION_SKIPPED, ovnha_storage_hung_disk(r));
+        qb_log(LOG_NOTICE, "skipping the promotion: %s", ovnha_storage_hung_disk(r));
     } else if (skips_promote) {
-        qb_log(LOG_NOTICE, OVNHA_LINE_PROMOTION_SKIPPED " %s",
+        qb_log(LOG_NOTICE, "skipping the promotion: %s %s",
                is_candidate ? record->active : "this node",
                is_candidate ? "is still active" : decision->verdict.reason);
     } else if (response == OVNHA_RESPONSE_DEMOTE) {
         qb_log(LOG_NOTICE, "%s",
                call->has_stalled
-                   ? OVNHA_LINE_PROMOTION_ABANDONED
+                   ? "abandoning the promotion, which lacks votes or the CIB"
                    : "demoting: Pacemaker monitors this instance as unpromoted");
         call->operation.action = OVNHA_DEMOTE; /* both succeed with the same exit code */
         ovnha_text_copy(call->operation.name, sizeof call->operation.name, "demote");

@@ -19,6 +19,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -324,6 +325,26 @@ static void record(struct resident *r, enum ovnha_step_kind kind)
  * From part to part.
  */
 
+/* The journal has the jobs that change a role.  The detail is the reason of a failure. */
+static void note_role_step(struct resident *r, const struct ovnha_operation *operation)
+{
+    const enum ovnha_action action = operation->action;
+    const char *reason =
+        operation->answer.reason[0] ? operation->answer.reason : "unknown";
+
+    if (action != OVNHA_PROMOTE && action != OVNHA_DEMOTE && action != OVNHA_RESTART) {
+        return;
+    }
+    const bool has_failed =
+        operation->begins_again || operation->answer.code != OVNHA_OCF_SUCCESS;
+
+    ovnha_journal_note(
+        r, (struct ovnha_event){.kind = OVNHA_EVENT_OPERATION,
+                                .subject = ovnha_action_to_str(action),
+                                .detail = has_failed ? reason : "",
+                                .ms = ovnha_now() - r->pacemaker->job.began_at});
+}
+
 static void end(struct resident *r)
 {
     resident_job_over *over = r->pacemaker->job.over;
@@ -334,6 +355,7 @@ static void end(struct resident *r)
         operation->answer.code == OVNHA_OCF_SUCCESS) {
         ovnha_instance_service_observed(r, true);
     }
+    note_role_step(r, operation);
     r->pacemaker->job.kind = RESIDENT_IDLE;
     r->pacemaker->job.awaits_server = false;
     if (over) {
@@ -401,6 +423,7 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
         return false;
     }
     r->pacemaker->job.kind = kind;
+    r->pacemaker->job.began_at = ovnha_now();
     r->pacemaker->job.is_cancelled = r->pacemaker->job.has_turn = false;
     r->pacemaker->job.environment = environment;
     r->pacemaker->job.over = over;

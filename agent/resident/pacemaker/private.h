@@ -10,6 +10,7 @@
 
 struct resident_job {
     enum resident_job_kind kind;
+    ovnha_msec began_at;
     struct ovnha_operation *operation; /* in memory shared with the workers */
     json_t *environment;               /* of the resource agent; NULL: the daemon's own */
     resident_job_over *over;           /* may be NULL */

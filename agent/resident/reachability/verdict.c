@@ -453,6 +453,18 @@ bool ovnha_port_is_outage(const struct resident_port *port)
     return port->verdict.is_confirmed && !port->verdict.is_spare;
 }
 
+ovnha_msec ovnha_reachability_failed_since(const struct resident *r)
+{
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        const struct resident_port *port = &r->reachability->port[k];
+
+        if (ovnha_port_is_outage(port) && !port->is_relay) {
+            return port->verdict.failed_since;
+        }
+    }
+    return 0;
+}
+
 static enum ovnha_port_state reported_state(const struct resident_port *port)
 {
     return port->verdict.state == OVNHA_PORT_NOT_SERVED && !ovnha_port_is_outage(port)

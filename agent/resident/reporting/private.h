@@ -157,6 +157,7 @@ struct resident_reporting {
     struct ovnha_verify verify;
     struct ovnha_stagnation promotion_wait, resync_wait; /* written in waits.c */
     struct ovnha_role_history *role_history; /* private to its file; may be NULL */
+    struct resident_journal *journal;        /* journal_state.h; may be NULL */
 };
 
 /* This node's part of the report. */

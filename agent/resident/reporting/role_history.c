@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Observes role changes, and has a child process write them for `ovnha history`. */
+/* Observes role changes and outages. */
 #include "private.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
+#include <sys/param.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -22,18 +22,18 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/view.h"
+#include "client_wait.h"
+#include "journal.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/protocol/lag.h"
 
 #define MESSAGE_KEY "role-change"
 
-/* After a role change, the disk is left to the replication state for this long. */
-#define QUIET_MS 1000
+/* A shorter wait without a role change is not recorded. */
+#define SHORTEST_WAIT_MS 1000
 
-#define RETRY_MAX_MS 64000
-
-/* Less free space may be the reserve that the replication state has just released. */
-#define MIN_FREE_BYTES (256 * 1024ULL)
+/* Nor is the usual wait for the gates after a promotion. */
+#define GATES_MS 250
 
 /* After a start, an active node has sent a heartbeat within this time. */
 #define HEARD_MS 1500
@@ -46,8 +46,8 @@
 #define WAIT_STEP_MS 50
 #define WAIT_STEPS   10
 
-/* At its exit, the daemon waits this long for a write that is under way. */
-#define LAST_WRITE_MS 500
+/* Likewise during another wait, if its end does not wake the loop. */
+#define POLL_MS 250
 
 /* The daemon replaces an ovn-northd that computes for this long. */
 #define NORTHD_MS 600000
@@ -60,10 +60,16 @@ struct ovnha_role_history {
     ovnha_msec ended_at;   /* when service ended, in this generation or before; or 0 */
     ovnha_msec unheard_at; /* when that node's daemon went away while it served; or 0 */
     enum ovnha_former_state state;
-    bool was_lost;               /* that node, when it was last seen not to serve */
-    enum ovnha_client_wait wait; /* as last logged by this active node */
-    bool are_served;             /* clients could write at the last observation */
-    bool awaits_service;         /* they have not been served in this generation yet */
+    bool was_lost;       /* that node, when it was last seen not to serve */
+    bool are_served;     /* clients could write at the last observation */
+    bool awaits_service; /* they have not been served in this generation yet */
+    ovnha_msec opened_at, served_since;
+    ovnha_msec peer_waited_ms; /* by the last heartbeat of another active node */
+
+    /* The clients of this active node. */
+    struct ovnha_client_wait wait;
+    const char *noted_wait; /* as last recorded in this outage, or NULL */
+    bool has_gap;           /* this observation is the first after a stall */
 
     /* The last promotion attempt that was seen on top of the current generation. */
     char attempt[OVNHA_UUID_SIZE];
@@ -77,24 +83,25 @@ struct ovnha_role_history {
     ovnha_msec northd_until; /* the local ovn-northd is timed until then; or 0 */
     pid_t northd_pid;        /* the last process that a task was started for */
     struct ovnha_task northd_task;
-
-    struct ovnha_role_changes unwritten;
-    bool added; /* since the child started */
-    struct ovnha_task task;
-    ovnha_msec write_at;
-    int retry_ms; /* 0: the last write succeeded */
 };
 
 /*
  * Observing.
  */
 
-static void add_current(struct ovnha_role_history *h)
+static void add_current(struct resident *r, struct ovnha_role_history *h)
 {
-    (void)ovnha_role_changes_add(&h->unwritten, &h->current);
-    h->added = true;
+    ovnha_journal_note_change(r, &h->current);
     h->is_untold = h->is_own;
-    h->write_at = ovnha_deadline_after(ovnha_now(), QUIET_MS);
+}
+
+/* The entry of the node that has opened a generation counts on all nodes. */
+static void note_step(struct resident *r, const struct ovnha_role_history *h,
+                      enum ovnha_event_kind kind)
+{
+    json_auto_t *change = ovnha_role_change_to_json(&h->current);
+
+    ovnha_journal_note(r, (struct ovnha_event){.kind = kind, .change = change});
 }
 
 static void stop_timing_northd(struct ovnha_role_history *h)
@@ -141,6 +148,9 @@ static ovnha_msec find_outage(const struct ovnha_role_history *h,
     if (cause == OVNHA_CAUSE_RESTORE) {
         return h->restore_began_at;
     }
+    if (cause == OVNHA_CAUSE_ABANDONED_ATTEMPT && h->are_served) {
+        return h->observed_at;
+    }
     if (h->current.stopped_at_ms) {
         return stopped_ms >= 0 ? h->observed_at - stopped_ms : 0;
     }
@@ -154,7 +164,7 @@ static bool begins_chosen_history(const struct ovnha_repl_state *record)
 }
 
 /* Without the attempt, this node may have missed any number of generations. */
-static void begin_generation(const struct resident *r, struct ovnha_role_history *h)
+static void begin_generation(struct resident *r, struct ovnha_role_history *h)
 {
     struct ovnha_role_change change = {.at = time(NULL),
                                        .generation = ovnha_sync_record(r)->generation,
@@ -177,49 +187,76 @@ static void begin_generation(const struct resident *r, struct ovnha_role_history
     stop_timing_northd(h);
     h->current = change;
     h->state = OVNHA_FORMER_NOT_SERVING;
-    add_current(h);
-}
-
-static void set_time(struct ovnha_role_history *h, enum ovnha_role_time which, int64_t ms)
-{
-    if (h->current.ms[which] < 0) {
-        h->current.ms[which] = ms;
-        add_current(h);
+    h->opened_at = h->observed_at;
+    h->peer_waited_ms = 0;
+    h->noted_wait = nullptr;
+    add_current(r, h);
+    if (h->is_own) {
+        note_step(r, h, OVNHA_EVENT_PROMOTED);
     }
 }
 
-/* For `ovnha timeline`: each promotion ends with one of these lines. */
-static void log_wait(struct ovnha_role_history *h, enum ovnha_client_wait wait)
+/* Returns false if that time is known already. */
+static bool set_time(struct resident *r, struct ovnha_role_history *h,
+                     enum ovnha_role_time which, int64_t ms)
 {
-    static const char *const awaited[] = {[OVNHA_CLIENTS_LACK_SERVER] =
-                                              "the restart of a server",
-                                          [OVNHA_CLIENTS_LACK_ADDRESS] = "the virtual IP",
-                                          [OVNHA_CLIENTS_LACK_REPLICA] = "a replica"};
-    const bool is_promotion = h->state == OVNHA_FORMER_NOT_SERVING;
+    if (h->current.ms[which] >= 0) {
+        return false;
+    }
+    h->current.ms[which] = ms;
+    add_current(r, h);
+    return true;
+}
 
-    if (wait == h->wait && !is_promotion) {
+/* The first wait of an outage has the time of its start. */
+static void note_wait(struct resident *r, struct ovnha_role_history *h,
+                      const char *awaited)
+{
+    const bool is_first = !h->noted_wait && !h->awaits_service && h->ended_at;
+    const int64_t age = is_first ? ovnha_now() - h->ended_at : 0;
+
+    if (awaited == h->noted_wait) {
         return;
     }
-    h->wait = wait;
-    if (wait == OVNHA_CLIENTS_DO_NOT_WAIT) {
-        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_SERVED);
-    } else {
-        qb_log(LOG_NOTICE, OVNHA_LINE_CLIENTS_WAIT, awaited[wait]);
-    }
+    h->noted_wait = awaited;
+    qb_log(LOG_NOTICE, "clients wait for %s", awaited);
+    ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_CLIENTS_WAIT,
+                                               .at = ovnha_wall_clock_ms() - age,
+                                               .detail = awaited});
 }
 
+/* Call before the outage is ended. */
+static void note_service(struct resident *r, struct ovnha_role_history *h)
+{
+    const bool is_recorded = h->awaits_service || h->noted_wait;
+    const int64_t ms = h->ended_at ? h->observed_at - h->ended_at : 0;
+
+    if (h->has_gap || (!is_recorded && !h->are_served && !h->ended_at)) {
+        ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_FOUND_SERVING});
+    } else if (is_recorded) {
+        qb_log(LOG_NOTICE, "clients can write");
+        ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_CLIENTS_SERVED,
+                                                   .ms = h->ended_at && !ms ? 1 : ms});
+    }
+    h->noted_wait = nullptr;
+}
+
+/* `at` is 0 if it is unknown. */
 static void begin_outage(struct ovnha_role_history *h, ovnha_msec at)
 {
     if (h->are_served) {
-        h->ended_at = at;
+        h->ended_at = at && at < h->served_since ? h->served_since : at;
     }
     h->are_served = false;
 }
 
-static void end_outage(struct ovnha_role_history *h)
+static void end_outage(struct resident *r, struct ovnha_role_history *h)
 {
     if (h->awaits_service && h->ended_at) {
-        set_time(h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
+        (void)set_time(r, h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
+    }
+    if (!h->are_served) {
+        h->served_since = h->observed_at;
     }
     h->is_untold |= h->awaits_service && h->is_own;
     h->awaits_service = false;
@@ -227,21 +264,31 @@ static void end_outage(struct ovnha_role_history *h)
     h->ended_at = 0;
 }
 
-/* `peer` is the active node, which serves; NULL if that is this node. */
-static void watch_clients(const struct resident *r, struct ovnha_role_history *h,
-                          const struct resident_peer *peer)
+/* A wait can become long enough to be recorded at the observation that ends it. */
+static void watch_own_clients(struct resident *r, struct ovnha_role_history *h)
 {
-    if (!peer) {
-        log_wait(h, ovnha_clients_wait(r));
+    const char *before = h->wait.awaited;
+
+    h->wait = ovnha_clients_wait(r);
+    if (h->wait.awaited) {
+        begin_outage(h, h->wait.since);
     }
-    if (peer ? peer->beat.clients_wait : h->wait != OVNHA_CLIENTS_DO_NOT_WAIT) {
-        begin_outage(h, h->observed_at);
-    } else {
-        end_outage(h);
+    const char *awaited = h->wait.awaited ? h->wait.awaited : before;
+    const bool is_long = h->awaits_service
+                             ? h->observed_at - h->opened_at >= GATES_MS
+                             : h->observed_at - h->ended_at >= SHORTEST_WAIT_MS;
+
+    if (awaited && (is_long || h->noted_wait)) {
+        note_wait(r, h, awaited);
+    }
+    if (!h->wait.awaited) {
+        note_service(r, h);
+        end_outage(r, h);
     }
 }
 
-static void see_service(const struct resident *r, struct ovnha_role_history *h,
+/* `peer` is the active node, which serves; NULL if that is this node. */
+static void see_service(struct resident *r, struct ovnha_role_history *h,
                         const struct resident_peer *peer)
 {
     if (h->state == OVNHA_FORMER_NOT_SERVING && h->is_own) {
@@ -250,12 +297,29 @@ static void see_service(const struct resident *r, struct ovnha_role_history *h,
             h->northd_until = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
         }
     }
-    if (h->timed_from &&
-        ovnha_repl_has_current_replica(ovnha_sync_record(r), h->current.to)) {
-        set_time(h, OVNHA_TIME_IN_SYNC, h->observed_at - h->timed_from);
+    const bool has_replica = h->timed_from && ovnha_repl_has_current_replica(
+                                                  ovnha_sync_record(r), h->current.to);
+
+    if (has_replica &&
+        set_time(r, h, OVNHA_TIME_IN_SYNC, h->observed_at - h->timed_from)) {
+        note_step(r, h, OVNHA_EVENT_REDUNDANT);
     }
-    watch_clients(r, h, peer);
+    if (!peer) {
+        watch_own_clients(r, h);
+    } else if (peer->beat.clients_wait) {
+        begin_outage(h, peer->beat.at - h->peer_waited_ms);
+    } else {
+        end_outage(r, h);
+    }
     h->state = OVNHA_FORMER_SERVING;
+}
+
+/* This node has stopped serving. */
+static void end_own_service(struct resident *r, struct ovnha_role_history *h)
+{
+    begin_outage(h, h->observed_at);
+    note_wait(r, h, "an active node");
+    h->wait = (struct ovnha_client_wait){};
 }
 
 static void lose_sight(struct ovnha_role_history *h)
@@ -313,18 +377,18 @@ static void see_outage(const struct resident *r, struct ovnha_role_history *h,
     }
 }
 
-static void watch_active(const struct resident *r, struct ovnha_role_history *h)
+static void watch_active(struct resident *r, struct ovnha_role_history *h)
 {
     const bool is_self = strcmp(h->current.to, ovnha_instance_node(r)) == 0;
     const struct resident_peer *peer = ovnha_resident_peer(r, h->current.to);
     const bool serves =
         is_self ? ovnha_resident_may_acknowledge(r) : peer && peer->beat.serves;
 
+    if (is_self && h->state == OVNHA_FORMER_SERVING && !serves) {
+        end_own_service(r, h);
+    }
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         /* Another partition may be serving; only the local outage is known. */
-        if (is_self && h->state == OVNHA_FORMER_SERVING && !serves) {
-            begin_outage(h, h->observed_at);
-        }
         if (h->state != OVNHA_FORMER_NOT_SERVING && !(is_self && serves)) {
             h->state = OVNHA_FORMER_UNOBSERVED;
         }
@@ -348,6 +412,11 @@ void ovnha_role_history_observe(struct resident *r)
     const ovnha_msec now = ovnha_now();
     const bool was_stalled = now - h->observed_at > STALLED_MS;
 
+    if (was_stalled && h->observed_at != h->started_at) {
+        ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_DAEMON_STALLED,
+                                                   .ms = now - h->observed_at});
+    }
+    h->has_gap = was_stalled;
     h->observed_at = now;
     if (was_stalled && h->state == OVNHA_FORMER_NOT_SERVING) {
         h->ended_at = 0;
@@ -419,7 +488,8 @@ static void time_northd(struct resident *r, struct ovnha_role_history *h)
     } else if (ovnha_task_take(&h->northd_task, &outcome, &at) &&
                outcome.result == OVNHA_OK) {
         stop_timing_northd(h);
-        set_time(h, OVNHA_TIME_NORTHD, at - h->timed_from);
+        (void)set_time(r, h, OVNHA_TIME_NORTHD, at - h->timed_from);
+        note_step(r, h, OVNHA_EVENT_NORTHD_READY);
     } else if (!ovnha_deadline_passed(h->northd_until, ovnha_now()) && pid > 0 &&
                pid != h->northd_pid) {
         ovnha_run_northd_control(r->context, pid, control);
@@ -449,106 +519,30 @@ json_t *ovnha_role_history_to_json(const struct resident *r)
     return json;
 }
 
-/* Without a duration, the active node has counted from the promotion. */
-static void count_from_outage(struct ovnha_role_change *news, int64_t own_duration_ms)
-{
-    if (news->ms[OVNHA_TIME_DURATION] >= 0 || own_duration_ms < 0) {
-        return;
-    }
-    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
-        news->ms[i] += news->ms[i] >= 0 ? own_duration_ms : 0;
-    }
-}
-
 bool ovnha_role_history_hear(struct resident *r, json_t *message)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
     json_t *json = json_object_get(message, MESSAGE_KEY);
+    const json_t *waited = json_object_get(json_object_get(message, "beat"), "waited-ms");
     struct ovnha_role_change news;
 
+    if (h && waited) {
+        h->peer_waited_ms = MIN(MAX(json_integer_value(waited), 0), ovnha_now());
+    }
     if (h && json && ovnha_role_change_parse(json, &news)) {
         ovnha_role_history_observe(r);
-        count_from_outage(&news, h->current.ms[OVNHA_TIME_DURATION]);
+        ovnha_role_change_count_from_outage(&news, h->current.ms[OVNHA_TIME_DURATION]);
         if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0 &&
             ovnha_role_change_update(&h->current, &news)) {
-            add_current(h);
+            add_current(r, h);
         }
     }
     return json != NULL;
 }
 
 /*
- * Writing.
+ * The daemon's life.
  */
-
-/* The data is the number of damaged lines that were removed. */
-static enum ovnha_result write_entries(const struct ovnha_task_call *call)
-{
-    const struct resident *r = call->aux;
-    char path[OVNHA_PATH_SIZE];
-    struct statvfs disk;
-
-    ovnha_context_path(r->context, OVNHA_STATE_HISTORY, path);
-    if (statvfs(r->context->paths.record, &disk) == 0 &&
-        disk.f_bfree * disk.f_frsize < MIN_FREE_BYTES) {
-        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "the disk is full");
-    }
-    return ovnha_role_changes_merge(path, &r->reporting->role_history->unwritten,
-                                    call->data, call->err);
-}
-
-static const struct ovnha_task_class write_task = {.name = "ovnha-history",
-                                                   .run = write_entries,
-                                                   .data_size = sizeof(size_t),
-                                                   .lost =
-                                                       "the writing process was killed"};
-
-static void retry_later(struct ovnha_role_history *h, const char *why)
-{
-    if (!h->retry_ms) {
-        qb_log(LOG_WARNING, "cannot save the role history, will retry: %s", why);
-        h->retry_ms = QUIET_MS;
-    } else if (h->retry_ms < RETRY_MAX_MS) {
-        h->retry_ms *= 2;
-    }
-    h->write_at = ovnha_deadline_after(ovnha_now(), h->retry_ms);
-}
-
-static void take_outcome(struct ovnha_role_history *h)
-{
-    struct ovnha_task_outcome outcome;
-    size_t n_damaged;
-
-    if (!ovnha_task_take(&h->task, &outcome, &n_damaged)) {
-        return;
-    }
-    if (outcome.result != OVNHA_OK) {
-        retry_later(h, outcome.err.text);
-        return;
-    }
-    if (n_damaged) {
-        qb_log(LOG_WARNING, "removed %zu damaged line%s from the role history", n_damaged,
-               n_damaged == 1 ? "" : "s");
-    }
-    h->retry_ms = 0;
-    h->unwritten.n = h->added ? h->unwritten.n : 0;
-}
-
-/* On a full disk, any free space is left to the databases and the replication state. */
-static void start_writing(struct resident *r)
-{
-    struct ovnha_role_history *h = r->reporting->role_history;
-    struct ovnha_err err;
-
-    if (ovnha_task_is_pending(&h->task) || h->unwritten.n == 0 ||
-        *ovnha_resident_write_trouble(r)) {
-        return;
-    }
-    h->added = false;
-    if (ovnha_task_start(&h->task, &write_task, r, &err) != OVNHA_OK) {
-        retry_later(h, err.text);
-    }
-}
 
 void ovnha_role_history_run(struct resident *r)
 {
@@ -559,11 +553,6 @@ void ovnha_role_history_run(struct resident *r)
     }
     ovnha_role_history_observe(r);
     time_northd(r, h);
-    take_outcome(h);
-    if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
-        !ovnha_sync_record(r)->attempt_node[0] && ovnha_resident_is_steady(r)) {
-        start_writing(r);
-    }
     if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
         h->is_untold = false;
         ovnha_resident_beat_with(r, MESSAGE_KEY, ovnha_role_change_to_json(&h->current));
@@ -571,6 +560,8 @@ void ovnha_role_history_run(struct resident *r)
     if (h->awaits_service && h->timed_from) {
         ovnha_resident_turn_by(r, h->observed_at + WAIT_STEP_MS +
                                       (h->observed_at - h->timed_from) / WAIT_STEPS);
+    } else if (h->wait.needs_polling) {
+        ovnha_resident_turn_by(r, h->observed_at + POLL_MS);
     }
 }
 
@@ -578,30 +569,29 @@ void ovnha_role_history_run(struct resident *r)
 static void load_current(const struct resident *r, struct ovnha_role_history *h)
 {
     const char *generation = ovnha_sync_record(r)->generation.uuid;
-    struct ovnha_role_changes *list = &h->unwritten;
+    struct ovnha_role_changes list;
     char path[OVNHA_PATH_SIZE];
     size_t n_damaged;
 
     ovnha_context_path(r->context, OVNHA_STATE_HISTORY, path);
-    if (ovnha_role_changes_read(path, list, &n_damaged, NULL) == OVNHA_OK) {
-        for (size_t i = 0; i < list->n; i++) {
-            if (strcmp(list->change[i].generation.uuid, generation) == 0) {
-                h->current = list->change[i];
+    if (ovnha_role_changes_read(path, &list, &n_damaged, NULL) == OVNHA_OK) {
+        for (size_t i = 0; i < list.n; i++) {
+            if (strcmp(list.change[i].generation.uuid, generation) == 0) {
+                h->current = list.change[i];
             }
         }
     }
-    list->n = 0;
 }
 
 /* Tells the next daemon that the outage began with a clean stop, and when.  If another
  * node is being promoted, the outage ends before that daemon starts. */
-static void note_stop(const struct resident *r, struct ovnha_role_history *h)
+static void note_stop(struct resident *r, struct ovnha_role_history *h)
 {
     if (h->state == OVNHA_FORMER_HANDED_OVER && h->ended_at &&
         !ovnha_sync_record(r)->attempt_node[0] &&
         ovnha_instance_condition(r) == OVNHA_COPY_STOPPED) {
         h->current.stopped_at_ms = ovnha_wall_clock_ms() - (ovnha_now() - h->ended_at);
-        add_current(h);
+        add_current(r, h);
     }
 }
 
@@ -626,10 +616,6 @@ void ovnha_role_history_destroy(struct resident *r)
     }
     stop_timing_northd(h);
     note_stop(r, h);
-    (void)ovnha_task_wait(&h->task, LAST_WRITE_MS);
-    take_outcome(h);
-    start_writing(r);
-    ovnha_task_abandon(&h->task);
     free(h);
     r->reporting->role_history = NULL;
 }

@@ -5,15 +5,14 @@
 #include "agent/state/role_change.h"
 #include "agent/resident/resident.h"
 
-/* Makes an entry for `ovnha history` of each generation that this node learns of.
- *
- * It only observes, and a child process writes the file, so nothing here can delay or
- * fail an operation.  All functions do nothing before ovnha_role_history_create(). */
+/* Makes an entry of each generation that this node learns of, and measures outages for
+ * the journal.  It only observes.  All functions do nothing before
+ * ovnha_role_history_create(). */
 
 /* Call after the replication state is loaded. */
 void ovnha_role_history_create(struct resident *r);
 
-/* Starts writing what is still unwritten, without waiting for it. */
+/* Call before the journal is closed. */
 void ovnha_role_history_destroy(struct resident *r);
 
 /* After each check of the servers, and after each message from another daemon. */
@@ -39,8 +38,8 @@ json_t *ovnha_role_history_to_json(const struct resident *r);
  * message. */
 bool ovnha_role_history_hear(struct resident *r, json_t *message);
 
-/* Call at the end of each turn.  Observes, writes new entries when no role is changing,
- * and sends the active node's entry to the other daemons. */
+/* Call at the end of each turn.  Observes, and sends the active node's entry to the other
+ * daemons. */
 void ovnha_role_history_run(struct resident *r);
 
 #endif

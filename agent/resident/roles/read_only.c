@@ -13,6 +13,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -26,6 +27,8 @@ static bool stop_serving(struct resident *r)
     struct ovnha_err err;
 
     qb_log(LOG_ERR, OVNHA_LINE_READ_ONLY, ovnha_decision(r)->row.service.reason);
+    ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_READ_ONLY,
+                                               .detail = ovnha_decision(r)->row.service.reason});
     ovnha_instance_service_ended(r);
     ovnha_sync_service_ended(r);
     ovnha_synchronous_yield(r);

@@ -31,7 +31,7 @@
 /* Each time the configuration was replaced in the few milliseconds since it was read. */
 #define SET_BACK_TRIES 3
 
-/* Without its members: libqb cuts a longer line, and `ovnha timeline` could not read it.
+/* Without its members: libqb cuts a longer line.
  * Who is admitted or dismissed has a line of its own.  libqb wants a format that is there
  * at compile time. */
 #define log_record(FORMAT, RECORD)                                                       \

@@ -160,15 +160,15 @@ static void update(struct resident *r)
     }
 }
 
-/* The role history dates the start and the end of a wait by the turn that sees them. */
+/* The journal dates the start and the end of a wait by the turn that sees them. */
 static void take_status(struct resident_gate *gate, json_t *status)
 {
-    const bool lacked_replica = ovnha_synchronous_lacks_replica(gate->r);
+    const bool held_clients = ovnha_synchronous_holds_clients(gate->r);
 
     json_decref(gate->connection.status);
     gate->connection.status = json_incref(status);
     ovnha_gate_take_confirmations(gate);
-    if (lacked_replica != ovnha_synchronous_lacks_replica(gate->r)) {
+    if (held_clients != ovnha_synchronous_holds_clients(gate->r)) {
         ovnha_resident_wake(gate->r);
     }
 }

@@ -13,6 +13,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reporting/journal.h"
 
 #define RESTART_EVERY_MS 1000
 
@@ -127,8 +128,12 @@ static void supervise(struct resident *r, size_t i)
         return;
     }
     if (may_restart(r)) {
-        qb_log(LOG_WARNING, "the gate of %s %s: restarting it",
-               ovnha_instance_settings(r)->db[i].database->name, fault);
+        const char *name = ovnha_instance_settings(r)->db[i].database->name;
+
+        qb_log(LOG_WARNING, "the gate of %s %s: restarting it", name, fault);
+        ovnha_journal_note(r, (struct ovnha_event){.kind = OVNHA_EVENT_GATE_FAILED,
+                                                   .subject = name,
+                                                   .detail = fault});
         start_task(r, i, GATE_TASK_RESTART);
     }
 }

@@ -13,6 +13,9 @@
 /* A replica that owes an answer for this long interrupts the service. */
 #define SILENT_MS 500
 
+/* So does a reply that is held for this long for any reason. */
+#define HELD_MS 1000
+
 /* Except in strict mode, the active node ends the wait for such a replica by itself. */
 static bool is_returning(const struct resident *r, size_t p)
 {
@@ -196,6 +199,11 @@ bool ovnha_synchronous_lacks_replica(const struct resident *r)
         }
     }
     return r->context->params.synchronous_strict && record->in_sync.n < 2;
+}
+
+bool ovnha_synchronous_holds_clients(const struct resident *r)
+{
+    return ovnha_synchronous_lacks_replica(r) || ovnha_synchronous_held_ms(r) >= HELD_MS;
 }
 
 const char *ovnha_synchronous_attribute(const struct resident *r)

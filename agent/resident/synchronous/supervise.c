@@ -11,6 +11,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reporting/journal.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/view.h"
 #include "libovnha/rules/restart_rate.h"
@@ -91,6 +92,9 @@ static void restart(struct resident_gate *gate)
     }
     qb_log(LOG_WARNING, "the gate of %s %s: restarting it", ovnha_gate_name(gate),
            describe_fault(gate));
+    ovnha_journal_note(gate->r, (struct ovnha_event){.kind = OVNHA_EVENT_GATE_FAILED,
+                                                     .subject = ovnha_gate_name(gate),
+                                                     .detail = describe_fault(gate)});
     ovnha_restart_rate_note(&restart_rate, gate->restarted_at, ovnha_now());
     gate->n_restarts++;
     gate->retry_at = is_frequent ? ovnha_deadline_after(ovnha_now(), RETRY_MS) : 0;

@@ -13,7 +13,7 @@
 #   4. No operation fails, except on a node whose own process was killed.  A promotion may also fail if Pacemaker's log
 #      shows that its node had lost a majority of the nodes, and so the quorum (promotions).  Pacemaker stops that instance
 #      anyway.  With quorum, a promotion that lacks voters must be abandoned without a failure.
-#   5. `ovnha timeline` and `ovnha history` report the outages that a client has measured, or that they do not know.
+#   5. All nodes have the same journal.  It names the fault, and has every pause that a client has measured.
 #
 # Rule 2 does not apply where no protocol could know that the node has every write (survivor.sh):
 #
@@ -34,11 +34,25 @@
 . "$HERE/commands/survivor.sh"
 # shellcheck source=tests/cluster/commands/status.sh
 . "$HERE/commands/status.sh"
+# shellcheck source=tests/cluster/journal.sh
+. "$HERE/journal.sh"
 
 # doc/guarantees.md: max_lag plus 2 s.
 readonly LOSS_MS=7000
 # Seconds for a promotion after the cluster has become idle, if none is expected.
 readonly GRACE=3
+
+# Prints the events that would name the fault.  A process can be missed only while it starts, or if it does not run.
+expect_in_journal() {
+	local gone="daemon-started:$victim"
+	case $fault in
+	power_off | cut) echo "node-lost:$victim|node-left:$victim|$gone" ;;
+	reboot) echo "node-left:$victim|node-lost:$victim|$gone" ;;
+	kill_daemon) echo "daemon-exited:$victim|$gone" ;;
+	kill_gate) ! is_active "$victim" >/dev/null 2>&1 || echo "gate-failed:$victim|operation:$victim" ;;
+	*) echo "process-died:$victim|$gone" ;;
+	esac
+}
 
 note_fault() { # STEP: before it runs
 	case ${1%%:*} in
@@ -46,6 +60,7 @@ note_fault() { # STEP: before it runs
 		fault=${1%%:*} victim=${node[${1#*:}]} victim_letter=${1#*:} fault_began=$(uptime_ms)
 		boots=$(cat "$SANDBOX_STATE"/hosts/node*/init) second_event='' second_crash=''
 		[[ $fault == @(power_off|reboot|cut) ]] || note_killed "$victim"
+		expect_in_journal >"$round/journal-faults"
 		[[ $fault != power_off ]] || start_watchers
 		;;
 	crash_active) second_event=yes second_crash=$(uptime_ms) ;;
@@ -307,38 +322,26 @@ lost_rows_are_reported() {
 	[[ ! -s $round/lost ]] || ! cut -d' ' -f1 "$round/lost" | grep -m 1 -vxF -f "$round/reported" -f "$round/discarded"
 }
 
-# The exit code is 3 if a host has nothing to report.
-save_report() { # HOST FILE ARGUMENT...
-	on "$1" "$PREFIX/sbin/ovnha" "${@:3}" >"$round/$2" && return
-	(($? == 3)) && echo '{}' >"$round/$2"
-}
-
-# Each host reports from its own logs.  The text is for the reader of a failed round.
-reports_of_outages_are_true() {
-	local host code=0
-	for host in $(hosts); do
-		save_report "$host" "timeline-$host.txt" timeline --since 1h --all &&
-			save_report "$host" "timeline-$host.json" timeline --since 1h --json &&
-			save_report "$host" "history-$host.json" history --json || return
-	done
-	"$OUTAGES" compare "$round/probes" "$round"/{timeline,history}-*.json >"$round/comparison" || code=$?
-	cat "$round/comparison"
-	((code == 0)) && has_known_outages
-}
-
-# In a round whose outages are known in advance, "unknown" is not enough.
+# A round whose outages are known in advance has them with these causes, and with figures of over ten seconds.
 has_known_outages() {
-	local report
-	for report in ${known_outages-}; do
-		grep -qE "$report.*: [0-9]+ ms for [0-9]{5} ms" "$round/comparison" || { echo "no figure for $report"; return 1; }
+	local cause
+	for cause in ${known_outages-}; do
+		grep -qE "journal [0-9]{5} client .*$cause" "$round/comparison" || { echo "no figure for $cause"; return 1; }
 	done
+}
+
+# The loss of packets can delay a client alone.
+journal_has_the_round() {
+	[[ ! -e $round/loses-packets ]] || { save_timelines "$round"; return; }
+	# shellcheck disable=SC2046 # one word for each fault
+	journal_is_true "$round" "$round/probes" $(cat "$round/journal-faults" 2>/dev/null) && has_known_outages
 }
 
 check_history_with_fault() {
 	kill_writers
-	check "timeline and history agree with the client's outages, or say that they do not know" \
-		reports_of_outages_are_true || true
-	diag "$title: outages in ms, reported/measured:$(awk '$(NF - 3) == "ms" { printf " %s/%s", $(NF - 4), $(NF - 1) }' "$round/comparison")"
+	wait_for 15 journal_has_the_round || true # the last events are written within seconds
+	check "the journal has the fault and every pause of the client" journal_has_the_round || true
+	diag "$title: outages in ms, recorded/measured:$(summarize_comparison "$round")"
 	check_one_writer || true
 	check '[data-loss]' "no more is lost than the fault allows" only_allowed_rows_are_lost || true
 	check '[data-loss]' "every lost row is reported" lost_rows_are_reported || true

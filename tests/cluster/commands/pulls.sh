@@ -35,13 +35,19 @@ step_swap_roles() {
 	node=([A]=${node[B]} [B]=${node[A]} [C]=${node[A]})
 }
 
+# A cable that is out only briefly need not be noticed.
+expect_pull_in_journal() {
+	if [[ $victim == witness ]]; then echo witness-lost:; else expect_in_journal; fi >"$round/journal-faults"
+}
+
 note_pull() { # KIND HOST
 	fault=$1 victim=$2 fault_began=$(uptime_ms) second_event='' second_crash=''
+	[[ $fault != power_off ]] || expect_pull_in_journal
 }
 
 step_pull_cord() { note_pull power_off "$1" && sandbox poweroff "$1"; }
 step_pull_cable() { note_pull cut "$1" && sandbox cut --cable "$1"; }
-step_lose_packets() { note_pull cut "$1" && sandbox cut --lose 50 both "$1"; }
+step_lose_packets() { note_pull cut "$1" && touch "$round/loses-packets" && sandbox cut --lose 50 both "$1"; }
 step_drop_sent() { note_pull cut "$1" && sandbox cut --lose 100 sent "$1"; }
 step_drop_received() { note_pull cut "$1" && sandbox cut --lose 100 received "$1"; }
 

@@ -16,7 +16,7 @@ static bool read_pacemaker_logfile(const char *settings, char path[512])
 }
 
 /* Pacemaker's daemons have these files as their environment.  "none" disables the log. */
-int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
+void ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
 {
     const char *set = getenv("PCMK_logfile");
     char path[512];
@@ -27,7 +27,9 @@ int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
                !read_pacemaker_logfile("/etc/sysconfig/pacemaker", path)) {
         snprintf(path, sizeof path, "/var/log/pacemaker/pacemaker.log");
     }
-    return path[0] == '/' ? ovnha_log_set_add_rotated(logs, path) : INT64_MAX;
+    if (path[0] == '/') {
+        ovnha_log_set_add_rotated(logs, path);
+    }
 }
 
 void ovnha_add_corosync_log(struct ovnha_log_set *logs)
@@ -39,7 +41,7 @@ void ovnha_add_corosync_log(struct ovnha_log_set *logs)
         (void)sscanf(line, " logfile : %511s", path);
     }
     if (path[0] == '/') {
-        (void)ovnha_log_set_add_rotated(logs, path);
+        ovnha_log_set_add_rotated(logs, path);
     }
 }
 
@@ -54,9 +56,9 @@ void ovnha_add_container_logs(struct ovnha_log_set *logs, const char *bundle)
              OVNHA_BUNDLE_LOGS "/%s-[0-9]*/"
                                "{pcmk-init.log,pacemaker/pacemaker.log}",
              bundle);
-    if (bundle[0] && glob(pattern, GLOB_BRACE, NULL, &found) == 0) {
+    if (glob(pattern, GLOB_BRACE, NULL, &found) == 0) {
         for (size_t i = 0; i < found.gl_pathc; i++) {
-            (void)ovnha_log_set_add_rotated(logs, found.gl_pathv[i]);
+            ovnha_log_set_add_rotated(logs, found.gl_pathv[i]);
         }
     }
     globfree(&found);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_CLI_TIMELINE_LOCAL_LOGS_H
-#define OVNHA_CLI_TIMELINE_LOCAL_LOGS_H
+#ifndef OVNHA_CLI_REPORT_LOCAL_LOGS_H
+#define OVNHA_CLI_REPORT_LOCAL_LOGS_H
 
 #include "log_set.h"
 
@@ -9,10 +9,8 @@
 #define OVNHA_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define OVNHA_BUNDLE_LOGS   "/var/log/pacemaker/bundles"
 
-/* Returns the time of the detail log's first line, or INT64_MAX. */
-int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs);
+void ovnha_add_pacemaker_log(struct ovnha_log_set *logs);
 void ovnha_add_corosync_log(struct ovnha_log_set *logs);
-/* `bundle` is the ID of a bundle, or "". */
 void ovnha_add_container_logs(struct ovnha_log_set *logs, const char *bundle);
 
 #endif

@@ -11,7 +11,7 @@
  *   -k KEYS   insert one row with this many keys, and then replace one key in each
  *             transaction; only for one client
  *
- * Each client connects, requests the schema, and from then on answers probes.
+ * Each client connects, sends a request, and from then on answers probes.
  *
  * With "write", each client then sends transactions, each when it has the reply to the
  * previous one.  The output is lines "METRIC VALUE".  Only committed transactions count
@@ -337,7 +337,7 @@ static void raise_file_limit(void)
 }
 
 /* One at a time, so that the server's queue of new connections cannot overflow. */
-static void connect_clients(long n, const struct sockaddr_in *server)
+static void connect_clients(long n, const struct sockaddr_in *server, const char *method)
 {
     raise_file_limit();
     load.epoll = epoll_create1(EPOLL_CLOEXEC);
@@ -347,7 +347,7 @@ static void connect_clients(long n, const struct sockaddr_in *server)
     }
     for (long i = 0; i < n; i++) {
         connect_client(&load.clients[i], server);
-        request(&load.clients[i], "get_schema", json_pack("[s]", load.table->database));
+        request(&load.clients[i], method, json_pack("[s]", load.table->database));
         await_replies();
     }
 }
@@ -518,7 +518,7 @@ int main(int argc, char *argv[])
 
     server.sin_port = htons((uint16_t)parse_number(words[3]));
     signal(SIGPIPE, SIG_IGN);
-    connect_clients(clients, &server);
+    connect_clients(clients, &server, watches ? "echo" : "get_schema");
     if (writes) {
         write_rows(clients, seconds);
     } else if (watches) {

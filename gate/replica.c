@@ -344,6 +344,14 @@ static void update_lateness(struct replica *replica, ovnha_msec now)
         (replica->round.stage != GATE_IDLE && replica->session.peer.blocked);
 }
 
+/* Writers that miss a round would go on alternating with the others, and the server would
+ * update all watchers for each group.  But while the round's own flush runs, the disk is
+ * the limit, and a restart would make its clients wait for a second flush. */
+static bool is_overtaken(const struct gate_round *round, uint64_t epoch)
+{
+    return epoch > round->asked && gate_flusher_done() >= round->asked;
+}
+
 /* Returns true if something was postponed. */
 static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_msec now)
 {
@@ -360,6 +368,7 @@ static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_ms
     } else if (must_send) {
         session->peer.held = 0;
     }
+    replica->round.should_restart = is_overtaken(&replica->round, due);
     if (gate_round_should_ask_early(&replica->round)) {
         gate_round_ask_early(&replica->round, gate_random());
         session->peer.held = 0;

@@ -37,7 +37,9 @@ void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_
              server_nonce);
     snprintf(round->replica_id, sizeof round->replica_id, "\"r%016" PRIx64 "\"",
              replica_nonce);
+    memcpy(round->void_id, round->early_id, sizeof round->void_id);
     round->early_id[0] = '\0';
+    round->should_restart = false;
     round->asked = epoch;
     round->stage = GATE_ASKED_SERVER;
     append_echo(round->from_replica.output, round->server_id);
@@ -93,7 +95,9 @@ bool gate_round_should_ask_early(const struct gate_round *round)
     const bool can_ask = round->stage == GATE_ASKED_SERVER && !round->early_id[0] &&
                          !gate_round_is_in_message(round);
 
-    return can_ask && round->n_updates == 1 && round->n_previous_updates == 1;
+    const bool has_one_update = round->n_updates == 1 && round->n_previous_updates == 1;
+
+    return can_ask && (has_one_update || round->has_restarted);
 }
 
 void gate_round_ask_early(struct gate_round *round, uint64_t nonce)
@@ -107,6 +111,7 @@ static void confirm(struct gate_round *round)
 {
     round->confirmed = round->asked;
     round->stage = GATE_IDLE;
+    round->has_restarted = false;
 }
 
 static bool awaits_server(const struct gate_round *round)
@@ -122,6 +127,9 @@ static void handle_server_answer(struct gate_round *round)
     } else if (round->stage == GATE_ASKED_BOTH) {
         memcpy(round->replica_id, round->early_id, sizeof round->replica_id);
         round->stage = GATE_ASKED_REPLICA;
+    } else if (round->should_restart && !round->has_restarted) {
+        round->has_restarted = true;
+        round->stage = GATE_IDLE;
     } else {
         ask_replica(round);
     }
@@ -167,6 +175,9 @@ static bool handle_replica_message(struct gate_round *round,
     if (is_short && round->stage == GATE_ASKED_REPLICA &&
         answers(members, round->replica_id)) {
         confirm(round);
+        return true;
+    }
+    if (is_short && round->void_id[0] && answers(members, round->void_id)) {
         return true;
     }
     if (is_short && round->early_id[0] && answers(members, round->early_id)) {

@@ -60,6 +60,11 @@ struct gate_round {
 
     /* Of the echo requests, as JSON.  The last is empty without an early request. */
     char server_id[24], replica_id[24], early_id[24];
+    char void_id[24]; /* of the early request before that, whose answer may be late */
+
+    /* The caller sets the first if the round should start again with a later epoch, once
+     * the server has answered.  Each round does so at most once. */
+    bool should_restart, has_restarted;
 
     /* The server's messages since its last answer to a round, and before that answer. */
     uint64_t n_updates, n_previous_updates;
@@ -84,7 +89,8 @@ void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_
 /* A server may write an update to all other clients before it answers.  The replica can
  * meanwhile be asked to confirm what it has so far.  That answer counts only if the
  * server's answer is its next message.  Otherwise it has cost the replica a flush, so the
- * first function returns false while rounds have several updates. */
+ * first function returns false while rounds have several updates, except after a
+ * restart. */
 bool gate_round_should_ask_early(const struct gate_round *round);
 void gate_round_ask_early(struct gate_round *round, uint64_t nonce);
 

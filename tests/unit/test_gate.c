@@ -263,6 +263,29 @@ static void test_no_early_request_splits_a_message_or_a_series_of_updates(void *
     assert_false(gate_round_should_ask_early(&session));
 }
 
+static void test_a_round_restarts_once_and_drops_its_early_request(void **state)
+{
+    (void)state;
+    ask_early();
+    session.should_restart = true;
+    from_server("{'method':'update'}" SERVER_REPLY);
+    assert_true(gate_round_can_start(&session, 7));
+    gate_round_start(&session, 7, 1, 2);
+    assert_true(gate_round_should_ask_early(&session));
+    gate_round_ask_early(&session, 4);
+    discard_output();
+    from_replica(EARLY_ANSWER);
+    assert_int_equal(to_server.length, 0);
+    assert_int_equal(session.stage, GATE_ASKED_BOTH);
+
+    session.should_restart = true;
+    from_server("{'method':'update'}" SERVER_REPLY);
+    assert_int_equal(session.confirmed, 5);
+    from_replica(CONFIRMATION);
+    assert_int_equal(session.confirmed, 7);
+    assert_false(session.has_restarted);
+}
+
 static void test_no_echo_is_inserted_into_a_long_message(void **state)
 {
     const char *const end = "'}{'method':'echo','params':[],'id':'echo'}{'id':1}";
@@ -455,6 +478,7 @@ int main(void)
         cmocka_unit_test(test_an_early_answer_covers_no_later_update),
         cmocka_unit_test(test_an_early_answer_counts_in_no_later_round),
         cmocka_unit_test(test_no_early_request_splits_a_message_or_a_series_of_updates),
+        cmocka_unit_test(test_a_round_restarts_once_and_drops_its_early_request),
         cmocka_unit_test(test_no_echo_is_inserted_into_a_long_message),
         cmocka_unit_test(test_invalid_streams_stay_invalid),
         cmocka_unit_test(test_output_is_never_released_before_its_epoch),

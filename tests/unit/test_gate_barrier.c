@@ -893,6 +893,60 @@ static void a_write_needs_both_the_flush_and_the_replica(void **state)
     expect_reply(second);
 }
 
+/* The server executes the second write before it gets to the round of the first. */
+static struct client write_during_round(const struct replica *replica)
+{
+    char echo[32];
+
+    snprintf(echo, sizeof echo, "%s", wire_expect(replica->server, "method", "echo"));
+    const struct client writer = write_row("second");
+
+    assert_true(is_held(writer));
+    wire_send(replica->server, "{'id':'%s','result':[],'error':null}", echo);
+    return writer;
+}
+
+static void a_round_takes_in_the_writes_that_precede_the_servers_answer(void **state)
+{
+    (void)state;
+    run_gate("");
+    struct replica replica = await_new_replica();
+    const struct client first = write_row("first");
+    const struct client second = write_during_round(&replica);
+
+    assert_true(is_held(first));
+    assert_true(wire_has_input(replica.server));
+    wire_send(replica.server, "{'id':'%s','result':[],'error':null}",
+              wire_expect(replica.server, "method", "echo"));
+    assert_true(is_held(first));
+    wire_send(replica.peer, "{'id':'%s','result':[],'error':null}",
+              wire_expect(replica.peer, "method", "echo"));
+    expect_reply(first);
+    expect_reply(second);
+}
+
+/* Its clients would have to wait for a second flush. */
+static void a_round_takes_in_no_write_while_its_flush_runs(void **state)
+{
+    (void)state;
+    start_alone();
+    struct replica replica = await_new_replica();
+
+    fake_disk_stall(database);
+    const struct client first = write_row("first");
+
+    assert_waits_for_flush(first);
+    const struct client second = write_during_round(&replica);
+
+    assert_true(is_held(first));
+    assert_false(wire_has_input(replica.server));
+    wire_send(replica.peer, "{'id':'%s','result':[],'error':null}",
+              wire_expect(replica.peer, "method", "echo"));
+    fake_disk_finish_flush(database);
+    expect_durable_reply(first, "first");
+    assert_true(is_held(second));
+}
+
 static void a_replica_that_does_not_flush_is_not_asked(void **state)
 {
     (void)state;
@@ -966,6 +1020,8 @@ int main(void)
         TEST(a_failed_flush_holds_output_until_the_file_is_rewritten),
         TEST(a_release_waits_for_the_flush),
         TEST(a_write_needs_both_the_flush_and_the_replica),
+        TEST(a_round_takes_in_the_writes_that_precede_the_servers_answer),
+        TEST(a_round_takes_in_no_write_while_its_flush_runs),
         TEST(a_replica_that_does_not_flush_is_not_asked),
         TEST(a_stalled_flush_is_visible_and_never_counts),
     };

@@ -29,12 +29,16 @@ const char *ovnha_config_property(const struct ovnha_config *config, const char 
 const struct ovnha_config_node *ovnha_config_node(const struct ovnha_config *config,
                                                   const char *name)
 {
-    for (size_t i = 0; name && i < config->n_nodes; i++) {
-        if (strcasecmp(config->node[i].name, name) == 0) {
-            return &config->node[i];
-        }
+    if (!name || !config->positions) {
+        return NULL;
     }
-    return NULL;
+    g_autofree char *key = g_ascii_strdown(name, -1);
+    void *position;
+
+    if (!g_hash_table_lookup_extended(config->positions, key, NULL, &position)) {
+        return NULL;
+    }
+    return &config->node[GPOINTER_TO_SIZE(position)];
 }
 
 const char *ovnha_config_attribute(const struct ovnha_config *config, const char *node,
@@ -215,25 +219,41 @@ static void set_builtin(struct ovnha_config_node *node, const char *name,
     ovnha_nvpairs_set(&node->attributes, (struct ovnha_nvpair){name, text, "", false});
 }
 
-/* A query result has the transient attributes without their <node_state>. */
-static const xmlNode *find_transient(const xmlNode *root, const char *id)
+/* The elements that describe nodes, by their IDs. */
+struct node_elements {
+    GHashTable *entries, *states;
+    GHashTable *transients; /* a query result has them without their <node_state> */
+};
+
+static GHashTable *index_children(const xmlNode *parent, const char *name)
 {
-    const xmlNode *state =
-        ovnha_xml_child_by_id(ovnha_xml_child(root, "status"), "node_state", id);
+    GHashTable *children = g_hash_table_new(g_str_hash, g_str_equal);
+
+    for (const xmlNode *one = ovnha_xml_child(parent, name); one;
+         one = ovnha_xml_next(one)) {
+        g_hash_table_insert(children, (char *)ovnha_xml_get(one, "id"), (xmlNode *)one);
+    }
+    return children;
+}
+
+static const xmlNode *find_transient(const struct node_elements *elements, const char *id)
+{
+    const xmlNode *state = g_hash_table_lookup(elements->states, id);
 
     return state ? ovnha_xml_child(state, "transient_attributes")
-                 : ovnha_xml_child_by_id(root, "transient_attributes", id);
+                 : g_hash_table_lookup(elements->transients, id);
 }
 
 /* `entry` is the node's element in the nodes section, which only a cluster node needs. */
-static void read_attributes(const struct ovnha_config *config, const xmlNode *entry,
+static void read_attributes(const struct ovnha_config *config,
+                            const struct node_elements *elements, const xmlNode *entry,
                             const char *kind, struct ovnha_config_node *node)
 {
     const struct ovnha_rule_input input = {.now = config->now};
     const char *id = entry ? ovnha_xml_get(entry, "id") : node->name;
     const char *cluster = ovnha_config_property(config, "cluster-name");
 
-    ovnha_sets_read(find_transient(config->root, id), NULL, "instance_attributes", &input,
+    ovnha_sets_read(find_transient(elements, id), NULL, "instance_attributes", &input,
                     &node->attributes);
     ovnha_sets_read(entry, NULL, "instance_attributes", &input, &node->attributes);
     const char *site = ovnha_nvpairs_get(&node->attributes, "site-name").text;
@@ -248,8 +268,9 @@ static void read_attributes(const struct ovnha_config *config, const xmlNode *en
 }
 
 /* `kind` is the value of the attribute #kind. */
-static void add_node(struct ovnha_config *config, const xmlNode *entry, const char *name,
-                     const char *kind, const xmlNode *bundle)
+static void add_node(struct ovnha_config *config, const struct node_elements *elements,
+                     const xmlNode *entry, const char *name, const char *kind,
+                     const xmlNode *bundle)
 {
     if (!name || !name[0] || ovnha_config_node(config, name)) {
         return;
@@ -261,20 +282,24 @@ static void add_node(struct ovnha_config *config, const xmlNode *entry, const ch
                                                  : OVNHA_NODE_REMOTE,
                                      .bundle = bundle};
 
-    read_attributes(config, entry, kind, &node);
+    read_attributes(config, elements, entry, kind, &node);
+    g_hash_table_insert(config->positions, g_ascii_strdown(name, -1),
+                        GSIZE_TO_POINTER(config->n_nodes));
     config->node = g_realloc_n(config->node, config->n_nodes + 1, sizeof node);
     config->node[config->n_nodes++] = node;
 }
 
-static void add_remote_node(struct ovnha_config *config, const xmlNode *nodes,
-                            const char *name, const char *kind, const xmlNode *bundle)
+static void add_remote_node(struct ovnha_config *config,
+                            const struct node_elements *elements, const char *name,
+                            const char *kind, const xmlNode *bundle)
 {
     if (name) {
-        add_node(config, ovnha_xml_child_by_id(nodes, "node", name), name, kind, bundle);
+        add_node(config, elements, g_hash_table_lookup(elements->entries, name), name,
+                 kind, bundle);
     }
 }
 
-static void add_guests(struct ovnha_config *config, const xmlNode *nodes,
+static void add_guests(struct ovnha_config *config, const struct node_elements *elements,
                        const xmlNode *bundle)
 {
     const long replicas = ovnha_parse_score(ovnha_bundle_replicas(bundle));
@@ -282,20 +307,27 @@ static void add_guests(struct ovnha_config *config, const xmlNode *nodes,
     for (long i = 0; i < replicas && i < GUESTS_MAX; i++) {
         char *name = g_strdup_printf("%s-%ld", ovnha_xml_get(bundle, "id"), i);
 
-        add_remote_node(config, nodes, name, "container", bundle);
+        add_remote_node(config, elements, name, "container", bundle);
         g_free(name);
     }
 }
 
 static void read_nodes(struct ovnha_config *config, const xmlNode *nodes)
 {
+    g_autoptr(GHashTable) entries = index_children(nodes, "node");
+    g_autoptr(GHashTable) states =
+        index_children(ovnha_xml_child(config->root, "status"), "node_state");
+    g_autoptr(GHashTable) transients =
+        index_children(config->root, "transient_attributes");
+    const struct node_elements elements = {entries, states, transients};
     const xmlNode *resource = NULL;
 
     for (const xmlNode *one = ovnha_xml_child(nodes, "node"); one;
          one = ovnha_xml_next(one)) {
         if (!ovnha_xml_attribute_is(one, "type", "remote") &&
             !ovnha_xml_attribute_is(one, "type", "ping")) {
-            add_node(config, one, ovnha_xml_get(one, "uname"), "cluster", NULL);
+            add_node(config, &elements, one, ovnha_xml_get(one, "uname"), "cluster",
+                     NULL);
         }
     }
     while ((resource = ovnha_resource_next(config->resources, resource))) {
@@ -303,14 +335,15 @@ static void read_nodes(struct ovnha_config *config, const xmlNode *nodes)
                                           .resource = resource};
 
         if (ovnha_resource_has_agent(resource, "pacemaker", "remote")) {
-            add_remote_node(config, nodes, ovnha_xml_get(resource, "id"), "remote", NULL);
+            add_remote_node(config, &elements, ovnha_xml_get(resource, "id"), "remote",
+                            NULL);
         } else if (ovnha_xml_is(resource, "primitive")) {
-            add_remote_node(config, nodes,
+            add_remote_node(config, &elements,
                             ovnha_config_value(config, &query, "remote-node").text,
                             "container", NULL);
         } else if (ovnha_xml_is(resource, "bundle") &&
                    ovnha_xml_child(resource, "primitive")) {
-            add_guests(config, nodes, resource);
+            add_guests(config, &elements, resource);
         }
     }
 }
@@ -342,7 +375,11 @@ void ovnha_config_open(struct ovnha_config *config, const xmlNode *root, time_t 
         .tags = ovnha_xml_child(configuration, "tags"),
         .rsc_defaults = ovnha_xml_child(configuration, "rsc_defaults"),
         .op_defaults = ovnha_xml_child(configuration, "op_defaults"),
+        .positions = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
     };
+    if (configuration) {
+        ovnha_xml_index(configuration);
+    }
     ovnha_sets_read(ovnha_xml_find(root, "crm_config"), NULL, "cluster_property_set",
                     &(struct ovnha_rule_input){.now = now}, &config->properties);
     normalize_quorum_policy(&config->properties);
@@ -356,6 +393,7 @@ void ovnha_config_close(struct ovnha_config *config)
         ovnha_nvpairs_free(&config->node[i].attributes);
     }
     g_free(config->node);
+    g_clear_pointer(&config->positions, g_hash_table_unref);
     ovnha_nvpairs_free(&config->properties);
     *config = (struct ovnha_config){0};
 }

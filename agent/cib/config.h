@@ -33,6 +33,7 @@ struct ovnha_config {
     struct ovnha_config_node *node; /* the cluster nodes come first */
     /* Private. */
     const xmlNode *tags, *rsc_defaults, *op_defaults;
+    void *positions; /* a GHashTable from a name in lower case to its index in `node` */
 };
 
 /* `root` is the root of a CIB, or of a query result with some of its sections.  It may be

@@ -275,11 +275,10 @@ void ovnha_locations_visit(const struct ovnha_config *config, const xmlNode *pri
 
 const char *ovnha_location_id(const struct ovnha_config *config, const char *id)
 {
-    for (const xmlNode *one = ovnha_xml_child(config->constraints, "rsc_location"); one;
-         one = ovnha_xml_next(one)) {
-        if (ovnha_xml_child_by_id(one, "rule", id)) {
-            return ovnha_xml_get(one, "id");
-        }
+    const xmlNode *rule = ovnha_xml_indexed(config->constraints, id);
+
+    if (rule && ovnha_xml_is(rule->parent, "rsc_location")) {
+        return ovnha_xml_get(rule->parent, "id");
     }
     return id;
 }

@@ -40,8 +40,15 @@ const xmlNode *ovnha_resource_next(const xmlNode *section, const xmlNode *resour
 
 const xmlNode *ovnha_resource_find(const xmlNode *section, const char *id)
 {
-    const xmlNode *resource = id ? ovnha_resource_next(section, NULL) : NULL;
+    if (!id) {
+        return NULL;
+    }
+    const xmlNode *resource = ovnha_xml_indexed(section, id);
 
+    if (resource && is_resource(resource)) {
+        return resource;
+    }
+    resource = ovnha_resource_next(section, NULL);
     while (resource && !ovnha_xml_attribute_is(resource, "id", id)) {
         resource = ovnha_resource_next(section, resource);
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include <libxml/parser.h>
+#include <libxml/valid.h>
 
 #include "libovnha/base/cleanup.h"
 
@@ -126,12 +127,42 @@ const xmlNode *ovnha_xml_next(const xmlNode *node)
 const xmlNode *ovnha_xml_child_by_id(const xmlNode *node, const char *name,
                                      const char *id)
 {
-    const xmlNode *child = ovnha_xml_child(node, name);
+    const xmlNode *child = ovnha_xml_indexed(node, id);
 
+    if (child && child->parent == node && ovnha_xml_is(child, name)) {
+        return child;
+    }
+    child = ovnha_xml_child(node, name);
     while (child && !ovnha_xml_attribute_is(child, "id", id)) {
         child = ovnha_xml_next(child);
     }
     return child;
+}
+
+/* Their attribute "id" names another element, or a node. */
+static bool borrows_id(const xmlNode *node)
+{
+    return ovnha_xml_is(node, "node") || ovnha_xml_is(node, "obj_ref") ||
+           ovnha_xml_is(node, "resource_ref");
+}
+
+void ovnha_xml_index(const xmlNode *node)
+{
+    const xmlChar *id = BAD_CAST ovnha_xml_get(node, "id");
+
+    if (id[0] && !borrows_id(node) && !xmlGetID(node->doc, id)) {
+        xmlAddID(nullptr, node->doc, id, xmlHasProp(node, BAD_CAST "id"));
+    }
+    for (const xmlNode *child = node->children; child; child = child->next) {
+        ovnha_xml_index(child);
+    }
+}
+
+const xmlNode *ovnha_xml_indexed(const xmlNode *node, const char *id)
+{
+    const xmlAttr *attribute = node ? xmlGetID(node->doc, BAD_CAST id) : nullptr;
+
+    return attribute ? attribute->parent : nullptr;
 }
 
 static const xmlNode *find_by_id(const xmlNode *node, const char *name, const char *id)
@@ -148,6 +179,14 @@ const xmlNode *ovnha_xml_resolve(const xmlNode *node)
 {
     const char *id = ovnha_xml_get(node, "id-ref");
 
-    return id[0] ? find_by_id(xmlDocGetRootElement(node->doc), (const char *)node->name, id)
-                 : node;
+    if (!id[0]) {
+        return node;
+    }
+    const char *name = (const char *)node->name;
+    const xmlNode *known = ovnha_xml_indexed(node, id);
+
+    if (known && ovnha_xml_is(known, name)) {
+        return known;
+    }
+    return find_by_id(xmlDocGetRootElement(node->doc), name, id);
 }

@@ -33,6 +33,12 @@ const xmlNode *ovnha_xml_child(const xmlNode *node, const char *name);
 /* The next sibling element with the same name, or NULL. */
 const xmlNode *ovnha_xml_next(const xmlNode *node);
 
+/* Enters the IDs in the subtree of `node` into the table of its document, which spares
+ * the searches by ID.  libxml2 removes an entry when its element is freed. */
+void ovnha_xml_index(const xmlNode *node);
+/* The element that the table of the document of `node` has for `id`, or NULL. */
+const xmlNode *ovnha_xml_indexed(const xmlNode *node, const char *id);
+
 /* The first child element with that name and ID, or NULL. */
 const xmlNode *ovnha_xml_child_by_id(const xmlNode *node, const char *name,
                                      const char *id);

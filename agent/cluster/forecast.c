@@ -194,6 +194,18 @@ static void check_address(const xmlNode *before, const xmlNode *after, const cha
     }
 }
 
+/* Searches the status only for the few resources that could be an address. */
+static bool must_follow(const struct move *move, const xmlNode *resource,
+                        const char *node, const xmlNode *status)
+{
+    if (!ovnha_address_must_follow(&move->config, resource, move->db, node, true)) {
+        return false;
+    }
+    const bool is_running = find(status, ovnha_xml_get(resource, "id"), NULL, NULL);
+
+    return ovnha_address_must_follow(&move->config, resource, move->db, node, is_running);
+}
+
 /* Reads the final state, because the actions include those that were due anyway. */
 static enum ovnha_result read_report(const struct move *move, const xmlNode *report,
                                      struct ovnha_forecast *forecast)
@@ -211,12 +223,8 @@ static enum ovnha_result read_report(const struct move *move, const xmlNode *rep
                     node ? host_of(after, node) : "");
     while (!forecast->stranded[0] &&
            (one = ovnha_resource_next(move->config.resources, one))) {
-        const char *id = ovnha_xml_get(one, "id");
-
-        if (ovnha_address_must_follow(&move->config, one, move->db,
-                                      node ? forecast->promoted : move->to,
-                                      find(before, id, NULL, NULL) != NULL)) {
-            check_address(before, after, id, forecast);
+        if (must_follow(move, one, node ? forecast->promoted : move->to, before)) {
+            check_address(before, after, ovnha_xml_get(one, "id"), forecast);
         }
     }
     return OVNHA_OK;

@@ -567,6 +567,7 @@ script_tests = \
 	tests/unit/test_command_line.sh \
 	tests/unit/test_completion.sh \
 	tests/unit/test_doctor_command.sh \
+	tests/unit/test_large_cib.sh \
 	tests/unit/test_documents.sh \
 	tests/unit/test_history.sh \
 	tests/unit/test_history_command.sh \
@@ -686,6 +687,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/mixed_property.py \
 	tests/lib/access_client \
 	tests/lib/alerts \
+	tests/lib/large-cib \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \

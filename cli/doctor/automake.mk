@@ -22,7 +22,8 @@ cli_libcli_a_SOURCES += \
 	cli/doctor/doctor_security.c \
 	cli/doctor/preflight.c \
 	cli/doctor/quorum_facts.c \
-	cli/doctor/quorum_facts.h
+	cli/doctor/quorum_facts.h \
+	cli/doctor/unchecked.c
 
 cli_ovnha_SOURCES += \
 	cli/doctor/doctor.c \

@@ -9,9 +9,9 @@
 #include <ovnha/role.h>
 #include <ovnha/spawn.h>
 
-#include "cli/status/relays.h"
 #include "cli/view/judge_address.h"
 #include "cli/view/judge_listeners.h"
+#include "cli/view/relay.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/cleanup.h"
 

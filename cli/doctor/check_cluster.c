@@ -6,11 +6,30 @@
 #include "cli/view/judge.h"
 #include "cli/view/survival.h"
 
+/* A majority protects the writes of guarded instances without fencing: the minority can
+ * neither confirm a write nor exclude the replicas that it misses.  A file does not show
+ * how Corosync counts the votes. */
+static bool is_protected_by_majority(const struct ovnha_doctor_facts *facts)
+{
+    if (!facts->host.looked || facts->host.quorum.has_exception) {
+        return false;
+    }
+    if (ovnha_doctor_count_nodes(facts) == 2) {
+        return false;
+    }
+    return ovnha_cli_is_true(ovnha_doctor_parameter(facts->cluster->db, "guard"));
+}
+
 void ovnha_check_fencing(const struct ovnha_doctor_facts *facts,
                          struct ovnha_findings *findings)
 {
-    ovnha_find_no_fencing(findings, OVNHA_CRITICAL, facts->cluster);
-    if (ovnha_cli_cluster_fencing(facts->cluster) == OVNHA_CLI_FENCED) {
+    const enum ovnha_cli_fencing fencing = ovnha_cli_cluster_fencing(facts->cluster);
+    const bool is_safe =
+        fencing == OVNHA_CLI_FENCING_OFF && is_protected_by_majority(facts);
+
+    ovnha_find_no_fencing(findings, is_safe ? OVNHA_WARNING : OVNHA_CRITICAL,
+                          facts->cluster);
+    if (fencing == OVNHA_CLI_FENCED) {
         ovnha_find_fencing_gaps(findings, OVNHA_CRITICAL, facts->cluster);
         ovnha_find_fencing_doubts(findings, facts->cluster);
         ovnha_find_movable_devices(findings, facts->cluster);

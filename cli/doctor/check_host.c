@@ -108,7 +108,8 @@ void ovnha_check_old_settings(const struct ovnha_doctor_facts *facts,
 void ovnha_check_server_version(const struct ovnha_doctor_facts *facts,
                                 struct ovnha_findings *findings)
 {
-    const char *installed = facts->host.installed, *running = facts->self->db[0].version;
+    const char *installed = facts->host.installed, *reported = facts->self->db[0].version;
+    const char *running = reported[0] ? reported : facts->host.running;
     const char *clone = ovnha_cli_top_of(facts->cluster->db);
 
     if (!installed[0] || !running[0] || strcmp(installed, running) == 0) {
@@ -138,6 +139,16 @@ void ovnha_check_clock(const struct ovnha_doctor_facts *facts,
     }
 }
 
+static bool needs_connection(const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        if (!node->serving && strcmp(node->db[i].link, "replicating") != 0) {
+            return true;
+        }
+    }
+    return node->n_dbs == 0;
+}
+
 void ovnha_check_reachability(const struct ovnha_doctor_facts *facts,
                               struct ovnha_findings *findings)
 {
@@ -149,10 +160,13 @@ void ovnha_check_reachability(const struct ovnha_doctor_facts *facts,
         if (port->reached) {
             continue;
         }
-        ovnha_say(findings, port->replicas ? OVNHA_CRITICAL : OVNHA_WARNING,
+        const bool is_cut_off = port->replicas && needs_connection(facts->self);
+
+        ovnha_say(findings, is_cut_off ? OVNHA_CRITICAL : OVNHA_WARNING,
                   "%s is unreachable from this node (%s): %s", port->url, port->why,
-                  port->replicas ? "this node cannot replicate"
-                                 : "clients may be unable to connect");
+                  is_cut_off       ? "this node cannot replicate"
+                  : port->replicas ? "a replica could not reconnect"
+                                   : "clients may be unable to connect");
         if (!port->replicas && vip && vip->n_on == 0) {
             ovnha_advise(findings,
                          "the virtual IP (resource %s) is stopped: see ovnha status",

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/view/fencing.h"
+#include "cli/view/quorum_device.h"
 #include "libovnha/base/shell_word.h"
 
 /* The tutorial's settings. */
@@ -237,6 +238,7 @@ void ovnha_check_quorum_device(const struct ovnha_doctor_facts *facts,
     if (!facts->host.device.algorithm[0]) {
         return;
     }
+    ovnha_find_missing_device_vote(f, facts->cluster);
     check_algorithm(facts, f);
     if (ovnha_doctor_has_pair_with_device(facts)) {
         check_device_timers(facts, f);
@@ -413,6 +415,16 @@ void ovnha_check_watchdog(const struct ovnha_doctor_facts *facts,
     const long long token_s = (host->token_ms + 999) / 1000;
 
     if (!ovnha_doctor_has_watchdog_fencing(facts)) {
+        return;
+    }
+    if (sbd->ignores_pacemaker) {
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "%s makes sbd ignore Pacemaker: a node without quorum would count as "
+                  "fenced, although nothing resets it",
+                  sbd->file);
+        ovnha_advise(f,
+                     "on each node in turn, set SBD_PACEMAKER=yes there, remove any -P "
+                     "from SBD_OPTS, and restart the cluster");
         return;
     }
     if (!sbd->file || sbd->has_disk) {

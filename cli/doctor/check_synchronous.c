@@ -27,19 +27,6 @@ static bool depends_on_fencing(const struct ovnha_doctor_facts *facts)
     return ovnha_doctor_count_nodes(facts) == 2 && facts->host.qdevice != OVNHA_YES;
 }
 
-void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,
-                                     struct ovnha_findings *findings)
-{
-    if (is_synchronous(facts) && depends_on_fencing(facts) &&
-        ovnha_cli_cluster_fencing(facts->cluster) != OVNHA_CLI_FENCED) {
-        ovnha_say(findings, OVNHA_CRITICAL,
-                  "synchronous mode on two nodes requires fencing: without it, the "
-                  "active node cannot distinguish a lost replica from one that is being "
-                  "promoted in another partition");
-        ovnha_advise(findings, "configure a fencing device (doc/pacemaker.md)");
-    }
-}
-
 void ovnha_check_synchronous_durable(const struct ovnha_doctor_facts *facts,
                                      struct ovnha_findings *findings)
 {

@@ -170,9 +170,6 @@ const struct ovnha_check ovnha_checks[] = {
     {"synchronous-guard",
      "synchronous_strict or synchronous_durable is set, but no database is synchronous.",
      CLUSTER, ovnha_check_synchronous_guard},
-    {"synchronous-fencing",
-     "Synchronous mode runs on two nodes that have neither fencing nor a quorum device.",
-     CLUSTER, ovnha_check_synchronous_fencing},
     {"synchronous-durable", "synchronous_durable is off (info).", CLUSTER,
      ovnha_check_synchronous_durable},
     {"synchronous-maintenance",
@@ -234,9 +231,9 @@ const struct ovnha_check ovnha_checks[] = {
      "than 2.1 s to detect a loss (info).",
      NODE, ovnha_check_consensus},
     {"quorum-device",
-     "The algorithm of the quorum device is test. On two nodes: it is not ffsplit, "
-     "timeout is below 500 ms, or sync_timeout can end before the device votes; or that "
-     "vote delays a failover (info).",
+     "The quorum device does not vote, or its algorithm is test. On two nodes: that is "
+     "not ffsplit, timeout is below 500 ms, or sync_timeout can end before the device "
+     "votes; or that vote delays a failover (info).",
      NODE, ovnha_check_quorum_device},
     {"witness-tls", "The witness or this node does not require TLS with certificates.",
      NODE, ovnha_check_witness_tls},
@@ -245,9 +242,10 @@ const struct ovnha_check ovnha_checks[] = {
      "once in each second or token timeout.",
      NODE, ovnha_check_heuristic},
     {"watchdog",
-     "With watchdog fencing, sbd has no watchdog, or SBD_WATCHDOG_TIMEOUT is below the "
-     "token timeout or the quorum device's sync_timeout. Or stonith-watchdog-timeout "
-     "does not exceed it by 5 s and by that sync_timeout.",
+     "With watchdog fencing, sbd has no watchdog or ignores Pacemaker, or "
+     "SBD_WATCHDOG_TIMEOUT is below the token timeout or the quorum device's "
+     "sync_timeout. Or stonith-watchdog-timeout does not exceed it by 5 s and by that "
+     "sync_timeout.",
      NODE, ovnha_check_watchdog},
     {"disk",
      "There is too little disk space for the databases or for preserved databases.", NODE,

@@ -41,35 +41,22 @@ static void print_finding(const struct ovnha_finding *finding)
 static void print(const struct ovnha_doctor_facts *facts,
                   const struct ovnha_findings *findings)
 {
-    size_t about[] = {0, 0, 0}; /* the cluster, this node, all nodes */
+    const bool is_partial = ovnha_findings_include(findings, OVNHA_FINDING_UNCHECKED);
+    size_t n_local = 0;
 
     for (size_t i = 0; i < findings->n; i++) {
         print_finding(&findings->finding[i]);
     }
     if (findings->worst == OVNHA_FINE) {
-        printf("No problems found.\n");
+        printf("No problems found%s.\n", is_partial ? " by the checks that ran" : "");
     }
     for (size_t i = 0; i < ovnha_n_checks; i++) {
-        about[ovnha_checks[i].about]++;
+        n_local += ovnha_checks[i].about == OVNHA_ABOUT_NODE;
     }
     if (facts->host.looked) {
-        const char *node = facts->self->name[0] ? facts->self->name : "this node";
-
         printf("%zu checks cover only %s (see ovnha doctor --list): run ovnha doctor on "
-               "the other nodes too.\n%s",
-               about[OVNHA_ABOUT_NODE], node,
-               facts->all->may_ask
-                   ? ""
-                   : "Checks that require root were skipped: keys, running versions, "
-                     "Corosync settings and preserved databases.\n");
-        if (facts->all->may_ask && facts->host.lacks_container) {
-            printf("Checks of the container's files were skipped, because no running "
-                   "instance was found on this node.\n");
-        }
-    } else {
-        printf("%zu node checks were skipped, because --cib checks only the "
-               "configuration.\n",
-               about[OVNHA_ABOUT_NODE] + about[OVNHA_ABOUT_NODES]);
+               "the other nodes too.\n",
+               n_local, facts->self->name[0] ? facts->self->name : "this node");
     }
 }
 
@@ -106,18 +93,18 @@ static void print_json(const struct ovnha_doctor_facts *facts,
 
 static int examine(const struct ovnha_cli *cli, struct ovnha_overview *all)
 {
-    static struct ovnha_overview_node unknown;
+    static const struct ovnha_overview_node no_node;
     static struct ovnha_findings findings;
-    struct ovnha_overview_node *found = ovnha_overview_node(all, all->self);
-    struct ovnha_overview_node *self = found ? found : &unknown;
-    struct ovnha_doctor_facts facts = {all, &all->cluster, self, {.looked = false}};
+    struct ovnha_doctor_facts facts = {all, &all->cluster, &no_node, {.looked = false}};
 
     if (!cli->cib) {
         ovnha_overview_read_listeners(all, ROWS_MS);
-        ovnha_doctor_look(all, self, &facts.host);
+        facts = ovnha_doctor_look(all);
+        ovnha_doctor_look_further(&facts);
     }
     if (!cli->preflight) {
         ovnha_doctor_examine(&facts, &findings);
+        ovnha_doctor_name_unchecked(&facts, &findings);
     } else if (facts.host.knows_quorum) {
         ovnha_doctor_preflight(&facts, &findings);
     } else {

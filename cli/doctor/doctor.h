@@ -57,6 +57,9 @@ struct ovnha_doctor_security {
 struct ovnha_doctor_host {
     bool looked;            /* false: a file was given, not a node */
     bool lacks_container;   /* of a bundle: its files could not be checked */
+    bool is_excluded;       /* constraints keep the databases from this node */
+    bool has_tried_ports;
+    bool corosync_is_silent; /* it did not answer in time */
     char host_trouble[512]; /* ovn-ctl or a key that is missing: one sentence */
     char user_trouble[512]; /* the account is missing, or cannot read a TLS file */
     char unit_trouble[512]; /* the distribution's units: one sentence */
@@ -67,6 +70,7 @@ struct ovnha_doctor_host {
     char certificate[256]; /* the one that ends first; "": none is used */
     int64_t certificate_from, certificate_until; /* in s since 1970 */
     char installed[OVNHA_OVERVIEW_WORD];         /* the version of ovsdb-server on disk */
+    char running[OVNHA_OVERVIEW_WORD];           /* if no daemon reports that version */
     enum ovnha_tristate clock_synced;
     long long token_ms; /* corosync's, with what it adds for more nodes */
     long long
@@ -132,9 +136,15 @@ void ovnha_doctor_preflight(const struct ovnha_doctor_facts *facts,
 /* Rejects requires=quorum on any site but two nodes and a quorum device. */
 ovnha_check_run ovnha_check_witness;
 
-/* Look at this node, read-only and for some seconds at most. */
-void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
-                       struct ovnha_doctor_host *host);
+/* Adds a note that names the checks that could not run, for each cause. */
+void ovnha_doctor_name_unchecked(const struct ovnha_doctor_facts *facts,
+                                 struct ovnha_findings *findings);
+
+/* Inspects this node as far as a critical finding can result.  It changes nothing, and
+ * connects to no other host. */
+struct ovnha_doctor_facts ovnha_doctor_look(const struct ovnha_overview *all);
+/* Adds all other facts, which can take some seconds. */
+void ovnha_doctor_look_further(struct ovnha_doctor_facts *facts);
 
 /* Its part for the security checks; the database files are in `dbdir`. */
 void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char *dbdir,
@@ -197,7 +207,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_bundle_options, ovnha_check_bundle_network, ovnha_check_bundle_attributes,
     ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
     ovnha_check_synchronous_durable, ovnha_check_fencing_race,
-    ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
+    ovnha_check_synchronous_probes,
     ovnha_check_synchronous_maintenance, ovnha_check_relays, ovnha_check_readiness,
     ovnha_check_consensus, ovnha_check_quorum_device, ovnha_check_heuristic,
     ovnha_check_witness_tls, ovnha_check_relay_tls,

@@ -31,6 +31,8 @@
 #include "agent/host/checks/units.h"
 #include "cli/base/container_exec.h"
 #include "cli/view/bundle.h"
+#include "cli/view/cluster_parts.h"
+#include "cli/view/relay.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/close.h"
 #include "libovnha/base/env_file.h"
@@ -47,17 +49,19 @@ static ovnha_msec within(int ms)
 }
 
 /* What a program prints; "" when it fails. */
-static void ask(const char *const *argv, char *text, size_t size)
+static enum ovnha_result ask(const char *const *argv, char *text, size_t size)
 {
     const struct ovnha_spawn spawn = {.argv = argv};
     char *output = NULL;
+    const enum ovnha_result result =
+        ovnha_spawn_capture(&spawn, &output, 256 * 1024, within(PROGRAM_MS), NULL);
 
     text[0] = '\0';
-    if (ovnha_spawn_capture(&spawn, &output, 256 * 1024, within(PROGRAM_MS), NULL) ==
-        OVNHA_OK) {
+    if (result == OVNHA_OK) {
         ovnha_text_copy(text, size, output);
         free(output);
     }
+    return result;
 }
 
 /* The shell's words: OVN_CTL_OPTS="--ovn-northd-n-threads=4". */
@@ -103,7 +107,6 @@ static void look_at_units(const struct ovnha_params *params,
 {
     struct ovnha_err err;
 
-    look_at_old_settings(host);
     if (ovnha_units_check(&params->settings, within(PROGRAM_MS), &err) !=
         OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->unit_trouble, sizeof host->unit_trouble, err.text);
@@ -224,14 +227,12 @@ static const char *find_dbdir(const struct ovnha_cli_cluster *cluster,
                                         : params->ovn_dbdir;
 }
 
-static void look_at_disks(const char *resource, const struct ovnha_params *params,
-                          const char *dbdir, struct ovnha_doctor_host *host)
+static void look_at_disk(const struct ovnha_params *params, const char *dbdir,
+                         struct ovnha_doctor_host *host)
 {
     char path[PATH_MAX + 64];
 
     host->free_bytes = free_on(dbdir);
-    host->aside_free_bytes = free_on(ovnha_cli_durable_dir());
-    host->aside_bytes = bytes_kept(resource);
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         struct stat file;
 
@@ -254,7 +255,7 @@ static void read_version(const char *text, char version[OVNHA_OVERVIEW_WORD])
 
 /* Without a helper (guard=no) only the server itself says which one runs. */
 static void ask_server(const struct ovnha_cli_cluster *cluster,
-                       const struct ovnha_params *params, struct ovnha_overview_db *db)
+                       const struct ovnha_params *params, struct ovnha_doctor_host *host)
 {
     const struct ovnha_unixctl_command command = {.method = "version"};
     const struct ovnha_settings *settings = &params->settings;
@@ -267,7 +268,7 @@ static void ask_server(const struct ovnha_cli_cluster *cluster,
     if (ovnha_unixctl_open(path, within(PROGRAM_MS), &ctl, NULL) == OVNHA_OK) {
         if (ovnha_unixctl_run(ctl, &command, 1, &reply, within(PROGRAM_MS), NULL) ==
             OVNHA_OK) {
-            read_version(reply, db->version);
+            read_version(reply, host->running);
             free(reply);
         }
         ovnha_unixctl_close(ctl);
@@ -284,7 +285,7 @@ static void look_at_corosync(struct ovnha_doctor_host *host)
     static const char *const argv[] = {"corosync-cmapctl", NULL};
     static char map[256 * 1024] = "\n";
 
-    ask(argv, map + 1, sizeof map - 1);
+    host->corosync_is_silent = ask(argv, map + 1, sizeof map - 1) == OVNHA_ERR_TIMEOUT;
     host->token_ms = ovnha_cmap_number(map, "runtime.config.totem.token");
     host->ping_timeout_ms =
         ovnha_cmap_number(map, "runtime.config.totem.interface.0.knet_ping_timeout");
@@ -305,7 +306,7 @@ static void look_at_corosync(struct ovnha_doctor_host *host)
     host->knows_quorum = true;
     host->quorum = ovnha_cmap_quorum_settings(map);
     host->device = ovnha_device_facts_read(map);
-    host->witness_is_open = ovnha_witness_is_open(&host->device);
+    host->n_nodes = ovnha_cmap_count_nodes(map);
     host->lacks_heuristic =
         host->device.heuristic[0] && access(host->device.heuristic, X_OK) != 0;
 }
@@ -407,11 +408,10 @@ static void look_at_ports(const struct ovnha_cli_cluster *cluster, const char *s
     struct ovnha_cluster_nodes nodes;
     char address[OVNHA_ADDR_SIZE] = "";
 
-    read_nodes(cluster, self, &nodes);
-    host->n_nodes = (int)nodes.n;
     if (!active) {
         return;
     }
+    read_nodes(cluster, self, &nodes);
     const struct ovnha_cluster_node *node = ovnha_nodes_find(&nodes, active->name);
 
     if (node) {
@@ -433,44 +433,94 @@ static void look_at_installation(const struct ovnha_overview *all,
                                  const struct ovnha_params *params, const char *dbdir,
                                  struct ovnha_doctor_host *host)
 {
-    static const char *const server[] = {"ovsdb-server", "--version", NULL};
     const pid_t container = ovnha_cli_local_container(&all->cluster);
     struct inspection inspection = {container, params, dbdir, host};
+
+    if (all->in_bundle) {
+        host->lacks_container = !container || !inspect_in_child(inspection);
+    } else if (all->may_ask) {
+        (void)inspect(-1, &inspection);
+    }
+}
+
+static void look_at_versions(const struct ovnha_doctor_facts *facts,
+                             const struct ovnha_params *params,
+                             struct ovnha_doctor_host *host)
+{
+    static const char *const server[] = {"ovsdb-server", "--version", NULL};
+    const pid_t container = ovnha_cli_local_container(facts->cluster);
     struct ovnha_cli_command command;
     char text[1024];
 
-    if (all->in_bundle && (!container || !inspect_in_child(inspection))) {
-        host->lacks_container = true;
+    if (host->lacks_container) {
         return;
     }
-    if (!all->in_bundle && all->may_ask) {
-        (void)inspect(-1, &inspection);
-    }
-    ask(ovnha_cli_container_command(container, server, &command), text, sizeof text);
+    (void)ask(ovnha_cli_container_command(container, server, &command), text,
+              sizeof text);
     read_version(text, host->installed);
+    if (!facts->self->db[0].version[0]) {
+        ask_server(facts->cluster, params, host);
+    }
 }
 
-void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
-                       struct ovnha_doctor_host *host)
+/* A node that only votes needs no OVN. */
+static bool is_excluded(const struct ovnha_overview *all)
 {
+    const struct ovnha_config_node *node =
+        ovnha_config_node(&all->cluster.documents->config, all->self);
+
+    if (!node || ovnha_cli_runs_on(all->cluster.db, node->name)) {
+        return false;
+    }
+    return !ovnha_cli_is_placeable(&all->cluster, node);
+}
+
+struct ovnha_doctor_facts ovnha_doctor_look(const struct ovnha_overview *all)
+{
+    static const struct ovnha_overview_node unknown;
+    const struct ovnha_overview_node *self = ovnha_overview_node(all, all->self);
+    struct ovnha_doctor_facts facts = {
+        all, &all->cluster, self ? self : &unknown,
+        {.looked = true, .free_bytes = -1, .aside_free_bytes = -1}};
+    struct ovnha_doctor_host *host = &facts.host;
     struct ovnha_params params;
     char noted[512], local_dbdir[PATH_MAX];
 
+    look_at_corosync(host);
+    look_at_sbd(host);
+    host->is_excluded = is_excluded(all);
+    if (host->is_excluded) {
+        return facts;
+    }
     ovnha_cli_params(&all->cluster, &params);
-    *host = (struct ovnha_doctor_host){.looked = true};
     const char *dbdir = find_dbdir(&all->cluster, &params, noted);
 
     look_at_installation(all, &params, dbdir, host);
     look_at_units(&params, host);
     ovnha_cli_local_path(&all->cluster, dbdir, local_dbdir);
-    look_at_disks(all->cluster.db->id, &params, local_dbdir, host);
-    ovnha_doctor_look_at_security(all, dbdir, &host->security);
-    if (!self->db[0].version[0]) {
-        ask_server(&all->cluster, &params, &self->db[0]);
-    }
-    look_at_corosync(host);
-    look_at_sbd(host);
-    look_at_clock(host);
+    look_at_disk(&params, local_dbdir, host);
+    return facts;
+}
+
+void ovnha_doctor_look_further(struct ovnha_doctor_facts *facts)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+    struct ovnha_doctor_host *host = &facts->host;
+    struct ovnha_params params;
+    char noted[512];
+
+    ovnha_cli_params(cluster, &params);
+    ovnha_doctor_look_at_security(facts->all, find_dbdir(cluster, &params, noted),
+                                  &host->security);
     ovnha_doctor_look_at_address_agent(host);
-    look_at_ports(&all->cluster, self->name, &params, host);
+    look_at_old_settings(host);
+    look_at_versions(facts, &params, host);
+    look_at_clock(host);
+    host->aside_free_bytes = free_on(ovnha_cli_durable_dir());
+    host->aside_bytes = bytes_kept(cluster->db->id);
+    host->witness_is_open = ovnha_witness_is_open(&host->device);
+    if (!host->is_excluded) {
+        look_at_ports(cluster, facts->self->name, &params, host);
+        host->has_tried_ports = true;
+    }
 }

@@ -5,6 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
+
+#include <glib.h>
 
 #include <ovnha/text.h>
 
@@ -31,6 +34,17 @@ long long ovnha_cmap_number(const char *map, const char *key)
     const char *value = find_value(map, key);
 
     return value ? strtoll(value, NULL, 10) : -1;
+}
+
+int ovnha_cmap_count_nodes(const char *map)
+{
+    char key[32];
+    int n = 0;
+
+    do {
+        snprintf(key, sizeof key, "\nnodelist.node.%d.", n++);
+    } while (strstr(map, key));
+    return n - 1;
 }
 
 static long long read_number(const char *map, const char *key, long long otherwise)
@@ -125,20 +139,61 @@ struct ovnha_device_facts ovnha_device_facts_read(const char *map)
     return device;
 }
 
+static void take_watchdog(struct ovnha_sbd_facts *sbd, const char *device)
+{
+    ovnha_text_copy(sbd->watchdog, sizeof sbd->watchdog,
+                    strcmp(device, "/dev/null") == 0 ? "" : device);
+}
+
+/* The options override the variables.  A repeated -P or -W turns the feature off. */
+static void take_sbd_options(struct ovnha_sbd_facts *sbd, const char *options)
+{
+    static const char letters[] = ":PWw:d:1:2:3:4:5:C:F:I:S:n:p:r:s:t:";
+    g_autofree char *command = g_strconcat("sbd ", options, nullptr);
+    g_auto(GStrv) argv = nullptr;
+    int argc = 0, n_pacemaker = 0, n_watchdog = 0;
+
+    if (!g_shell_parse_argv(command, &argc, &argv, nullptr)) {
+        return;
+    }
+    optind = 0;
+    for (int letter; (letter = getopt(argc, argv, letters)) != -1;) {
+        n_pacemaker += letter == 'P';
+        n_watchdog += letter == 'W';
+        sbd->has_disk |= letter == 'd';
+        if (letter == '1') {
+            sbd->timeout_s = strtoll(optarg, nullptr, 10);
+        } else if (letter == 'w') {
+            take_watchdog(sbd, optarg);
+        }
+    }
+    if (n_pacemaker > 0) {
+        sbd->ignores_pacemaker = n_pacemaker % 2 == 0;
+    }
+    if (n_watchdog > 0 && n_watchdog % 2 == 0) {
+        sbd->watchdog[0] = '\0';
+    }
+}
+
 /* sbd ignores an empty value, and drops the fraction of a second. */
 struct ovnha_sbd_facts ovnha_sbd_facts_read(FILE *file, const char *path)
 {
     struct ovnha_sbd_facts sbd = {
         .file = path, .timeout_s = 5, .watchdog = "/dev/watchdog"};
-    char value[sizeof sbd.watchdog];
+    char value[512];
 
     sbd.has_disk = ovnha_env_stream_get(file, "SBD_DEVICE", value, sizeof value);
     if (ovnha_env_stream_get(file, "SBD_WATCHDOG_TIMEOUT", value, sizeof value)) {
         sbd.timeout_s = ovnha_parse_duration(value) / 1000;
     }
     if (ovnha_env_stream_get(file, "SBD_WATCHDOG_DEV", value, sizeof value)) {
-        ovnha_text_copy(sbd.watchdog, sizeof sbd.watchdog,
-                        strcmp(value, "/dev/null") == 0 ? "" : value);
+        take_watchdog(&sbd, value);
+    }
+    if (ovnha_env_stream_get(file, "SBD_PACEMAKER", value, sizeof value)) {
+        sbd.ignores_pacemaker = !ovnha_boolean_or(value, false);
+    }
+    if (ovnha_env_stream_get(file, "SBD_OPTS", value, sizeof value)) {
+        take_sbd_options(&sbd, value);
     }
     return sbd;
 }

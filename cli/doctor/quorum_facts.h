@@ -30,11 +30,13 @@ struct ovnha_sbd_facts {
     long long timeout_s;
     char watchdog[64]; /* the device, or "" if sbd uses none */
     bool has_disk;
+    bool ignores_pacemaker; /* and so the quorum */
 };
 
 /* `map` is the output of corosync-cmapctl after a line break.  -1 if `key` is absent. */
 long long ovnha_cmap_number(const char *map, const char *key);
 
+int ovnha_cmap_count_nodes(const char *map);
 struct ovnha_quorum_settings ovnha_cmap_quorum_settings(const char *map);
 struct ovnha_device_facts ovnha_device_facts_read(const char *map);
 

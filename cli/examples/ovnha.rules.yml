@@ -69,18 +69,59 @@ groups:
           summary: ovn-northd does not apply the Northbound changes of {{ $labels.resource }}.
           description: Run 'ovnha status' on a database node for the cause and the next step.
 
+      # Maintenance excuses this only while nothing else has failed.
       - alert: OvnhaRedundancyLost
         expr: |
           group by (cluster, resource) (
-            ovnha_failover_possible == 0 and ovnha_failed_nodes > 0 and instance:ovnha_status:current
+            ovnha_failover_possible == 0 and instance:ovnha_status:current
+              and
+            (ovnha_maintenance_nodes == 0 or ovnha_failed_nodes > 0 or ovnha_witness_up == 0)
           )
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: A node of {{ $labels.resource }} has failed, and no failover is possible.
+          summary: No failover of {{ $labels.resource }} is possible.
           description: Run 'ovnha status' on the active node for the cause and the next step.
-
+      - alert: OvnhaMaintenanceWithoutFailover
+        expr: |
+          group by (cluster, resource) (
+            ovnha_failover_possible == 0 and ovnha_maintenance_nodes > 0 and instance:ovnha_status:current
+          )
+        for: 2h
+        labels:
+          severity: critical
+        annotations:
+          summary: Maintenance has prevented a failover of {{ $labels.resource }} for two hours.
+          description: Run 'ovnha status' to see how to end it. Silence this alert if the work takes longer.
+      # A failover would not start, would leave the virtual IP behind, or could lose data.
+      - alert: OvnhaUnsafe
+        expr: |
+          group by (cluster, resource, code, check) (
+            ovnha_finding{code=~"doctor|no-fencing|cannot-fence|vip-held", severity="WARNING"}
+              and on (instance, resource)
+            instance:ovnha_status:current
+          )
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.resource }} may not survive a failure: {{ or $labels.check $labels.code }}."
+          description: Run 'ovnha status' on each database node for the cause and the next step.
+      # The finding spares a short-lived certificate that is not yet due for renewal.
+      - alert: OvnhaCertificateExpires
+        expr: |
+          group by (cluster, resource, node) (
+            ovnha_node_certificate_expiry_timestamp_seconds - time() < 3 * 86400
+              and on (instance, resource) ovnha_finding{code="certificate"}
+              and on (instance, resource) instance:ovnha_status:current
+          )
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: A certificate of {{ $labels.resource }} on {{ $labels.node }} expires within three days.
+          description: Run 'ovnha doctor' on that node for the file, and renew it.
       # A clean stop may be a reboot that never ends, or may have followed a failure.  Only
       # standby shows that a long absence is intended.
       - alert: OvnhaNodeNotBack

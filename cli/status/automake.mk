@@ -8,6 +8,8 @@ cli_libcli_a_SOURCES += \
 	cli/status/damage.h \
 	cli/status/decision.c \
 	cli/status/decision.h \
+	cli/status/examination.c \
+	cli/status/examination.h \
 	cli/status/findings.c \
 	cli/status/findings_node.c \
 	cli/status/fold.c \

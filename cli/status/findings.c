@@ -139,9 +139,8 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
     }
     ovnha_find_missing_device_vote(f, &o->cluster);
     ovnha_find_unusable_device_vote(f, o);
-    /* A warning would be all that monitoring sees of a cluster that knowingly runs
-     * without fencing.  A quorum device, however, is easily mistaken for a replacement.
-     */
+    /* Doctor's check raises the note unless a majority protects the writes.  A quorum
+     * device is easily mistaken for a replacement. */
     ovnha_find_no_fencing(
         f, ovnha_has_quorum_device(&o->cluster) ? OVNHA_WARNING : OVNHA_FINE,
         &o->cluster);
@@ -550,6 +549,17 @@ static bool lacks_successor_evidently(const struct ovnha_overview *o)
            all_in_sync_are_banned(o);
 }
 
+static void say_no_successor(const struct ovnha_overview *o,
+                             const struct ovnha_cli_node *node,
+                             const struct ovnha_survival *survival,
+                             struct ovnha_findings *f)
+{
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
+                       "no failover is possible if %s fails: %.200s", node->name,
+                       ovnha_survival_obstacle(survival));
+    ovnha_by_restoring_survival(f, &o->cluster, node, survival);
+}
+
 /* Returns false if the loss would be survived.  Some obstacles have their own findings.
  */
 static bool find_fatal_loss(const struct ovnha_overview *o,
@@ -561,14 +571,25 @@ static bool find_fatal_loss(const struct ovnha_overview *o,
     if (!obstacle || obstacle == survival.fencing) {
         return false;
     }
-    if (obstacle == survival.data && lacks_successor_evidently(o)) {
-        return true;
+    if (obstacle != survival.data || !lacks_successor_evidently(o)) {
+        say_no_successor(o, node, &survival, f);
     }
-    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
-                       "no failover is possible if %s fails: %.200s", node->name,
-                       obstacle);
-    ovnha_by_restoring_survival(f, &o->cluster, node, &survival);
     return true;
+}
+
+/* The status is never OK without a successor, even if the cause is only a note. */
+static void require_successor(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
+
+    if (!active || f->worst != OVNHA_FINE) {
+        return;
+    }
+    const struct ovnha_survival survival = ovnha_judge_loss(&o->cluster, o, active);
+
+    if (ovnha_survival_obstacle(&survival)) {
+        say_no_successor(o, active, &survival, f);
+    }
 }
 
 static void judge_survival(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -619,22 +640,6 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
  * All of it.
  */
 
-/* Findings of the same severity keep their order. */
-static void put_worst_first(struct ovnha_findings *findings)
-{
-    struct ovnha_finding *list = findings->finding;
-
-    for (size_t i = 1; i < findings->n; i++) {
-        const struct ovnha_finding one = list[i];
-        size_t at = i;
-
-        for (; at > 0 && list[at - 1].severity < one.severity; at--) {
-            list[at] = list[at - 1];
-        }
-        list[at] = one;
-    }
-}
-
 void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     memset(f, 0, sizeof *f);
@@ -677,7 +682,8 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_replaced_programs(f, &o->cluster);
     ovnha_find_unfinished_restore(f, o);
     ovnha_find_unfinished_commands(f, &o->cluster);
+    require_successor(o, f);
     ovnha_advise_on_outages(o, f);
     ovnha_check_advice(o, f);
-    put_worst_first(f);
+    ovnha_findings_sort(f);
 }

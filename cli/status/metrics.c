@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "cli/view/overview.h"
+#include "examination.h"
 #include "http.h"
 
 static void print(FILE *out, const struct ovnha_cli *cli)
@@ -14,7 +15,7 @@ static void print(FILE *out, const struct ovnha_cli *cli)
     struct ovnha_overview *overview = ovnha_overview_gather(cli->resource, NULL);
     struct ovnha_findings findings;
 
-    ovnha_overview_judge(overview, &findings);
+    ovnha_status_find(overview, &findings);
     ovnha_overview_print_metrics(out, overview, &findings, cli->listen != NULL);
     ovnha_overview_free(overview);
 }

@@ -115,9 +115,9 @@ static void add_findings(json_t *list, const struct ovnha_findings *findings)
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
 
-        json_array_append_new(list, json_pack("{s:s,s:s,s:o,s:s,s:o,s:s+}", "severity",
+        json_array_append_new(list, json_pack("{s:s,s:s,s:s?,s:o,s:s,s:o,s:s+}", "severity",
                                               ovnha_severities[one->severity].status,
-                                              "code", one->code, "node", text(one->node),
+                                              "code", one->code, "check", one->check, "node", text(one->node),
                                               "text", one->text, "next",
                                               text(ovnha_finding_next(one).text),
                                               "manual", OVNHA_MANUAL, one->code));

@@ -9,6 +9,8 @@
 
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
+#include "cli/view/quorum_device.h"
+#include "cli/view/quorum_promotion.h"
 #include "decision.h"
 #include "fold.h"
 #include "histories.h"
@@ -269,6 +271,28 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
  * The whole page.
  */
 
+static void print_witness(const struct page *page, const struct ovnha_overview *o)
+{
+    size_t n_votes = 0;
+
+    if (!ovnha_has_quorum_device(&o->cluster)) {
+        if (o->cluster_known && !o->may_ask && ovnha_cli_requires_quorum(o->cluster.db)) {
+            print_labelled(page, "witness", "unknown without root");
+        }
+        return;
+    }
+    label(page, "witness");
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].seen->votes.has_device_vote) {
+            fprintf(page->out, "%s %s", n_votes++ ? "" : "votes for", o->node[i].name);
+        }
+    }
+    if (n_votes == 0) {
+        put(page, OVNHA_RED, "does not vote");
+    }
+    fputc('\n', page->out);
+}
+
 static void print_summary(struct page *page, const struct ovnha_overview *o,
                           const struct ovnha_findings *findings)
 {
@@ -281,7 +305,6 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
              options[ovnha_overview_is_durable(o)][o->synchronous_strict]);
     const bool has_state = !ovnha_histories_are_undecided(o);
     const char *const lines[] = {
-        "quorum       {cluster.quorate}[, DC {cluster.coordinator}]\n",
         has_state ? "generation   {record.generation~}, number {record.number}, started "
                     "by {record.active}\n"
                   : "",
@@ -310,6 +333,8 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
 
     page->n = ovnha_values_of_all(o, findings, page->value);
     fputc('\n', page->out);
+    put_line(page, "quorum       {cluster.quorate}[, DC {cluster.coordinator}]\n");
+    print_witness(page, o);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         if (lines[i]) {
             put_line(page, lines[i]);

@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include <glib.h>
+
 #include "values.h"
 
 #define LABELS 7
@@ -97,6 +99,36 @@ static void put_findings(FILE *out, const struct ovnha_overview *o,
     }
 }
 
+static bool has_same_labels(const struct ovnha_finding *a, const struct ovnha_finding *b)
+{
+    return a->kind == b->kind && a->severity == b->severity &&
+           g_strcmp0(a->check, b->check) == 0;
+}
+
+static void put_codes(FILE *out, const struct ovnha_overview *o,
+                      const struct ovnha_findings *findings)
+{
+    put_head(out, "ovnha_finding",
+             "Number of findings with this code; check is that of ovnha doctor.", false);
+    for (size_t i = 0; i < findings->n; i++) {
+        const struct ovnha_finding *one = &findings->finding[i];
+        const char *const labels[] = {"resource", o->resource, "code", one->code,
+                                      "severity", ovnha_severities[one->severity].status,
+                                      one->check ? "check" : NULL, one->check, NULL};
+        size_t n = 0, n_earlier = 0;
+
+        for (size_t k = 0; k < findings->n; k++) {
+            if (has_same_labels(one, &findings->finding[k])) {
+                n++;
+                n_earlier += k < i;
+            }
+        }
+        if (n_earlier == 0) {
+            put_sample(out, "ovnha_finding", labels, (double)n);
+        }
+    }
+}
+
 void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *o,
                                   const struct ovnha_findings *findings,
                                   bool is_openmetrics)
@@ -114,6 +146,7 @@ void ovnha_overview_print_metrics(FILE *out, const struct ovnha_overview *o,
     put_families(out, all.value, ovnha_values_of_all(o, findings, all.value), &all, 1,
                  is_openmetrics);
     put_findings(out, o, findings);
+    put_codes(out, o, findings);
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &o->node[i];
 

@@ -66,43 +66,12 @@ struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *o)
                               : (struct ovnha_relay_count){0, 0};
 }
 
-/* The floating address that `resource` gives to `relay`, or NULL. */
-static const char *address_of(const struct ovnha_cli_cluster *cluster,
-                              const struct ovnha_cli_resource *resource,
-                              const struct ovnha_cli_resource *relay)
-{
-    if (strcmp(resource->type, "IPaddr2") != 0 || ovnha_cli_is_vip(cluster, resource)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < cluster->n_colocations; i++) {
-        const struct ovnha_cli_colocation *c = &cluster->colocation[i];
-
-        if (ovnha_cli_is_named(resource, c->resource) &&
-            ovnha_cli_is_named(relay, c->with) && ovnha_cli_score(c->score) > 0) {
-            return ovnha_cli_pairs_get(&resource->params, "ip");
-        }
-    }
-    return NULL;
-}
-
-bool ovnha_is_relay_address(const struct ovnha_cli_cluster *cluster,
-                            const struct ovnha_cli_resource *resource)
-{
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        if (ovnha_cli_is_relay(&cluster->resource[i]) &&
-            address_of(cluster, resource, &cluster->resource[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void print_addresses(FILE *out, const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_cli_resource *relay)
 {
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *one = &cluster->resource[i];
-        const char *address = address_of(cluster, one, relay);
+        const char *address = ovnha_cli_relay_address(cluster, one, relay);
 
         if (address && one->n_on > 0) {
             fprintf(out, "relay ip     %s on %s (%s)\n", address, one->on[0], one->id);
@@ -200,13 +169,13 @@ static void find_stopped_addresses(struct ovnha_findings *f,
 
     for (size_t i = 0; i < cluster->n_resources; i++) {
         if (cluster->resource[i].n_on > 0 &&
-            address_of(cluster, &cluster->resource[i], relay)) {
+            ovnha_cli_relay_address(cluster, &cluster->resource[i], relay)) {
             severity = OVNHA_WARNING; /* chassis have a list of the addresses */
         }
     }
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *one = &cluster->resource[i];
-        const char *address = address_of(cluster, one, relay);
+        const char *address = ovnha_cli_relay_address(cluster, one, relay);
 
         if (address && one->n_on == 0) {
             ovnha_findings_add(f, severity, OVNHA_FINDING_RELAY_ADDRESS_DOWN, "",

@@ -18,7 +18,4 @@ void ovnha_print_relays(FILE *out, const struct ovnha_overview *overview);
 void ovnha_find_lost_relays(struct ovnha_findings *findings,
                             const struct ovnha_overview *overview);
 
-bool ovnha_is_relay_address(const struct ovnha_cli_cluster *cluster,
-                            const struct ovnha_cli_resource *resource);
-
 #endif

@@ -17,6 +17,7 @@
 #include "cli/base/terminal.h"
 #include "cli/view/lockout.h"
 #include "cli/view/overview.h"
+#include "examination.h"
 
 static bool uses_colour(void)
 {
@@ -26,12 +27,24 @@ static bool uses_colour(void)
            !(terminal && strcmp(terminal, "dumb") == 0);
 }
 
+/* In an outage, nothing may delay the status or distract from its cause. */
+void ovnha_status_find(const struct ovnha_overview *overview,
+                       struct ovnha_findings *findings)
+{
+    ovnha_overview_judge(overview, findings);
+    if (overview->cluster_known && findings->worst != OVNHA_CRITICAL) {
+        const struct ovnha_doctor_facts facts = ovnha_doctor_look(overview);
+
+        ovnha_add_examination(&facts, findings);
+    }
+}
+
 int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
                    const struct ovnha_overview *overview)
 {
     struct ovnha_findings findings;
 
-    ovnha_overview_judge(overview, &findings);
+    ovnha_status_find(overview, &findings);
     if (cli->json) {
         ovnha_cli_json_print(out, ovnha_overview_to_json(overview, &findings));
     } else if (overview->cluster_known || overview->helper_known) {

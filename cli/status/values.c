@@ -8,6 +8,7 @@
 #include "relays.h"
 
 #include "cli/view/durability.h"
+#include "cli/view/quorum_device.h"
 
 /* A string, whose metric is `is_it` if that is `known`. */
 static struct ovnha_datum word(const char *value, bool known, bool is_it)
@@ -146,6 +147,9 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"sources.helper.trouble", text(o->helper_trouble), NO_METRIC},
         {"cluster.quorate", truth(asked, cluster->quorate), "ovnha_quorate",
          "Whether this partition has quorum."},
+        {"cluster.witness",
+         truth(ovnha_has_quorum_device(cluster), ovnha_device_votes_for_all(cluster)),
+         "ovnha_witness_up", "Whether the quorum device votes for every online node."},
         {"cluster.coordinator", text(asked ? cluster->dc : ""), NO_METRIC},
         {"cluster.maintenance", truth(asked, cluster->maintenance_mode), NO_METRIC},
         {"cluster.guarded", truth(asked, o->guarded), NO_METRIC},
@@ -281,6 +285,9 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
          "ovnha_node_vip", "Whether the virtual IP is on the node."},
         {"standby", truth(here, seen->standby), NO_METRIC},
         {"maintenance", truth(here, seen->maintenance), NO_METRIC},
+        {"witness_vote", truth(seen->votes.of_device > 0, seen->votes.has_device_vote),
+         "ovnha_node_witness_vote",
+         "Whether the node has the vote of the quorum device."},
         {"unclean", truth(here, seen->unclean), NO_METRIC},
         {"managed", truth(here, seen->managed), NO_METRIC},
         {"blocked", truth(here, seen->blocked), NO_METRIC},

@@ -53,10 +53,38 @@ bool ovnha_cli_role_runs(enum ovnha_cli_role role)
  * Look-ups.
  */
 
+void ovnha_cli_index(GHashTable *positions, const char *name, size_t position)
+{
+    if (!g_hash_table_contains(positions, name)) {
+        g_hash_table_insert(positions, (char *)name, GSIZE_TO_POINTER(position));
+    }
+}
+
+/* SIZE_MAX if the name is absent. */
+static size_t position_of(GHashTable *positions, const char *name)
+{
+    void *position;
+
+    if (!g_hash_table_lookup_extended(positions, name, NULL, &position)) {
+        return SIZE_MAX;
+    }
+    return GPOINTER_TO_SIZE(position);
+}
+
+struct ovnha_cli_node *ovnha_cli_host_of(const struct ovnha_cli_cluster *cluster,
+                                         const char *guest)
+{
+    const size_t i = position_of(cluster->documents->hosts, guest);
+
+    return i < cluster->n_nodes ? &cluster->node[i] : NULL;
+}
+
 const struct ovnha_cli_node *
 ovnha_cli_cluster_node(const struct ovnha_cli_cluster *cluster, const char *name)
 {
-    for (size_t i = 0; i < cluster->n_nodes; i++) {
+    size_t i = cluster->documents ? position_of(cluster->documents->nodes, name) : 0;
+
+    for (; i < cluster->n_nodes; i++) {
         if (strcmp(cluster->node[i].name, name) == 0) {
             return &cluster->node[i];
         }
@@ -67,7 +95,9 @@ ovnha_cli_cluster_node(const struct ovnha_cli_cluster *cluster, const char *name
 const struct ovnha_cli_resource *
 ovnha_cli_cluster_resource(const struct ovnha_cli_cluster *cluster, const char *id)
 {
-    for (size_t i = 0; i < cluster->n_resources; i++) {
+    size_t i = cluster->documents ? position_of(cluster->documents->resources, id) : 0;
+
+    for (; i < cluster->n_resources; i++) {
         if (strcmp(cluster->resource[i].id, id) == 0) {
             return &cluster->resource[i];
         }
@@ -181,6 +211,11 @@ bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_
         (void)ovnha_cli_take_record(cluster, text);
     }
     return true;
+}
+
+bool ovnha_cli_has_status(const struct ovnha_cli_cluster *cluster)
+{
+    return cluster->n_nodes > 0;
 }
 
 size_t ovnha_cli_cluster_count_running(const struct ovnha_cli_cluster *cluster)

@@ -352,6 +352,8 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text);
  * from the reply, or keeps the CIB's.  Returns false if the reply has no valid state. */
 bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_t *reply);
 
+/* False for a configuration alone, which has no `node`. */
+bool ovnha_cli_has_status(const struct ovnha_cli_cluster *cluster);
 size_t ovnha_cli_cluster_count_running(const struct ovnha_cli_cluster *cluster);
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster);
 /* The one that has the promoted role; NULL when nobody has it, or several have. */

@@ -157,6 +157,7 @@ static void read_primitive(struct ovnha_cli_cluster *cluster, const xmlNode *pri
         .all_meta = read_meta(cluster, OVNHA_SCOPE_META, primitive),
         .managed = true,
     };
+    ovnha_cli_index(cluster->documents->resources, resource->id, cluster->n_resources - 1);
     read_ops(cluster, resource, primitive, primitive);
     read_ops(cluster, resource, primitive, ovnha_resource_template(primitive));
     if (top) {
@@ -215,12 +216,30 @@ static void add_location(const struct ovnha_location *location, void *aux)
     }
 }
 
+static void note_placement(const struct ovnha_cli_cluster *cluster,
+                           const struct ovnha_cli_location *location)
+{
+    const long score = ovnha_cli_score(location->score);
+
+    if (location->inactive || location->role[0]) {
+        return;
+    }
+    if (score == -OVNHA_CLI_INFINITE) {
+        g_hash_table_add(cluster->documents->forbidden, (char *)location->node);
+    } else if (score >= 0) {
+        g_hash_table_add(cluster->documents->allowed, (char *)location->node);
+    }
+}
+
 void ovnha_cli_read_locations(struct ovnha_cli_cluster *cluster)
 {
     const struct ovnha_config *config = config_of(cluster);
 
     ovnha_locations_visit(config, ovnha_resource_find(config->resources, cluster->db->id),
                           add_location, cluster);
+    for (size_t i = 0; i < cluster->n_locations; i++) {
+        note_placement(cluster, &cluster->location[i]);
+    }
 }
 
 /*
@@ -264,27 +283,42 @@ static void add_order(struct ovnha_cli_cluster *cluster, const xmlNode *node,
                                                        : "Mandatory"};
 }
 
-/* The resource after `resource`, or the first one, that an end names: by its ID, or by a
- * template or a tag. */
-static const xmlNode *next_named(const struct ovnha_config *config, const struct end *end,
-                                 const xmlNode *resource)
+/* Adds the IDs of the resources that `id` names: itself, the members of a tag, or the
+ * users of a template.  A tag cannot contain a tag. */
+static void collect_named(const struct ovnha_config *config, const char *id,
+                          bool may_be_tag, GPtrArray *ids)
 {
-    do {
-        resource = ovnha_resource_next(config->resources, resource);
-    } while (resource && !ovnha_constraint_names(config, end->resource, resource));
-    return resource;
+    const xmlNode *named = ovnha_xml_indexed(config->resources, id);
+
+    if (named && may_be_tag && ovnha_xml_is(named, "tag")) {
+        for (const xmlNode *one = ovnha_xml_child(named, "obj_ref"); one;
+             one = ovnha_xml_next(one)) {
+            collect_named(config, ovnha_xml_get(one, "id"), false, ids);
+        }
+    } else if (ovnha_resource_find(config->resources, id)) {
+        g_ptr_array_add(ids, (char *)id);
+    } else {
+        for (const xmlNode *one = NULL;
+             (one = ovnha_resource_next(config->resources, one));) {
+            if (ovnha_xml_attribute_is(one, "template", id)) {
+                g_ptr_array_add(ids, (char *)ovnha_xml_get(one, "id"));
+            }
+        }
+    }
 }
 
 static void add_named(struct ovnha_cli_cluster *cluster, const xmlNode *node,
                       const struct end *one, const struct end *other, add_pair *add)
 {
-    const struct ovnha_config *config = config_of(cluster);
+    g_autoptr(GPtrArray) ones = g_ptr_array_new();
+    g_autoptr(GPtrArray) others = g_ptr_array_new();
 
-    for (const xmlNode *a = NULL; (a = next_named(config, one, a));) {
-        for (const xmlNode *b = NULL; (b = next_named(config, other, b));) {
-            add(cluster, node,
-                &(struct end){ovnha_xml_get(a, "id"), one->role, one->action},
-                &(struct end){ovnha_xml_get(b, "id"), other->role, other->action});
+    collect_named(config_of(cluster), one->resource, true, ones);
+    collect_named(config_of(cluster), other->resource, true, others);
+    for (size_t a = 0; a < ones->len; a++) {
+        for (size_t b = 0; b < others->len; b++) {
+            add(cluster, node, &(struct end){ones->pdata[a], one->role, one->action},
+                &(struct end){others->pdata[b], other->role, other->action});
         }
     }
 }
@@ -379,4 +413,10 @@ void ovnha_cli_read_cib(struct ovnha_cli_cluster *cluster)
         }
     }
     read_constraints(cluster, config->constraints);
+    for (const xmlNode *state =
+             ovnha_xml_child(ovnha_xml_child(config->root, "status"), "node_state");
+         state; state = ovnha_xml_next(state)) {
+        g_hash_table_insert(cluster->documents->states,
+                            (char *)ovnha_xml_get(state, "uname"), (xmlNode *)state);
+    }
 }

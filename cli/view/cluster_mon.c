@@ -23,16 +23,9 @@ static bool is_true(const xmlNode *node, const char *attribute)
 static struct ovnha_cli_resource *find_resource(struct ovnha_cli_cluster *cluster,
                                                 const char *id)
 {
-    const size_t length = strcspn(id, ":");
+    g_autofree char *name = g_strndup(id, strcspn(id, ":"));
 
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const char *name = cluster->resource[i].id;
-
-        if (strlen(name) == length && strncmp(name, id, length) == 0) {
-            return &cluster->resource[i];
-        }
-    }
-    return NULL;
+    return (struct ovnha_cli_resource *)ovnha_cli_cluster_resource(cluster, name);
 }
 
 /*
@@ -60,6 +53,7 @@ static void read_nodes(struct ovnha_cli_cluster *cluster, const xmlNode *section
         if (container[0] && !find_resource(cluster, container)) {
             continue;
         }
+        ovnha_cli_index(cluster->documents->nodes, ovnha_xml_get(node, "name"), cluster->n_nodes);
         *OVNHA_CLI_ADD(cluster->node, cluster->n_nodes) = (struct ovnha_cli_node){
             .name = ovnha_xml_get(node, "name"),
             .id = ovnha_xml_get(node, "id"),
@@ -87,13 +81,9 @@ static struct ovnha_cli_node *find_node(struct ovnha_cli_cluster *cluster,
                                         const xmlNode *named, const char *attribute)
 {
     const char *name = ovnha_xml_get(named, attribute);
+    struct ovnha_cli_node *host = ovnha_cli_host_of(cluster, name);
 
-    for (size_t i = 0; i < cluster->n_nodes && name[0]; i++) {
-        if (strcmp(cluster->node[i].container, name) == 0) {
-            return &cluster->node[i];
-        }
-    }
-    return (struct ovnha_cli_node *)ovnha_cli_cluster_node(cluster, name);
+    return host ? host : (struct ovnha_cli_node *)ovnha_cli_cluster_node(cluster, name);
 }
 
 static const char *host_of(struct ovnha_cli_cluster *cluster, const xmlNode *named)
@@ -106,14 +96,22 @@ static const char *host_of(struct ovnha_cli_cluster *cluster, const xmlNode *nam
 static void read_rejection(struct ovnha_cli_cluster *cluster, const char *node,
                            const char *attribute, const char *value)
 {
-    char name[300];
+    static const char prefix[] = "ovnha-", suffix[] = "-rejected";
 
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        snprintf(name, sizeof name, "ovnha-%s-rejected", cluster->resource[i].id);
-        if (strcmp(name, attribute) == 0 && strcmp(value, "none") != 0) {
-            *OVNHA_CLI_ADD(cluster->rejection, cluster->n_rejections) =
-                (struct ovnha_cli_rejection){node, cluster->resource[i].id, value};
-        }
+    if (!g_str_has_prefix(attribute, prefix) || strcmp(value, "none") == 0) {
+        return;
+    }
+    const char *rest = attribute + strlen(prefix);
+
+    if (!g_str_has_suffix(rest, suffix)) {
+        return;
+    }
+    g_autofree char *id = g_strndup(rest, strlen(rest) - strlen(suffix));
+    const struct ovnha_cli_resource *resource = ovnha_cli_cluster_resource(cluster, id);
+
+    if (resource) {
+        *OVNHA_CLI_ADD(cluster->rejection, cluster->n_rejections) =
+            (struct ovnha_cli_rejection){node, resource->id, value};
     }
 }
 
@@ -258,6 +256,8 @@ static void read_containers(struct ovnha_cli_cluster *cluster, const xmlNode *no
 
         if (host) {
             host->container = ovnha_xml_get(node, "name");
+            ovnha_cli_index(cluster->documents->hosts, host->container,
+                            (size_t)(host - cluster->node));
         }
     }
 }
@@ -342,6 +342,20 @@ static bool hides_reason(const struct ovnha_cli_resource *resource)
     return !resource || !resource->provider || strcmp(resource->provider, "ovnha") != 0;
 }
 
+/* The resource with the longest ID that begins the key "RESOURCE_TASK_INTERVAL". */
+static const struct ovnha_cli_resource *
+find_by_key(const struct ovnha_cli_cluster *cluster, const char *key)
+{
+    g_autofree char *id = g_strdup(key);
+    const struct ovnha_cli_resource *resource = nullptr;
+
+    for (char *end; !resource && (end = strrchr(id, '_'));) {
+        *end = '\0';
+        resource = ovnha_cli_cluster_resource(cluster, id);
+    }
+    return resource;
+}
+
 static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "failure"); node;
@@ -349,24 +363,14 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
         const char *key = ovnha_xml_get(node, "op_key");
         struct ovnha_cli_failure *failure =
             OVNHA_CLI_ADD(cluster->failure, cluster->n_failures);
-        const struct ovnha_cli_resource *resource = nullptr;
+        const struct ovnha_cli_resource *resource = find_by_key(cluster, key);
 
         *failure =
-            (struct ovnha_cli_failure){.resource = "",
+            (struct ovnha_cli_failure){.resource = resource ? resource->id : "",
                                        .node = host_of(cluster, node),
                                        .task = ovnha_xml_get(node, "task"),
                                        .reason = read_reason(node),
                                        .when = ovnha_xml_get(node, "last-rc-change")};
-        for (size_t i = 0; i < cluster->n_resources; i++) {
-            const char *id = cluster->resource[i].id;
-            const size_t length = strlen(id);
-
-            if (strncmp(key, id, length) == 0 && key[length] == '_' &&
-                length > strlen(failure->resource)) {
-                failure->resource = id;
-                resource = &cluster->resource[i];
-            }
-        }
         if (hides_reason(resource)) {
             failure->reason = ovnha_xml_get(node, "exitstatus");
         }

@@ -18,23 +18,16 @@ static const xmlNode *element_of(const struct ovnha_cli_cluster *cluster,
 bool ovnha_cli_is_placeable(const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_config_node *node)
 {
-    bool allowed =
-        node->bundle ||
-        ovnha_boolean_or(ovnha_cli_cluster_property(cluster, "symmetric-cluster", NULL),
-                         true);
+    const char *symmetric =
+        ovnha_cli_cluster_property(cluster, "symmetric-cluster", NULL);
 
-    for (size_t i = 0; i < cluster->n_locations; i++) {
-        const struct ovnha_cli_location *one = &cluster->location[i];
-
-        if (!one->inactive && !one->role[0] && strcmp(one->node, node->name) == 0 &&
-            ovnha_cli_is_named(cluster->db, one->resource)) {
-            if (ovnha_cli_score(one->score) == -OVNHA_CLI_INFINITE) {
-                return false;
-            }
-            allowed = allowed || ovnha_cli_score(one->score) >= 0;
-        }
+    if (g_hash_table_contains(cluster->documents->forbidden, node->name)) {
+        return false;
     }
-    return allowed;
+    if (node->bundle || ovnha_boolean_or(symmetric, true)) {
+        return true;
+    }
+    return g_hash_table_contains(cluster->documents->allowed, node->name);
 }
 
 /* A cluster can have many remote nodes for other resources. */
@@ -95,12 +88,9 @@ static const char *choose_node(const struct ovnha_cli_cluster *cluster)
 /* The host of a bundle's guest, if it runs; any other node itself. */
 static const char *host_of(const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    for (size_t i = 0; i < cluster->n_nodes && node[0]; i++) {
-        if (strcmp(cluster->node[i].container, node) == 0) {
-            return cluster->node[i].name;
-        }
-    }
-    return node;
+    const struct ovnha_cli_node *host = ovnha_cli_host_of(cluster, node);
+
+    return host ? host->name : node;
 }
 
 /* Rules see the databases of a bundle on a guest, and other resources on its host. */

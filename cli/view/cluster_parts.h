@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_VIEW_CLUSTER_PARTS_H
 #define OVNHA_CLI_VIEW_CLUSTER_PARTS_H
 
+#include <glib.h>
+
 #include "agent/cib/config.h"
 #include "agent/cib/resources.h"
 #include "agent/cib/xml.h"
@@ -18,7 +20,19 @@ void *ovnha_cli_grow(void *list, size_t n, size_t size);
 struct ovnha_cli_documents {
     xmlDoc *mon, *cib;
     struct ovnha_config config;
+    /* From a name to its position in the cluster's `resource` or `node`.  `hosts` has the
+     * names of the containers. */
+    GHashTable *resources, *nodes, *hosts;
+    GHashTable *states; /* from a node's name to its <node_state> */
+    /* The names of the nodes that constraints allow and forbid for the databases. */
+    GHashTable *allowed, *forbidden;
 };
+
+/* The first position of a name counts. */
+void ovnha_cli_index(GHashTable *positions, const char *name, size_t position);
+/* The host of a bundle's guest, or NULL. */
+struct ovnha_cli_node *ovnha_cli_host_of(const struct ovnha_cli_cluster *cluster,
+                                         const char *guest);
 
 /* The properties, the resources without their parameters, colocations and orders. */
 void ovnha_cli_read_cib(struct ovnha_cli_cluster *cluster);

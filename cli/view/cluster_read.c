@@ -69,13 +69,16 @@ static void mark_followers(struct ovnha_cli_cluster *cluster)
     for (size_t i = 0; i < cluster->n_colocations; i++) {
         const struct ovnha_cli_colocation *c = &cluster->colocation[i];
 
+        const bool is_with_role = ovnha_cli_is_named(cluster->db, c->with) &&
+                                  strcmp(c->with_role, OVNHA_WORD_PROMOTED) == 0;
+
+        if (!is_with_role || ovnha_cli_score(c->score) < 0) {
+            continue;
+        }
         for (size_t r = 0; r < cluster->n_resources; r++) {
             struct ovnha_cli_resource *resource = &cluster->resource[r];
 
-            if (resource != cluster->db && ovnha_cli_is_named(resource, c->resource) &&
-                ovnha_cli_is_named(cluster->db, c->with) &&
-                strcmp(c->with_role, OVNHA_WORD_PROMOTED) == 0 &&
-                ovnha_cli_score(c->score) >= 0) {
+            if (resource != cluster->db && ovnha_cli_is_named(resource, c->resource)) {
                 resource->with_promoted = true;
             }
         }
@@ -130,6 +133,12 @@ static enum ovnha_result take_documents(xmlDoc *mon, xmlDoc *cib, const char *re
                                           .now = (int64_t)time(NULL) * 1000};
     documents->mon = mon;
     documents->cib = cib;
+    documents->resources = g_hash_table_new(g_str_hash, g_str_equal);
+    documents->nodes = g_hash_table_new(g_str_hash, g_str_equal);
+    documents->hosts = g_hash_table_new(g_str_hash, g_str_equal);
+    documents->states = g_hash_table_new(g_str_hash, g_str_equal);
+    documents->allowed = g_hash_table_new(g_str_hash, g_str_equal);
+    documents->forbidden = g_hash_table_new(g_str_hash, g_str_equal);
     if (!documents->mon || !documents->cib) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not valid XML",
                           documents->mon ? "the CIB" : "the output of crm_mon");
@@ -285,6 +294,12 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     free(cluster->bundle.words);
     if (cluster->documents) {
         ovnha_config_close(&cluster->documents->config);
+        g_hash_table_unref(cluster->documents->resources);
+        g_hash_table_unref(cluster->documents->nodes);
+        g_hash_table_unref(cluster->documents->hosts);
+        g_hash_table_unref(cluster->documents->states);
+        g_hash_table_unref(cluster->documents->allowed);
+        g_hash_table_unref(cluster->documents->forbidden);
         xmlFreeDoc(cluster->documents->mon);
         xmlFreeDoc(cluster->documents->cib);
         free(cluster->documents);

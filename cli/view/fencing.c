@@ -7,10 +7,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "agent/cib/constraints.h"
 #include "agent/cib/xml.h"
 #include "libovnha/rules/fencing_turn.h"
 #include "cluster_parts.h"
 #include "libovnha/base/text_match.h"
+#include "quorum_promotion.h"
 #include "relay.h"
 
 #define SEPARATORS " \t\n,;"
@@ -121,19 +123,11 @@ static bool names(const xmlNode *level, const char *node)
     return strcasecmp(ovnha_xml_get(level, "target"), node) == 0;
 }
 
-static bool targets(const struct ovnha_config *config, const xmlNode *level,
+static bool selects(const struct ovnha_config *config, const xmlNode *level,
                     const char *node)
 {
     const char *pattern = ovnha_xml_get(level, "target-pattern");
     const char *attribute = ovnha_xml_get(level, "target-attribute");
-
-    /* The fencer uses one topology for a node, and prefers the one with its name. */
-    for (const xmlNode *one = ovnha_xml_child(level->parent, "fencing-level"); one;
-         one = ovnha_xml_next(one)) {
-        if (names(one, node)) {
-            return names(level, node);
-        }
-    }
 
     if (pattern[0]) {
         return matches(pattern, node);
@@ -181,17 +175,22 @@ static void add_topology(const struct ovnha_cli_cluster *cluster, const char *no
     const xmlNode *topology = ovnha_xml_child(
         ovnha_xml_child(config->root, "configuration"), "fencing-topology");
 
+    /* The fencer uses one topology for a node, and prefers the one with its name. */
+    for (const xmlNode *one = ovnha_xml_child(topology, "fencing-level"); one;
+         one = ovnha_xml_next(one)) {
+        plan->has_own_topology |= names(one, node);
+    }
     for (long index = 1; index <= OVNHA_FENCING_LEVELS; index++) {
         struct ovnha_fencing_level *level = &plan->level[plan->n];
 
         for (const xmlNode *one = ovnha_xml_child(topology, "fencing-level"); one;
              one = ovnha_xml_next(one)) {
-            const bool has_index = strtol(ovnha_xml_get(one, "index"), NULL, 10) == index;
-
-            if (has_index && targets(config, one, node)) {
+            if (strtol(ovnha_xml_get(one, "index"), NULL, 10) != index) {
+                continue;
+            }
+            if (plan->has_own_topology ? names(one, node) : selects(config, one, node)) {
                 add_devices(cluster, ovnha_xml_get(one, "devices"), node, level);
                 plan->has_watchdog |= list_has(ovnha_xml_get(one, "devices"), "watchdog");
-                plan->has_own_topology |= names(one, node);
             }
         }
         plan->n += level->n > 0 || level->is_incomplete;
@@ -296,10 +295,39 @@ bool ovnha_is_disabled(const struct ovnha_cli_resource *device)
     return role && strcasecmp(role, "Stopped") == 0;
 }
 
+struct ban_search {
+    const char *node;
+    bool is_found;
+};
+
+static void find_ban(const struct ovnha_location *location, void *aux)
+{
+    struct ban_search *search = aux;
+
+    for (size_t i = 0; i < location->n_scores; i++) {
+        if (strcmp(location->score[i].node, search->node) == 0) {
+            search->is_found |= ovnha_cli_score(location->score[i].score) < 0;
+        }
+    }
+}
+
+static bool is_banned_in_cib(const struct ovnha_config *config, const char *id,
+                             const char *node)
+{
+    struct ban_search search = {.node = node};
+
+    ovnha_locations_visit(config, ovnha_resource_find(config->resources, id), find_ban,
+                          &search);
+    return search.is_found;
+}
+
 /* For the fencer, any negative score is a ban. */
 bool ovnha_is_device_banned(const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_cli_resource *device, const char *node)
 {
+    if (!ovnha_cli_has_status(cluster)) {
+        return is_banned_in_cib(&cluster->documents->config, device->id, node);
+    }
     for (size_t i = 0; i < cluster->n_bans; i++) {
         const struct ovnha_cli_ban *ban = &cluster->ban[i];
 
@@ -330,10 +358,17 @@ static bool has_failed_on(const struct ovnha_cli_cluster *cluster,
     return false;
 }
 
+static bool may_be_online(const struct ovnha_cli_cluster *cluster, const char *name)
+{
+    const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
+
+    return node ? node->online : !ovnha_cli_has_status(cluster);
+}
+
 /* The fencer also uses a device that is not started, unless it is disabled or banned. */
 static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster *cluster,
                                                  const struct ovnha_cli_resource *device,
-                                                 const struct ovnha_cli_node *target)
+                                                 const char *target)
 {
     struct ovnha_cli_fencing_gap gap = {OVNHA_GAP_NONE, device->id};
 
@@ -341,18 +376,15 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
         gap.kind = OVNHA_GAP_DISABLED;
         return gap;
     }
-    for (size_t i = 0; i < cluster->n_nodes; i++) {
-        const struct ovnha_cli_node *other = &cluster->node[i];
+    for (size_t i = 0; i < ovnha_cli_count_cluster_nodes(cluster); i++) {
+        const char *other = cluster->documents->config.node[i].name;
 
-        if (other == target || !other->online) {
+        if (strcmp(other, target) == 0 || !may_be_online(cluster, other)) {
             continue;
         }
-        if (!ovnha_cli_is_corosync_node(cluster, other->name)) {
-            continue;
-        }
-        if (ovnha_is_device_banned(cluster, device, other->name)) {
+        if (ovnha_is_device_banned(cluster, device, other)) {
             gap.kind = OVNHA_GAP_BANNED;
-        } else if (has_failed_on(cluster, device, other->name)) {
+        } else if (has_failed_on(cluster, device, other)) {
             gap.kind = OVNHA_GAP_FAILED;
         } else {
             gap.kind = OVNHA_GAP_NONE;
@@ -364,7 +396,7 @@ static struct ovnha_cli_fencing_gap judge_device(const struct ovnha_cli_cluster 
 
 static struct ovnha_cli_fencing_gap judge_level(const struct ovnha_cli_cluster *cluster,
                                                 const struct ovnha_fencing_level *level,
-                                                const struct ovnha_cli_node *target)
+                                                const char *target)
 {
     for (size_t i = 0; i < level->n; i++) {
         const struct ovnha_cli_fencing_gap gap =
@@ -377,10 +409,10 @@ static struct ovnha_cli_fencing_gap judge_level(const struct ovnha_cli_cluster *
     return judge_effect(level);
 }
 
-static struct ovnha_cli_fencing_gap find_gap(const struct ovnha_cli_cluster *cluster,
-                                             const struct ovnha_cli_node *target)
+struct ovnha_cli_fencing_gap
+ovnha_find_fencing_gap(const struct ovnha_cli_cluster *cluster, const char *target)
 {
-    const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target->name);
+    const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(cluster, target);
     struct ovnha_cli_fencing_gap best = {
         plan.has_watchdog ? OVNHA_GAP_NONE : OVNHA_GAP_NO_DEVICE, ""};
 
@@ -440,7 +472,7 @@ void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster)
         struct ovnha_cli_node *node = &cluster->node[i];
 
         if (ovnha_cli_is_corosync_node(cluster, node->name)) {
-            node->fencing_gap = find_gap(cluster, node);
+            node->fencing_gap = ovnha_find_fencing_gap(cluster, node->name);
             node->needs_sbd = ovnha_fencing_plan_for(cluster, node->name).has_watchdog;
         }
     }

@@ -59,6 +59,10 @@ bool ovnha_is_fencing_pending(const struct ovnha_cli_cluster *cluster, const cha
 bool ovnha_cli_is_corosync_node(const struct ovnha_cli_cluster *cluster,
                                 const char *name);
 
+/* Why the cluster node `target` could not be fenced, if fencing is enabled. */
+struct ovnha_cli_fencing_gap
+ovnha_find_fencing_gap(const struct ovnha_cli_cluster *cluster, const char *target);
+
 /* Sets `fencing_gap` and `needs_sbd` in each node.  The status and the parameters have
  * been read. */
 void ovnha_cli_read_fencing_gaps(struct ovnha_cli_cluster *cluster);

@@ -99,9 +99,13 @@ static bool is_shared(const struct subject *s)
 {
     for (size_t i = 0; i < s->cluster->n_nodes; i++) {
         const char *name = s->cluster->node[i].name;
+
+        if (strcmp(name, s->target) == 0 || !ovnha_device_covers(s->device, name)) {
+            continue;
+        }
         const struct ovnha_fencing_plan plan = ovnha_fencing_plan_for(s->cluster, name);
 
-        if (strcmp(name, s->target) != 0 && uses(&plan, s->device)) {
+        if (uses(&plan, s->device)) {
             return true;
         }
     }

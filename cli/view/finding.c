@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <ovnha/text.h>
 
@@ -57,25 +58,41 @@ bool ovnha_findings_contain(const struct ovnha_findings *findings,
     return false;
 }
 
-/* What has been found before gives way to it, and it has the worse severity then. */
-static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
+static void drop(struct ovnha_findings *findings, size_t i)
 {
-    size_t n = 0;
+    findings->n--;
+    memmove(&findings->finding[i], &findings->finding[i + 1],
+            (findings->n - i) * sizeof findings->finding[i]);
+}
 
-    for (size_t i = 0; i < findings->n; i++) {
-        const struct ovnha_finding *one = &findings->finding[i];
+static size_t find_least_severe(const struct ovnha_findings *findings)
+{
+    size_t least = 0;
 
-        if (!is_same(one, &finding)) {
-            findings->finding[n++] = *one;
-        } else if (one->severity > finding.severity) {
-            finding.severity = one->severity;
+    for (size_t i = 1; i < findings->n; i++) {
+        if (findings->finding[i].severity <= findings->finding[least].severity) {
+            least = i;
         }
     }
-    n -= n == OVNHA_FINDINGS_MAX;
-    findings->finding[n] = finding;
-    findings->n = n + 1;
-    findings->worst =
-        finding.severity > findings->worst ? finding.severity : findings->worst;
+    return least;
+}
+
+/* A repeated finding moves to the end, where it gets its remedy, and keeps the worse
+ * severity. */
+static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (is_same(&findings->finding[i], &finding)) {
+            finding.severity = MAX(finding.severity, findings->finding[i].severity);
+            drop(findings, i);
+            break;
+        }
+    }
+    if (findings->n == OVNHA_FINDINGS_MAX) {
+        drop(findings, find_least_severe(findings));
+    }
+    findings->finding[findings->n++] = finding;
+    findings->worst = MAX(findings->worst, finding.severity);
 }
 
 void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity severity,
@@ -84,6 +101,7 @@ void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity sev
 {
     struct ovnha_finding finding = {.severity = severity,
                                     .kind = kind,
+                                    .check = findings->check,
                                     .code = findings->check ? findings->check
                                                             : kinds[kind].code};
     va_list args;
@@ -103,6 +121,27 @@ void ovnha_findings_take(struct ovnha_findings *findings,
         if (from->finding[i].severity >= severity) {
             add(findings, from->finding[i]);
         }
+    }
+}
+
+void ovnha_findings_adopt(struct ovnha_findings *findings, struct ovnha_finding finding)
+{
+    finding.code = kinds[finding.kind].code;
+    add(findings, finding);
+}
+
+void ovnha_findings_sort(struct ovnha_findings *findings)
+{
+    struct ovnha_finding *list = findings->finding;
+
+    for (size_t i = 1; i < findings->n; i++) {
+        const struct ovnha_finding one = list[i];
+        size_t at = i;
+
+        for (; at > 0 && list[at - 1].severity < one.severity; at--) {
+            list[at] = list[at - 1];
+        }
+        list[at] = one;
     }
 }
 

@@ -35,6 +35,7 @@ struct ovnha_finding {
     enum ovnha_severity severity; /* FINE: worth a word */
     enum ovnha_finding_kind kind;
     const char *code;              /* for output: of the kind, or of doctor's check */
+    const char *check;             /* of doctor, if it has found this; or NULL */
     char node[OVNHA_NODE_SIZE];    /* "": the cluster */
     char text[OVNHA_FINDING_TEXT]; /* one sentence without a full stop */
     struct ovnha_remedy remedy;
@@ -53,7 +54,7 @@ struct ovnha_findings {
     struct ovnha_finding finding[OVNHA_FINDINGS_MAX];
 };
 
-/* When there are too many, the last one is replaced. */
+/* When there are too many, one of the least severe is dropped. */
 void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity severity,
                         enum ovnha_finding_kind kind, const char *node,
                         const char *format, ...) OVNHA_PRINTF(5, 6);
@@ -71,6 +72,11 @@ bool ovnha_findings_contain(const struct ovnha_findings *findings,
 /* Those of `from` that are as severe as that. */
 void ovnha_findings_take(struct ovnha_findings *findings,
                          const struct ovnha_findings *from, enum ovnha_severity severity);
+
+/* Adds a finding of doctor under the code of its kind. */
+void ovnha_findings_adopt(struct ovnha_findings *findings, struct ovnha_finding finding);
+/* The worst first.  Findings of the same severity keep their order. */
+void ovnha_findings_sort(struct ovnha_findings *findings);
 
 /* With no code of its own, and of no node. */
 #define ovnha_say(findings, severity, ...)                                               \

@@ -20,6 +20,8 @@ enum ovnha_finding_trait {
     X(OTHER_HISTORY, "other-history", 0, "WARNING. A node does not replicate, because its history is another cluster's or conflicts with the site's.") \
     X(NO_CLUSTER, "no-cluster", 0, "UNKNOWN. Pacemaker did not respond.") \
     X(NOT_ASKED, "not-asked", 0, "WARNING, UNKNOWN or OK. The local daemon did not respond, or could not be queried.") \
+    X(DOCTOR, "doctor", 0, "WARNING. Clients are served, but the check of `ovnha doctor` in `check` has a critical finding.") \
+    X(UNCHECKED, "unchecked", 0, "OK; UNKNOWN if Corosync did not respond in time. The checks of `ovnha doctor` that `text` names could not run.") \
     X(NOT_GUARDED, "not-guarded", 0, "OK. The ovnha daemon does not run, because `guard=no` is set or the resource is in an unguarded bundle.") \
     X(QUORUM_IGNORED, "quorum-ignored", 0, "OK. There is no quorum, and `no-quorum-policy=ignore` is set. Replaces `no-quorum`.") \
     X(NO_DC, "no-dc", 0, "WARNING. Pacemaker has no DC.") \
@@ -41,11 +43,11 @@ enum ovnha_finding_trait {
     X(NO_GENERATION, "no-generation", 0, "WARNING. No node has ever been promoted.") \
     X(NONE_IN_SYNC, "none-in-sync", 0, "CRITICAL. No node is in sync.") \
     X(ONE_IN_SYNC, "one-in-sync", 0, "WARNING. Only one node is in sync, so no failover is possible.") \
-    X(NO_SUCCESSOR, "no-successor", 0, "WARNING. Several nodes are in sync, but none could take over if the active node were lost now.") \
+    X(NO_SUCCESSOR, "no-successor", 0, "WARNING. No node could take over if the active node were lost now, or the loss of a node would end the quorum.") \
     X(RECORDED_FAILURE, "recorded-failure", 0, "WARNING. A separate `ovn-northd` or `ovn-relay` resource, or a container or the proxy of a bundle, has failed or is degraded. A failure remains until a cleanup. It is not in `failures`.") \
     X(NO_QUORUM, "no-quorum", 0, "CRITICAL. This partition has no quorum.") \
     X(QUORUM_DEVICE, "quorum-device", 0, "WARNING. The cluster has quorum, but its quorum device does not vote, or not for that node. CRITICAL if that node has the vote again, but blocks Northbound until its peer reports.") \
-    X(NO_FENCING, "no-fencing", 0, "OK; WARNING with a quorum device; CRITICAL if the databases run nowhere for lack of a device. Fencing is disabled or has no device. `ovnha doctor` reports the same finding as CRITICAL.") \
+    X(NO_FENCING, "no-fencing", 0, "WARNING; OK if a majority protects the writes instead; CRITICAL if the databases run nowhere for lack of a device. Fencing is disabled or has no device.") \
     X(CANNOT_FENCE, "cannot-fence", 0, "WARNING. Fencing is enabled, but no usable device could power off that node, or it relies on a watchdog and sbd is not running there.") \
     X(DOUBTFUL_FENCING, "doubtful-fencing", 0, "WARNING. A fencing device for that node is not shown to work from the node that would use it, or to finish within its time limit and the delay of the race.") \
     X(FENCING_PENDING, "fencing-pending", 0, "WARNING. That node is online, but a request to fence it is still under way.") \

@@ -15,6 +15,7 @@
 struct list {
     const struct ovnha_cli_cluster *cluster;
     const char *to;
+    GHashTable *followers; /* the names of what must follow the role */
     struct ovnha_cli_holder *holder;
     size_t n;
 };
@@ -34,21 +35,22 @@ static void add(struct list *list, enum ovnha_cli_holder_kind kind, const char *
 }
 
 /* A group stays together, so each member counts. */
-static bool must_follow(const struct ovnha_cli_cluster *cluster, const char *name)
+static void add_followers(struct list *list, const char *top)
 {
-    for (size_t i = 0; i < cluster->n_resources; i++) {
-        const struct ovnha_cli_resource *one = &cluster->resource[i];
+    for (size_t i = 0; i < list->cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &list->cluster->resource[i];
 
-        for (size_t k = 0; k < cluster->n_resources &&
-                           (one->with_promoted || ovnha_cli_is_vip(cluster, one));
-             k++) {
-            if (ovnha_cli_is_named(&cluster->resource[k], name) &&
-                ovnha_cli_is_named(&cluster->resource[k], ovnha_cli_top_of(one))) {
-                return true;
-            }
+        if (ovnha_cli_is_named(one, top)) {
+            g_hash_table_add(list->followers, (char *)one->id);
+            g_hash_table_add(list->followers, (char *)one->top);
+            g_hash_table_add(list->followers, (char *)one->group);
         }
     }
-    return false;
+}
+
+static bool must_follow(const struct list *list, const char *name)
+{
+    return name[0] && g_hash_table_contains(list->followers, name);
 }
 
 /* A constraint counts if it ranks another node above the target. */
@@ -82,8 +84,8 @@ static void add_colocations(struct list *list)
         const struct ovnha_cli_colocation *c = &cluster->colocation[i];
         const bool is_db = ovnha_cli_is_named(cluster->db, c->resource);
         const bool moves = is_db ? strcmp(c->role, OVNHA_WORD_PROMOTED) == 0
-                                 : must_follow(cluster, c->resource);
-        const bool is_with_follower = must_follow(cluster, c->with);
+                                 : must_follow(list, c->resource);
+        const bool is_with_follower = must_follow(list, c->with);
 
         if (moves ? !is_with_follower && !ovnha_cli_is_named(cluster->db, c->with)
                   : is_with_follower) {
@@ -172,12 +174,20 @@ struct ovnha_cli_holder *ovnha_cli_find_holders(const struct ovnha_cli_cluster *
                                                 const char *to, size_t *n)
 {
     const struct ovnha_config *config = &cluster->documents->config;
-    struct list list = {.cluster = cluster, .to = to};
+    g_autoptr(GHashTable) followers = g_hash_table_new(g_str_hash, g_str_equal);
+    struct list list = {.cluster = cluster, .to = to, .followers = followers};
 
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        if (one->with_promoted || ovnha_cli_is_vip(cluster, one)) {
+            add_followers(&list, ovnha_cli_top_of(one));
+        }
+    }
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const char *id = cluster->resource[i].id;
 
-        if (must_follow(cluster, id)) {
+        if (must_follow(&list, id)) {
             const xmlNode *primitive = ovnha_resource_find(config->resources, id);
 
             ovnha_locations_visit(config, primitive, add_location, &list);

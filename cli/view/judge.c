@@ -273,6 +273,13 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_run(f, OVNHA_START_CLUSTER, name);
         ovnha_then(f, "or verify that it is powered off, and then run now");
         ovnha_run(f, OVNHA_CONFIRM_OFF, name);
+    } else if (!node->online && node->standby) {
+        ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name,
+                           "%s is offline, and in standby", name);
+        ovnha_advise(f, "wait for its reboot; only if it has booted and stays offline");
+        ovnha_run(f, OVNHA_START_CLUSTER, name);
+        ovnha_then(f, "once it is online, and the work is done");
+        ovnha_run(f, OVNHA_END_STANDBY, name);
     } else if (!node->online) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
                            name);

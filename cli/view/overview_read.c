@@ -10,6 +10,7 @@
 #include <ovnha/text.h>
 
 #include "bundle.h"
+#include "fencing.h"
 #include "cli/base/text_codes.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/printable.h"
@@ -126,9 +127,22 @@ static struct ovnha_overview_node *add_node(struct ovnha_overview *overview,
  * Pacemaker's part.
  */
 
+/* Many Remote nodes of other resources must not crowd out the nodes of the databases. */
+static bool is_shown(const struct ovnha_cli_cluster *cluster,
+                     const struct ovnha_cli_node *node)
+{
+    if (cluster->n_nodes <= OVNHA_NODES_MAX || ovnha_cli_role_runs(node->role)) {
+        return true;
+    }
+    return ovnha_cli_is_corosync_node(cluster, node->name);
+}
+
 static void take_nodes(struct ovnha_overview *o, const struct ovnha_cli_cluster *cluster)
 {
     for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (!is_shown(cluster, &cluster->node[i])) {
+            continue;
+        }
         struct ovnha_overview_node *node = add_node(o, cluster->node[i].name);
 
         if (node) {

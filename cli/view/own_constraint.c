@@ -305,20 +305,6 @@ void ovnha_find_unfinished_commands(struct ovnha_findings *f,
     ovnha_find_reinit_requests(f, cluster);
 }
 
-static bool has_attribute(const xmlNode *node, const char *name)
-{
-    for (const xmlNode *set = ovnha_xml_child(node, "instance_attributes"); set;
-         set = ovnha_xml_next(set)) {
-        for (const xmlNode *pair = ovnha_xml_child(set, "nvpair"); pair;
-             pair = ovnha_xml_next(pair)) {
-            if (ovnha_xml_attribute_is(pair, "name", name)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* crm_mon omits the attributes of a node that is offline, so this reads the CIB. */
 static bool has_reinit_request(const struct ovnha_cli_cluster *cluster, const char *node)
 {
@@ -327,17 +313,8 @@ static bool has_reinit_request(const struct ovnha_cli_cluster *cluster, const ch
     if (!cluster->documents) {
         return false;
     }
-    const xmlNode *nodes = ovnha_xml_child(
-        ovnha_xml_child(cluster->documents->config.root, "configuration"), "nodes");
-
     snprintf(name, sizeof name, "ovnha-%s-" OVNHA_REINIT_REQUEST, cluster->db->id);
-    for (const xmlNode *one = ovnha_xml_child(nodes, "node"); one;
-         one = ovnha_xml_next(one)) {
-        if (ovnha_xml_attribute_is(one, "uname", node)) {
-            return has_attribute(one, name);
-        }
-    }
-    return false;
+    return ovnha_config_attribute(&cluster->documents->config, node, name) != NULL;
 }
 
 void ovnha_find_reinit_requests(struct ovnha_findings *f,

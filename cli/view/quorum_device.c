@@ -39,6 +39,16 @@ static bool lacks_vote(const struct ovnha_cli_node *node)
     return node->votes.of_device > 0 && !node->votes.has_device_vote;
 }
 
+bool ovnha_device_votes_for_all(const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (lacks_vote(&cluster->node[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void by_restoring_vote(struct ovnha_findings *f, const char *where)
 {
     ovnha_advise(f,

@@ -11,6 +11,8 @@
 /* False also if the votes are unknown, as they are without root. */
 bool ovnha_has_quorum_device(const struct ovnha_cli_cluster *cluster);
 
+bool ovnha_device_votes_for_all(const struct ovnha_cli_cluster *cluster);
+
 /* The votes without `lost`, including those of the device if another node has them. */
 unsigned ovnha_votes_without(const struct ovnha_cli_cluster *cluster,
                              const struct ovnha_cli_node *lost);

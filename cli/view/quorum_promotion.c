@@ -39,8 +39,8 @@ size_t ovnha_cli_count_cluster_nodes(const struct ovnha_cli_cluster *cluster)
     const struct ovnha_config *config = &cluster->documents->config;
     size_t n = 0;
 
-    for (size_t i = 0; i < config->n_nodes; i++) {
-        n += config->node[i].kind == OVNHA_NODE_CLUSTER;
+    while (n < config->n_nodes && config->node[n].kind == OVNHA_NODE_CLUSTER) {
+        n++;
     }
     return n;
 }

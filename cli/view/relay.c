@@ -9,6 +9,7 @@
 #include "agent/base/ocf.h"
 #include "agent/base/relay_params.h"
 #include "cluster_parts.h"
+#include "vip.h"
 
 bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource)
 {
@@ -37,6 +38,39 @@ bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *no
 {
     for (size_t i = 0; i < resource->n_on; i++) {
         if (strcmp(resource->on[i], node) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *ovnha_cli_relay_address(const struct ovnha_cli_cluster *cluster,
+                                    const struct ovnha_cli_resource *resource,
+                                    const struct ovnha_cli_resource *relay)
+{
+    if (strcmp(resource->type, "IPaddr2") != 0 || ovnha_cli_is_vip(cluster, resource)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < cluster->n_colocations; i++) {
+        const struct ovnha_cli_colocation *c = &cluster->colocation[i];
+
+        if (ovnha_cli_is_named(resource, c->resource) &&
+            ovnha_cli_is_named(relay, c->with) && ovnha_cli_score(c->score) > 0) {
+            return ovnha_cli_pairs_get(&resource->params, "ip");
+        }
+    }
+    return NULL;
+}
+
+bool ovnha_is_relay_address(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_resource *resource)
+{
+    if (strcmp(resource->type, "IPaddr2") != 0) {
+        return false;
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        if (ovnha_cli_is_relay(&cluster->resource[i]) &&
+            ovnha_cli_relay_address(cluster, resource, &cluster->resource[i])) {
             return true;
         }
     }
@@ -76,14 +110,8 @@ static bool ends_degraded(const xmlNode *history)
 
 static const xmlNode *state_of(const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    const xmlNode *cib =
-        cluster->documents ? xmlDocGetRootElement(cluster->documents->cib) : NULL;
-    const xmlNode *state = ovnha_xml_child(ovnha_xml_child(cib, "status"), "node_state");
-
-    while (state && !ovnha_xml_attribute_is(state, "uname", node)) {
-        state = ovnha_xml_next(state);
-    }
-    return state;
+    return cluster->documents ? g_hash_table_lookup(cluster->documents->states, node)
+                              : NULL;
 }
 
 const xmlNode *ovnha_cli_history_of(const struct ovnha_cli_cluster *cluster,

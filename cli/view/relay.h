@@ -20,6 +20,13 @@ bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource)
 
 bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node);
 
+/* The floating address that `resource` gives to `relay`, or NULL. */
+const char *ovnha_cli_relay_address(const struct ovnha_cli_cluster *cluster,
+                                    const struct ovnha_cli_resource *resource,
+                                    const struct ovnha_cli_resource *relay);
+bool ovnha_is_relay_address(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_cli_resource *resource);
+
 /* Whether `id` is a relay whose last monitor on `node` found no database. */
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
                           const char *node);

@@ -7,9 +7,12 @@
 
 #include <ovnha/text.h>
 
+#include "cluster_parts.h"
+#include "fencing.h"
 #include "judge.h"
 #include "libovnha/base/shell_word.h"
 #include "quorum_device.h"
+#include "quorum_promotion.h"
 #include "takeover.h"
 
 static void append(char why[OVNHA_ERR_SIZE], const char *what)
@@ -85,12 +88,16 @@ static void judge_data(const struct ovnha_cli_cluster *cluster,
                        char why[OVNHA_ERR_SIZE])
 {
     const struct ovnha_members *in_sync = &cluster->record.in_sync;
+    /* The only instance of a site with shared storage starts on any node. */
+    const bool shares_storage = o && !o->guarded && o->wanted == 1;
+    const unsigned ignored = ovnha_impediment_if(shares_storage, OVNHA_IS_STOPPED);
 
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
+        const unsigned impediments =
+            find_impediments(cluster, node, find_report(o, node->name));
 
-        if (node != lost &&
-            !find_impediments(cluster, node, find_report(o, node->name))) {
+        if (node != lost && (impediments & ~ignored) == 0) {
             return;
         }
     }
@@ -311,18 +318,39 @@ void ovnha_by_restoring_survival(struct ovnha_findings *f,
     }
 }
 
+static void find_fencing_gap(struct ovnha_findings *f, enum ovnha_severity severity,
+                             const struct ovnha_cli_node *node)
+{
+    char why[OVNHA_ERR_SIZE] = "";
+
+    judge_fencing(node, why);
+    if (why[0]) {
+        ovnha_findings_add(f, severity, OVNHA_FINDING_CANNOT_FENCE, node->name,
+                           "if %s fails, it cannot be fenced: %s", node->name, why);
+        by_restoring_fencing(f, node);
+    }
+}
+
+static void find_configured_gaps(struct ovnha_findings *f, enum ovnha_severity severity,
+                                 const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < ovnha_cli_count_cluster_nodes(cluster); i++) {
+        struct ovnha_cli_node node = {.name = cluster->documents->config.node[i].name};
+
+        node.fencing_gap = ovnha_find_fencing_gap(cluster, node.name);
+        find_fencing_gap(f, severity, &node);
+    }
+}
+
 void ovnha_find_fencing_gaps(struct ovnha_findings *f, enum ovnha_severity severity,
                              const struct ovnha_cli_cluster *cluster)
 {
+    if (!ovnha_cli_has_status(cluster)) {
+        find_configured_gaps(f, severity, cluster);
+    }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
-        const struct ovnha_cli_node *node = &cluster->node[i];
-        const struct ovnha_survival survival = ovnha_judge_loss(cluster, NULL, node);
-
-        if (node->online && survival.fencing[0]) {
-            ovnha_findings_add(f, severity, OVNHA_FINDING_CANNOT_FENCE, node->name,
-                               "if %s fails, it cannot be fenced: %s", node->name,
-                               survival.fencing);
-            by_restoring_fencing(f, node);
+        if (cluster->node[i].online) {
+            find_fencing_gap(f, severity, &cluster->node[i]);
         }
     }
 }

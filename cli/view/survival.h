@@ -29,7 +29,7 @@ void ovnha_by_restoring_survival(struct ovnha_findings *f,
                                  const struct ovnha_survival *survival);
 
 /* Adds a finding for each online node that the site would have to fence, but could not.
- */
+ * In a file, every node counts as online. */
 void ovnha_find_fencing_gaps(struct ovnha_findings *f, enum ovnha_severity severity,
                              const struct ovnha_cli_cluster *cluster);
 

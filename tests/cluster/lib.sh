@@ -932,6 +932,15 @@ status_exits() { # HOST CODE [TEXT...]: with that, and says all of it
 	[[ $code == "$wanted" ]] || { echo "$1 exits with $code: $text"; return 1; }
 }
 
+# For a site that no majority protects: two nodes, or guard=no.
+status_misses_only_fencing() { # HOST
+	local text codes
+	text=$(on "$1" "$PREFIX/sbin/ovnha" status --json) || (($? <= 2)) || return "$UNANSWERED"
+	codes=$(python3 -c 'import json, sys
+print(*(one["severity"] + " " + one["code"] for one in json.load(sys.stdin)["findings"] if one["severity"] != "OK"))' <<<"$text")
+	[[ $codes == "WARNING no-fencing" ]] || { status_of "$1"; return 1; }
+}
+
 status_says() { # HOST TEXT
 	local text
 	text=$(status_of "$1") || return

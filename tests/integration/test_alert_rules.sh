@@ -57,6 +57,35 @@ for state in host-lost cut-off two-host-lost; do
 	ok "lost redundancy pages: $state" alerts $ALONE 5:healthy "7:$state"
 done
 ok "a host that returns in time does not" alerts "" 5:healthy 4:host-lost
+
+# Whatever prevents a failover pages, although no node has failed.
+with_samples() { # NEW OLD STATUS FAILOVER SAMPLE...
+	local sample script="/^ovnha_failover_possible/s/.\$/$4/;/^ovnha_status/s/.\$/$3/"
+	for sample in "${@:5}"; do script+=$'\n'"/^ovnha_status/a ovnha_${sample/\{/{resource=\"ovndb\",}"; done
+	derive "$1" "$2" "${script//,\}/\}}"
+}
+with_samples no-witness healthy 1 0 'witness_up{} 0'
+with_samples banned healthy 1 0
+with_samples standby-no-witness two-standby 1 0 'witness_up{} 0'
+for state in no-witness banned standby-no-witness; do
+	ok "an impossible failover pages: $state" alerts $ALONE 5:healthy "7:$state"
+done
+ok "a reboot of the witness does not" alerts "" 5:healthy 4:no-witness
+ok "maintenance excuses it for two hours" alerts OvnhaMaintenanceWithoutFailover:critical 180:two-standby
+for labels in 'code="doctor",check="monitors"' 'code="no-fencing"' 'code="cannot-fence"' 'code="vip-held"'; do
+	with_samples unsafe healthy 1 1 "finding{$labels,severity=\"WARNING\"} 1"
+	ok "an unsafe site pages: $labels" alerts OvnhaUnsafe:critical 5:healthy 17:unsafe
+done
+with_samples noted healthy 0 1 'finding{code="no-fencing",severity="OK"} 1'
+ok "a note does not" alerts "" 60:noted
+expiry='node_certificate_expiry_timestamp_seconds{node="node1"}'
+with_samples expiring healthy 1 1 "$expiry 200000" 'finding{code="certificate",severity="WARNING"} 1'
+with_samples due healthy 1 1 "$expiry 2000000" 'finding{code="certificate",severity="WARNING"} 1'
+with_samples short-lived healthy 0 1 "$expiry 200000"
+ok "a certificate pages three days before it expires" alerts OvnhaCertificateExpires:critical 17:expiring
+ok "and is a warning before that" alerts $WARNING 60:due
+ok "a short-lived one is neither until it is due" alerts "" 60:short-lived
+
 ok "a lasting warning does not page" alerts $WARNING 5:healthy 35:other-northd
 
 derive relays-lost healthy '/^ovnha_relays_lost/d;/^ovnha_status/{s/ 0$/ 2/;p;s/status/relays_lost/;s/ 2$/ 1/}'

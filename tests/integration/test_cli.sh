@@ -149,7 +149,9 @@ SCRIPT
 cat >"$work/bin/cibadmin" <<SCRIPT
 #!/bin/sh
 [ "\$1" = --query ] || exit 1
-sed "s|</constraints>|\$CONSTRAINT&|; s|value=.10.77.0.100.|value=''|" "$OVNHA_SRCDIR/tests/data/pacemaker/\$STATE.cib.xml"
+sed "s|<nvpair [^>]*name=.master_ip.|<nvpair id='any' name='listen_on_master_ip_only' value='no'/>&|
+	s|</constraints>|\$CONSTRAINT&|; s|value=.10.77.0.100.|value=''|" \\
+	"$OVNHA_SRCDIR/tests/data/pacemaker/\$STATE.cib.xml"
 SCRIPT
 cat >"$work/bin/crmadmin" <<'SCRIPT'
 #!/bin/sh
@@ -210,7 +212,7 @@ says 2 "the active node is node3, not node1" --yes demote node1
 if [[ -e /etc/default/ovn-central ]]; then
 	printf '%s\r\n' '# OVN_CTL_OPTS=--none' ' OVN_CTL_OPTS="--ovn-northd-n-threads=4"' >"$work/options"
 	mount --bind "$work/options" /etc/default/ovn-central
-	says 2 "old-settings: .*this resource: '--ovn-northd-n-threads=4'" doctor
+	says 1 "old-settings: .*this resource: '--ovn-northd-n-threads=4'" doctor
 	umount /etc/default/ovn-central
 fi
 expecting="tools that fail"
@@ -305,7 +307,7 @@ says_to_other() { # CODE PATTERN ARGUMENTS...
 
 says_to_other 0 "only Pacemaker's view is shown: only root can query the ovnha daemon" status
 says_to_other 0 "from node3 to node1" --dry-run switchover node1
-says_to_other 2 "critical +fencing.*Checks that require root were skipped" doctor
+says_to_other 1 "warning +fencing.*unchecked: this user is not root, so .*: files, " doctor
 says_to_other 3 "only root can connect to the ovnha daemon" backup
 says_to_other 3 "only root can connect to the ovnha daemon" restore "$other"
 says_to_other 2 "not done: only root can connect to the ovnha daemon" accept-loss --yes

@@ -486,9 +486,8 @@ static void test_doctor(void **state)
     assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 10000),
                         "warning synchronous-probes; info synchronous-probes; ");
-    assert_string_equal(examine(patient, 2, 3000),
-                        "critical synchronous-fencing; warning synchronous-probes; info "
-                        "synchronous-probes; ");
+    assert_string_equal(examine(patient, 2, 3000), "warning synchronous-probes; info "
+                                                   "synchronous-probes; ");
     assert_string_equal(ovnha_remedy_render(&findings.finding[findings.n - 2].remedy).pcs,
                         "pcs resource update ovndb inactive_probe_interval=120000");
 

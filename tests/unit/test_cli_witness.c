@@ -17,6 +17,7 @@
 #include "agent/host/checks/sbd_check.h"
 #include "cli/doctor/doctor.h"
 #include "cli/status/fold.h"
+#include "cli/status/examination.h"
 #include "cli/status/redundancy.h"
 
 #define PAIR(NAME, VALUE) "<nvpair name='" NAME "' value='" VALUE "'/>"
@@ -143,6 +144,9 @@ static void expect(const struct site *site)
         if (strcmp(one->code, "plain-ports") == 0) {
             continue;
         }
+        if (one->kind == OVNHA_FINDING_UNCHECKED && one->severity == OVNHA_FINE) {
+            continue;
+        }
         if (one->kind == OVNHA_FINDING_NOT_ASKED ||
             (one->severity == OVNHA_FINE && strstr(one->code, "synchronous-probes"))) {
             continue;
@@ -181,23 +185,29 @@ static void read_host(struct ovnha_doctor_host *host)
 }
 
 /* With 0 nodes, as for a file. */
-static void examine(const struct site *sites, size_t n, int n_nodes)
+static struct ovnha_doctor_facts gather(int n_nodes)
 {
     static const struct ovnha_overview_node self;
+    struct ovnha_doctor_facts facts = {&overview, &overview.cluster, &self, {0}};
 
+    if (n_nodes > 0) {
+        facts.host = (struct ovnha_doctor_host){.looked = true,
+                                                .knows_quorum = true,
+                                                .n_nodes = n_nodes,
+                                                .join_ms = 50,
+                                                .free_bytes = -1,
+                                                .aside_free_bytes = -1};
+        read_host(&facts.host);
+    }
+    return facts;
+}
+
+static void examine(const struct site *sites, size_t n, int n_nodes)
+{
     for (size_t i = 0; i < n; i++) {
-        struct ovnha_doctor_facts facts = {&overview, &overview.cluster, &self, {0}};
-
         build(&sites[i]);
-        if (n_nodes > 0) {
-            facts.host = (struct ovnha_doctor_host){.looked = true,
-                                                    .knows_quorum = true,
-                                                    .n_nodes = n_nodes,
-                                                    .join_ms = 50,
-                                                    .free_bytes = -1,
-                                                    .aside_free_bytes = -1};
-            read_host(&facts.host);
-        }
+        const struct ovnha_doctor_facts facts = gather(n_nodes);
+
         ovnha_doctor_examine(&facts, &findings);
         expect(&sites[i]);
     }
@@ -260,6 +270,9 @@ static void test_sound_timers(void **state)
         {{WAITS("-1")}, "", NULL},
         {{WATCHDOG("\"5s\"")}, "", NULL},
         {{WATCHDOG("3")}, "", NULL},
+        {{WATCHDOG("5\nSBD_PACEMAKER=no\nSBD_PACEMAKER=yes")}, "", NULL},
+        {{WATCHDOG("5\nSBD_PACEMAKER=no\nSBD_OPTS=-P")}, "", NULL},
+        {{WATCHDOG("5\n;SBD_PACEMAKER=no\nSBD_OPTS=")}, "", NULL},
         {{WATCHDOG("30"), WAITS("40s")}, "", NULL},
         {{TOKEN("5000", "3000"), DEVICE("6250", "15000"), WATCHDOG("15"), WAITS("30s"),
           "interval (str) = 1000", "interval (str) = 5000"},
@@ -299,6 +312,15 @@ static void test_unsound_timers(void **state)
          "critical watchdog; ",
          "enable watchdog=/dev/watchdog1 SBD_WATCHDOG_TIMEOUT=5"},
         {{WATCHDOG("0")}, "critical watchdog; ", "SBD_WATCHDOG_TIMEOUT=5"},
+        {{WATCHDOG("5\nSBD_PACEMAKER=no")}, "critical watchdog; ", NULL},
+        {{WATCHDOG("5\n SBD_PACEMAKER = 'False'")}, "critical watchdog; ", NULL},
+        {{WATCHDOG("5\nSBD_PACEMAKER=yes # on")}, "critical watchdog; ", NULL},
+        {{WATCHDOG("5\nSBD_PACEMAKER=0\nSBD_DEVICE=/dev/sdb")},
+         "critical watchdog; ",
+         NULL},
+        {{WATCHDOG("5\nSBD_OPTS=\"-v -P -P\"")}, "critical watchdog; ", NULL},
+        {{WATCHDOG("5\nSBD_OPTS=-WW")}, "critical watchdog; ", NULL},
+        {{WATCHDOG("5\nSBD_OPTS='-n a -1 35'")}, "critical watchdog; ", "=70s"},
         {{"/dev/watchdog1", "/dev/null"},
          "critical watchdog; ",
          "watchdog=/dev/watchdog "},
@@ -403,9 +425,7 @@ static void test_other_sites(void **state)
         {{WAIT("10s"), "", IPMI},
          "warning fencing; warning fencing; warning fencing-race; warning fencing-race; warning fencing-race; info requires; ",
          NULL},
-        {{WAIT("10s"), NO_FENCING},
-         "critical fencing; info requires; critical synchronous-fencing; ",
-         NULL},
+        {{WAIT("10s"), NO_FENCING}, "critical fencing; info requires; ", NULL},
         {{"</nodes>", "<node id='3' uname='c'/></nodes>", NOTIFIES},
          "info requires; ",
          NULL},
@@ -443,6 +463,149 @@ static void judge(const struct site *site, const char *has_vote, const char *lac
     ovnha_overview_complete(&overview);
     ovnha_overview_judge(&overview, &findings);
     expect(site);
+}
+
+static void judge_with_doctor(const struct site *sites, size_t n, int n_nodes)
+{
+    for (size_t i = 0; i < n; i++) {
+        build(&sites[i]);
+        const struct ovnha_doctor_facts facts = gather(n_nodes);
+
+        ovnha_overview_judge(&overview, &findings);
+        ovnha_add_examination(&facts, &findings);
+        expect(&sites[i]);
+    }
+}
+
+#define TWO_NODE KEY("quorum.device.model", "net"), KEY("quorum.two_node", "1")
+
+static void test_the_status_is_not_ok_while_doctor_is_critical(void **state)
+{
+    static const struct site pairs[] = {
+        {{NULL}, "", NULL},
+        {{NOTIFIES}, "", NULL}, /* only a warning of doctor */
+        {{"value='nb'", "value='none'"}, "warning doctor; ", "requires=fencing"},
+        {{TWO_NODE, WAIT("10s"), NO_FENCING},
+         "warning no-fencing; ",
+         "stonith-enabled=true"},
+        {{WAIT("10s"), "", WAITS_FOR_FENCING},
+         "warning cannot-fence; warning cannot-fence; warning no-fencing; ",
+         NULL},
+        {{WATCHDOG("5\nSBD_PACEMAKER=no")}, "warning doctor; ", NULL},
+        {{WAITS("6s")}, "warning doctor; ", "watchdog-timeout=10s"},
+        {{"ffsplit", "test", WAITS_FOR_FENCING}, "warning doctor; ", "algorithm=ffsplit"},
+        {{"role='Promoted'/>", "role='Promoted' on-fail='ignore'/>"},
+         "warning doctor; ",
+         NULL},
+        {{"with-rsc-role='Promoted'", ""}, "warning doctor; ", "colocation add"},
+        {{DELAY("400ms"), PAIR("shutdown-lock", "true")}, "warning doctor; ", NULL},
+    };
+    static const struct site majorities[] = {
+        {{NO_DEVICE, WAIT("10s"), NO_FENCING}, "info no-fencing; ", NULL},
+        {{KEY("quorum.device.model", "net"), KEY("quorum.last_man_standing", "1"),
+          WAIT("10s"), NO_FENCING},
+         "warning no-fencing; ",
+         NULL},
+        {{NO_DEVICE, WAIT("10s"), NO_FENCING, PAIR("synchronous", "nb"), "", UNGUARDED},
+         "warning no-fencing; info not-guarded; ",
+         NULL},
+    };
+
+    (void)state;
+    judge_with_doctor(pairs, N_OF(pairs), 2);
+    judge_with_doctor(majorities, N_OF(majorities), 3);
+}
+
+static void test_a_check_that_could_not_run_says_so(void **state)
+{
+    static const struct site site = {.expected = ""};
+
+    (void)state;
+    build(&site);
+    struct ovnha_doctor_facts facts = gather(2);
+
+    facts.host = (struct ovnha_doctor_host){
+        .looked = true, .corosync_is_silent = true, .free_bytes = -1};
+    ovnha_overview_judge(&overview, &findings);
+    ovnha_add_examination(&facts, &findings);
+    assert_int_equal(findings.worst, OVNHA_NOT_KNOWN);
+    assert_non_null(strstr(findings.finding[0].text, "Corosync does not respond"));
+    assert_non_null(strstr(findings.finding[2].text, "the file of sbd cannot be read"));
+    assert_non_null(strstr(findings.finding[3].text, "not root"));
+}
+
+#define BAN_OF_B                                                                         \
+    "</pacemaker-result>",                                                               \
+        "<bans><ban id='ban' resource='clone' node='b' weight='-1000000'/></bans>"       \
+        "</pacemaker-result>"
+#define ONE_INSTANCE                                                                     \
+    PAIR("notify", "false"), PAIR("clone-max", "1"), INSTANCE("Unpromoted", "b"), ""
+
+static void test_the_status_is_not_ok_without_a_successor(void **state)
+{
+    (void)state;
+    judge(&(struct site){{BAN_OF_B}, "warning no-successor; info banned; ", NULL}, "a b",
+          "");
+    judge(&(struct site){{ONE_INSTANCE}, "warning no-successor; ", NULL}, "a b", "");
+
+    /* With shared storage, the other node starts the only instance. */
+    judge(&(struct site){{ONE_INSTANCE, UNGUARDED}, "info not-guarded; ", NULL}, "a b",
+          "");
+    assert_true(ovnha_judge_redundancy(&overview).can_fail_over);
+}
+
+static void expect_output(const char *line, const char *samples)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+
+    ovnha_overview_print(out, &overview, &findings, false, false);
+    ovnha_overview_print_metrics(out, &overview, &findings, false);
+    fclose(out);
+    if (!strstr(text, line) || !strstr(text, samples)) {
+        fail_msg("no '%s' or no '%s' in:\n%s", line, samples, text);
+    }
+    free(text);
+}
+
+static void test_the_witness_has_a_line_and_metrics(void **state)
+{
+    static const struct site sound = {.expected = ""};
+    static const struct site lacking = {
+        .expected = "warning quorum-device; warning no-successor; "};
+
+    (void)state;
+    judge(&sound, "a b", "");
+    expect_output("\nwitness      votes for a b\n",
+                  "ovnha_witness_up{resource=\"ovndb\"} 1");
+    judge(&lacking, "a", "");
+    expect_output("\nwitness      votes for a\n",
+                  "ovnha_node_witness_vote{resource=\"ovndb\",node=\"b\"} 0");
+    judge(&lacking, "", "");
+    expect_output("\nwitness      does not vote\n",
+                  "ovnha_witness_up{resource=\"ovndb\"} 0");
+    expect_output("", "ovnha_finding{resource=\"ovndb\",code=\"quorum-device\","
+                      "severity=\"WARNING\"} 1");
+    judge_with_doctor(&(struct site){{WAITS("6s")}, "warning doctor; ", NULL}, 1, 2);
+    expect_output("\nwitness      unknown without root\n",
+                  "code=\"doctor\",severity=\"WARNING\",check=\"watchdog\"} 1");
+}
+
+static void test_a_node_in_standby_reboots(void **state)
+{
+    (void)state;
+    judge(&(struct site){{NODE("b", ONLINE), NODE("b", "online='false' standby='true'"),
+                          INSTANCE("Unpromoted", "b"), ""},
+                         "warning offline; ",
+                         NULL},
+          "a", "");
+    assert_string_equal(findings.finding[0].text, "b is offline, and in standby");
+    assert_string_equal(
+        ovnha_finding_next(&findings.finding[0]).text,
+        "wait for its reboot; only if it has booted and stays offline: pcs "
+        "cluster start b; once it is online, and the work is done: ovnha "
+        "unstandby b");
 }
 
 static bool can_fail_over(void)
@@ -647,6 +810,11 @@ int main(void)
         cmocka_unit_test(test_the_heuristic),
         cmocka_unit_test(test_what_the_resources_require),
         cmocka_unit_test(test_other_sites),
+        cmocka_unit_test(test_the_status_is_not_ok_while_doctor_is_critical),
+        cmocka_unit_test(test_a_check_that_could_not_run_says_so),
+        cmocka_unit_test(test_the_status_is_not_ok_without_a_successor),
+        cmocka_unit_test(test_the_witness_has_a_line_and_metrics),
+        cmocka_unit_test(test_a_node_in_standby_reboots),
         cmocka_unit_test(test_the_vote_of_the_device),
         cmocka_unit_test(test_a_vote_that_the_daemon_cannot_use),
         cmocka_unit_test(test_a_missing_watchdog),

@@ -50,10 +50,42 @@ ends_with 3 "cannot be combined" --cib "$work/good.xml" --preflight "$work/good.
 ends_with 3 "cannot read $work/typo.xml: invalid XML in line 5" --preflight "$work/typo.xml"
 ends_with 3 "unexpected operand 'node1'" --cib "$work/good.xml" node1
 
+
+# A file has no state, but it shows which nodes a device could fence.
+with_device() { # NAME CONTENT-OF-THE-DEVICE [SED-SCRIPT]
+	sed -e "s|type=\"fence_x\"/>|type=\"fence_x\">$2</primitive>|" -e "${3-}" "$work/good.xml" >"$work/$1.xml"
+}
+pair() { # instance|meta NAME VALUE
+	echo "<$1_attributes id='set'><nvpair id='pair' name='$2' value='$3'/></$1_attributes>"
+}
+ban() { # NODE
+	echo "<rsc_location id='not-$1' rsc='fence' node='$1' score='-INFINITY'/>"
+}
+with_device list "$(pair instance pcmk_host_list 'node1 node2')"
+with_device map "$(pair instance pcmk_host_map 'node1:1;node3:3')"
+with_device disabled "$(pair meta target-role Stopped)"
+with_device banned "" "s|</constraints>|$(ban node2)$(ban node3)&|"
+with_device avoids-one "" "s|</constraints>|$(ban node2)&|"
+with_device level "" "s|</constraints>|&<fencing-topology><fencing-level id='l' index='1' target='node2' devices='gone'/></fencing-topology>|"
+with_device storage "" s/fence_x/fence_scsi/
+ends_with 2 "critical  fencing: .*no fencing device covers node3" --cib "$work/list.xml"
+ends_with 2 "critical  fencing: .*no fencing device covers node2" --cib "$work/map.xml"
+ends_with 2 "critical  fencing: .*fence for node1 is disabled" --cib "$work/disabled.xml"
+ends_with 2 "critical  fencing: .*fence for node1 is banned" --cib "$work/banned.xml"
+ends_with 2 "critical  fencing: .*no fencing device covers node2" --cib "$work/level.xml"
+ends_with 2 "critical  fencing: .*cuts off only its storage" --cib "$work/storage.xml"
+ends_with 0 "unchecked: a file has only the configuration.*No problems found by the checks that ran" --cib "$work/avoids-one.xml"
+
+unknown_checks() { # that the notes name
+	grep -oE '"[a-z, -]+"' "$OVNHA_SRCDIR/cli/doctor/unchecked.c" | grep -E ',|^"[a-z-]+"' | tr -d '"' | tr , '\n' |
+		grep -E '^ ?[a-z-]+$' | tr -d ' ' | grep -vxFf <(doctor --list | cut -d' ' -f1) || true
+}
+is "the notes name only checks that exist" "$(unknown_checks)" ""
+
 is "--json" "$(doctor --json --cib "$data/plain.cib.xml" | python3 -c 'import json, sys
 all = json.load(sys.stdin)
 print(all["schema"], all["resource"], *[(one["check"], one["severity"]) for one in all["findings"]])')" \
-	"2 ovndb ('fencing', 'critical') ('vip-restart', 'info') ('plain-ports', 'info')"
+	"2 ovndb ('fencing', 'critical') ('vip-restart', 'info') ('plain-ports', 'info') ('unchecked', 'info')"
 
 ends_with 0 "token +The Corosync token timeout is below 300 ms or above 10 s. .this node." --list
 is "--list has a name and a sentence on each line" \

@@ -862,6 +862,8 @@ static void test_what_is_written_about_metrics(void **state)
 
     (void)state;
     look("synchronous; node1 backup 1");
+    seen(&overview->node[0])->votes = (struct ovnha_votes){2, 2, 1, true};
+    ovnha_findings_add(findings, OVNHA_FINE, OVNHA_FINDING_UNCHECKED, "", "a note");
     overview->changed_duration_ms = 557;
     overview->changed_northd_ms = 14800;
     overview->changed_in_sync_ms = 28600;

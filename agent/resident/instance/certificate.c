@@ -133,15 +133,18 @@ const char *ovnha_instance_certificate_hindrance(const struct resident *r)
 /* The readiness checks report the graver defects. */
 json_t *ovnha_instance_describe_tls(const struct resident *r)
 {
-    const struct ovnha_tls_report *report = &r->instance->certificate.report;
+    const struct resident_certificate *self = &r->instance->certificate;
+    const struct ovnha_tls_report *report = &self->report;
+    const bool is_grave = report->defects & (OVNHA_TLS_UNLOADABLE |
+                                             OVNHA_TLS_OUT_OF_DATE | OVNHA_TLS_NO_SERVER);
+    const char *trouble = is_grave ? "" : report->trouble.text;
 
-    if (!report->trouble.text[0] ||
-        report->defects &
-            (OVNHA_TLS_UNLOADABLE | OVNHA_TLS_OUT_OF_DATE | OVNHA_TLS_NO_SERVER)) {
+    if (!self->known && !trouble[0]) {
         return json_null();
     }
-    return json_pack("{s:s,s:b}", "trouble", report->trouble.text, "unfit",
-                     report->defects != 0);
+    return json_pack("{s:s,s:b,s:o?}", "trouble", trouble, "unfit",
+                     trouble[0] && report->defects != 0, "until",
+                     self->known ? json_integer(self->until) : nullptr);
 }
 
 const char *ovnha_instance_certificate_end(const struct resident *r)

@@ -79,6 +79,10 @@
       in_bundle ? nullptr : json_boolean(ovnha_sbd_is_absent(OVNHA_SBD_PIDFILE)))        \
     X(MESSAGE, tls_trouble, "tls.trouble", nullptr)                                      \
     X(FLAG, has_unfit_tls, "tls.unfit", nullptr)                                         \
+    X(NUMBER, certificate_until, "tls.until", nullptr, "certificate_expires_at",         \
+      "When the first certificate or CA of the node's databases expires, in seconds "    \
+      "since 1970.",                                                                     \
+      "ovnha_node_certificate_expiry_timestamp_seconds")                                 \
     /* Its peer may have continued alone. */                                             \
     X(FLAG, withholds_quorum, "witness.withholds-quorum", nullptr)                       \
     /* The port that it did not serve, and the error. */                                 \

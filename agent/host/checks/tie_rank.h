@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-#include "agent/host/witness/remote_clients.h"
+#include "agent/cluster/nodes.h"
 
 /* What this node can do for the clients if it loses contact with the others, from the
  * worst to the best. */
@@ -20,6 +20,12 @@ struct ovnha_tie_witness {
     uint64_t shared;       /* the session with which this node may continue alone, or 0 */
     bool wins_ties;        /* by its node ID */
     bool has_no_successor; /* the other node could not use the vote */
+};
+
+/* The addresses that tell remote clients from other hosts.  Unused ones are "". */
+struct ovnha_client_side {
+    char virtual_ip[OVNHA_ADDR_SIZE];
+    char peer[OVNHA_LINKS_MAX][OVNHA_ADDR_SIZE]; /* the other node's Corosync links */
 };
 
 struct ovnha_tie_state {

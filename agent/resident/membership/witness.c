@@ -8,7 +8,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/resident/instance.h"
 #include "libovnha/base/json_member.h"
 
 /* Each search walks all TCP connections of the host. */
@@ -268,7 +267,7 @@ json_t *ovnha_membership_witness_to_json(const struct resident *r, bool is_unman
         {"shared", json_integer((json_int_t)state->shared)},
         {"peer-follows", json_boolean(state->peer_follows)},
         {"port", json_integer(witness_port(r))},
-        {"virtual-ip", json_string(ovnha_instance_settings(r)->master_ip)},
+        {"virtual-ip", json_string(r->context->params.settings.master_ip)},
         {"peer", list_peer_addresses(r)},
         {"wins-ties", json_boolean(wins_ties(r))},
         {"no-successor", json_boolean(has_no_successor(r, is_unmanaged))},

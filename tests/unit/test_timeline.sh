@@ -29,11 +29,11 @@ json() { python3 -c "import json, sys; j = json.load(sys.stdin); f = j['failover
 # Writes a journal that continues the one above.  The times count from 08:20:00.
 continue_with() { # 'MS NODE KIND [MEMBERS]'...
 	local event ms node kind members number=100
-	cp "$JOURNAL" more
+	cp "$JOURNAL" continued
 	for event in '-300000 node2 node-back "subject":"node1"' "$@"; do
 		read -r ms node kind members <<<"$event"
 		printf '{"number":%d,"at":%d,"node":"%s","kind":"%s"%s}\n' \
-			$((number++)) $((1800001200000 + ms)) "$node" "$kind" "${members:+,$members}" >>more
+			$((number++)) $((1800001200000 + ms)) "$node" "$kind" "${members:+,$members}" >>continued
 	done
 }
 
@@ -68,22 +68,22 @@ is "--json: an operation" "$(json '[(s["action"], s["from"], s["to"], s["failed"
 # --- the figures ------------------------------------------------------------------------------
 
 continue_with '0 node2 clients-wait "detail":"a replica"' '79000 node2 clients-served'
-shows "an outage between two events" 0 "*  clients wait for a replica?outage    1 min 19 s*" more
+shows "an outage between two events" 0 "*  clients wait for a replica?outage    1 min 19 s*" continued
 continue_with '0 node2 clients-wait "detail":"a replica"' '9000 node2 daemon-started' '9100 node2 found-serving'
-shows "an end that no daemon has seen" 0 "*?outage    unknown*" more
+shows "an end that no daemon has seen" 0 "*?outage    unknown*" continued
 continue_with '0 node2 clients-wait "detail":"a replica"'
-shows "an outage that lasts" 0 "*?outage    open*" more
+shows "an outage that lasts" 0 "*?outage    open*" continued
 continue_with '-60000 node2 clients-wait "detail":"an active node"' '0 node1 clients-served "ms":300'
-shows "a clock that is behind on the former active node" 0 "*?outage    0.300 s*" more
+shows "a clock that is behind on the former active node" 0 "*?outage    0.300 s*" continued
 continue_with '0 node1 clients-served "ms":300' '60000 node2 clients-wait "detail":"an active node"'
-shows "a clock that is ahead there" 0 "*?outage    0.300 s*" more
+shows "a clock that is ahead there" 0 "*?outage    0.300 s*" continued
 continue_with '0 node1 node-lost "subject":"node2","ms":1000' '30000 node2 daemon-started' '40000 node2 clients-served'
-shows "a lost node that returns" 0 "*  node2 was lost?outage    41.000 s*" more
+shows "a lost node that returns" 0 "*  node2 was lost?outage    41.000 s*" continued
 continue_with '0 node1 node-lost "subject":"node2","ms":1000' '0 node2 witness-back' '30000 node2 daemon-started' \
 	'40000 node2 clients-served'
-shows "one that had continued in another partition" 0 "*?outage    unknown*" more
+shows "one that had continued in another partition" 0 "*?outage    unknown*" continued
 continue_with '0 node2 process-died "subject":"the nb server","detail":"signal 11"' '5 node2 from-a-later-version "x":1'
-shows "an event of a later version" 0 "*  the nb server died on node2 (signal 11)?*a later version*" --all more
+shows "an event of a later version" 0 "*  the nb server died on node2 (signal 11)?*a later version*" --all continued
 
 # --- reports ----------------------------------------------------------------------------------
 
@@ -133,7 +133,7 @@ for file in pacemaker.log first.tar.gz crlf cib.xml link.svg; do
 	is "$file is unchanged" "$(stat -Lc '%s %y' $file)" "$before"
 done
 continue_with '0 node2 carrier-lost "detail":"<&\u001b>"'
-shows "a picture" 0 "*" --svg picture.svg more
+shows "a picture" 0 "*" --svg picture.svg continued
 ok "is well-formed" python3 -c 'import xml.dom.minidom; xml.dom.minidom.parse("picture.svg")'
 shows "a picture replaces another" 0 "$failover" --svg picture.svg "$JOURNAL"
 ok "it has the outage" grep -q 'outage: 2.300 s' picture.svg

@@ -29,6 +29,8 @@ EXTRA_DIST += \
 	bench/lib/mode_tables.py \
 	bench/lib/modes.sh \
 	bench/lib/ovsdb_client.py \
+	bench/lib/pause_table.py \
+	bench/lib/pauses.sh \
 	bench/lib/samples.py \
 	bench/lib/scale.sh \
 	bench/lib/systems.sh \
@@ -38,6 +40,7 @@ EXTRA_DIST += \
 	bench/observe \
 	bench/ocf/null \
 	bench/operations \
+	bench/pauses \
 	bench/performance \
 	bench/performance.md.in \
 	bench/report \

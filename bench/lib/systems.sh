@@ -29,7 +29,7 @@ ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
 # witness[-fast] (the tutorial), [ipmi-]two-nodes (the tutorial without a witness),
-# durable (also on two nodes), earlier[-synchronous|-two-nodes], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# durable (also on two nodes), earlier[-synchronous|-two-nodes|-witness], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
@@ -38,7 +38,7 @@ choose_system() { # NAME
 	witness | witness-fast | ipmi-two-nodes) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume | large-site-floating) family=ours ;;
-	earlier | earlier-synchronous | earlier-two-nodes)
+	earlier | earlier-synchronous | earlier-two-nodes | earlier-witness)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
@@ -111,7 +111,9 @@ ours_create() {
 		create_site_without_witness
 		return
 	fi
-	if [[ $system == witness* ]]; then
+	if [[ $system == *witness* ]]; then
+		# shellcheck disable=SC2034 # for run_step
+		[[ $system != earlier* ]] || local DOCUMENT_EDITS="s/manage_northd=yes/& synchronous='nb sb' synchronous_durable=yes/"
 		run_step tutorial create >&2 && run_step tutorial start >&2 && note_push
 		return
 	fi
@@ -178,7 +180,7 @@ have_reached_relay() {
 	done
 }
 
-is_synchronous() { [[ $system == @(*synchronous|strict*|durable|*two-nodes|witness*) ]]; }
+is_synchronous() { [[ $system == @(*synchronous|strict*|durable|*two-nodes|*witness*) ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }

@@ -24,7 +24,7 @@
 #define HEX           "[0-9a-f]"
 #define OLD_NAME      "*-generation-*.partial.+([0-9~])"
 #define ANY_HOST      "@(*.partial.ovnha-" HEX HEX HEX HEX "??????|" OLD_NAME ")"
-#define BACKUP_FILE   "@(.|..|ovn*_db.db|manifest.json)"
+#define BACKUP_FILE   "@(.|..|ovn*_db.db|ovn*_db.db.*|manifest.json)"
 #define FOREIGN_AGE_S (24L * 3600)
 
 static unsigned hash_of_host(void)

@@ -23,7 +23,8 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/ask_once.h"
-#include "libovnha/ovsdb/row_stream.h"
+#include "libovnha/ovsdb/row_monitor.h"
+#include "libovnha/ovsdb/snapshot_file.h"
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
 #define MANIFEST_MAX 1048576 /* bytes; one for four databases has about 5,000 */
@@ -97,7 +98,7 @@ static enum ovnha_result read_record(void *aux, size_t index,
     return result;
 }
 
-/* Verifies what ovsdb-client wrote, which is the schema and one transaction. */
+/* Verifies a snapshot, which is the schema and one transaction. */
 static enum ovnha_result verify(const char *path, struct contents *contents,
                                 struct ovnha_err *err)
 {
@@ -183,21 +184,20 @@ enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server
     return result;
 }
 
-static enum ovnha_result copy(pid_t container, const struct ovnha_cli_server *server,
-                              const char *path, struct ovnha_err *err)
+enum ovnha_result ovnha_cli_snapshot(const struct ovnha_cli_server *server, const char *path,
+                                     struct ovnha_err *err)
 {
-    const char *const argv[] = {"ovsdb-client", "backup", server->socket,
-                                server->database->schema, NULL};
-    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    json_auto_t *schema = nullptr;
+    struct ovnha_row_store *rows = nullptr;
 
-    if (fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot write %s", path);
-    }
-    const enum ovnha_result result =
-        ovnha_cli_run(container, argv, fd, server->database->name, err);
+    ovnha_activity_step("Saving %s", server->database->name);
+    enum ovnha_result result = ovnha_cli_read_schema(server, &schema, err);
 
-    close(fd);
-    return result == OVNHA_OK ? sync_path(path, err) : result;
+    result = result ? result : ovnha_row_store_new(schema, &rows, err);
+    result = result ? result : ovnha_row_monitor_copy(server->local_socket, rows, err);
+    result = result ? result : ovnha_snapshot_of_store(rows, OVNHA_SNAPSHOT_COPY, path, err);
+    ovnha_row_store_free(rows);
+    return result;
 }
 
 static enum ovnha_result write_manifest(const struct ovnha_cli_site *site,
@@ -234,7 +234,7 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
     for (size_t i = 0; i < site->n_servers && result == OVNHA_OK; i++) {
         snprintf(path, sizeof path, "%s/%s.db", directory,
                  site->server[i].database->basename);
-        result = copy(site->container, &site->server[i], path, err);
+        result = ovnha_cli_snapshot(&site->server[i], path, err);
         if (result == OVNHA_OK) {
             ovnha_activity_step("Verifying the backup of %s (%zu of %zu)",
                                 site->server[i].database->name, i + 1, site->n_servers);

@@ -33,6 +33,11 @@ enum ovnha_result ovnha_cli_save_at(const struct ovnha_cli_site *site, const cha
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Writes a consistent snapshot of the server's database to disk.  The server serves its
+ * clients meanwhile. */
+[[nodiscard]] enum ovnha_result ovnha_cli_snapshot(const struct ovnha_cli_server *server,
+                                                   const char *path, struct ovnha_err *err);
+
 /* Verifies a backup file of the server's database, and appends its manifest entry. */
 enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server,
                                            const char *path, json_t *entries,

@@ -77,19 +77,10 @@ static json_t *load_schema(struct trial *t, const char *directory)
 
 static enum ovnha_result take_snapshot(struct trial *t)
 {
-    const char *const argv[] = {"ovsdb-client", "backup", t->server->socket,
-                                t->server->database->schema, NULL};
-    const int fd =
-        openat(t->scratch.fd, "before.db", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    char path[PATH_MAX];
 
-    if (fd < 0) {
-        return ovnha_fail_errno(&t->err, errno, "cannot write in %s", t->scratch.path);
-    }
-    const enum ovnha_result result =
-        ovnha_cli_run(t->site->container, argv, fd, t->server->database->name, &t->err);
-
-    close(fd);
-    return result;
+    snprintf(path, sizeof path, "/proc/self/fd/%d/before.db", t->scratch.fd);
+    return ovnha_cli_snapshot(t->server, path, &t->err);
 }
 
 static enum ovnha_result load_rows(struct trial *t, const char *name,

@@ -32,6 +32,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/patient_client.h \
 	libovnha/ovsdb/private_socket.c \
 	libovnha/ovsdb/private_socket.h \
+	libovnha/ovsdb/row_monitor.c \
+	libovnha/ovsdb/row_monitor.h \
 	libovnha/ovsdb/row_replay.c \
 	libovnha/ovsdb/row_replay.h \
 	libovnha/ovsdb/row_store.c \

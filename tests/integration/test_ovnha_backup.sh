@@ -99,75 +99,118 @@ ok "one database that cannot be read" says "no backup was made" ovnha backup --t
 refused "leaves no backup" ls -d "$work/C"*
 mv "$work/away" "$(socket 1 sb | sed s,unix:,,)"
 
-# The output of ovsdb-client backup passes through a filter.
-mkdir -p "$work/bin"
-cat >"$work/bin/ovsdb-client" <<-SCRIPT
-	#!/bin/sh
-	[ "\$1" = backup ] || exec "$(command -v ovsdb-client)" "\$@"
-	"$(command -v ovsdb-client)" "\$@" | sh -c "\$FILTER"
-SCRIPT
-chmod +x "$work/bin/ovsdb-client"
-filtered() { FILTER=$1 PATH=$work/bin:$PATH ovnha backup --to "$work/C"; } # COMMAND
-on_terminal() { # COMMAND: like filtered, once the progress line has been shown
-	rm -f "$work/seen"
-	# fault: the dump hangs.
-	FILTER="until [ -e $work/seen ]; do sleep 0.1; done; $1" PATH=$work/bin:$PATH TERM=xterm COLUMNS=200 \
+# A backup waits for a stopped Southbound server, with Northbound in its partial directory.
+southbound=$(<"$(socket 1 sb | sed 's,^unix:,,; s,sock$,pid,')")
+have_saved_northbound() { (($(find "$1" -path '*.partial.ovnha-*/ovnnb_db.db' | wc -l) == $2)); } # DIRECTORY N
+
+begin_backups() { # DIRECTORY N: sets the array begun
+	local n
+	begun=()
+	kill -STOP "$southbound"
+	for ((n = 0; n < $2; n++)); do
 		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
-		python3 "$OVNHA_SRCDIR/tests/integration/on_terminal.py" KiB "touch $work/seen" \
+			env --default-signal "$command" backup --to "$1/" >/dev/null &
+		begun+=($!)
+	done
+	wait_for 60 have_saved_northbound "$@" || bail_out "the backups do not reach Southbound"
+}
+
+end_backups() {
+	local pid code=0
+	kill -CONT "$southbound"
+	for pid in "${begun[@]}"; do wait "$pid" || code=$?; done
+	return "$code"
+}
+
+interrupted() { # DIRECTORY COMMAND...: which runs in the middle of a backup
+	begin_backups "$1" 1
+	"${@:2}"
+	end_backups
+}
+
+on_terminal() {
+	kill -STOP "$southbound"
+	TERM=xterm COLUMNS=200 LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
+		python3 "$OVNHA_SRCDIR/tests/integration/on_terminal.py" "Saving sb" "kill -CONT $southbound" \
 		"$command" backup --to "$work/C"
 }
 ok "a terminal shows the progress, and then only the result" \
-	answers "drawn: * s? Saving nb: 0 KiB*"$'\n'"$work/C"$'\nEach database is *\nexit code 0' on_terminal cat
+	answers "drawn: * s? Saving sb*"$'\n'"$work/C"$'\nEach database is *\nexit code 0' on_terminal
 rm -rf "$work/C"
-ok "an error of ovsdb-client is not appended to the progress line" \
-	answers $'drawn: * KiB\nno luck\novnha: no backup was made: *\nexit code 2' on_terminal "echo no luck >&2; exit 1"
-offset=$(head -n 2 "$work/A/ovnnb_db.db" | wc -c)
-for filter in "head -n 2" "head -c -9" "sed s/a2/a3/" "cat; echo OVSDB"; do
-	[[ $filter != cat* ]] || offset=
-	ok "a damaged backup fails its verification: $filter" says "at offset $offset" filtered "$filter"
-	refused "... and is not kept" ls -d "$work/C"*
-	rm -rf "$work/C"
-done
+mkdir "$work/bin" "$work/left"
 helper_says "may not be promoted" "is not in sync with generation 6a0d2ab2" false
 mv "$answers/judge" "$work/out-of-sync"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" false
 ok "a replica that goes out of sync meanwhile makes no backup" says "went out of sync" \
-	filtered "cat; cp $work/out-of-sync $answers/judge"
-refused "... and keeps nothing" ls -d "$work/C"*
+	interrupted "$work/left" cp "$work/out-of-sync" "$answers/judge"
+is "... and keeps nothing" "$(ls -A "$work/left")" ""
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 mkdir "$work/full"
 mount -t tmpfs -o size=16k tmpfs "$work/full"
 ok "a full file system makes no backup" says "no backup was made" ovnha backup --to "$work/full/A"
 is "... and keeps nothing" "$(ls "$work/full")" ""
 
+# --- a server with clients ----------------------------------------------------------------------
+
+FLOWS=2000
+
+add_flows() {
+	local n match operations
+	printf -v match '%0500d' 0
+	for ((n = 0; n < FLOWS; n++)); do
+		operations+=",{\"op\":\"insert\",\"table\":\"Logical_Flow\",\"row\":{\"pipeline\":\"ingress\",\"table_id\":$((n % 25)),\"priority\":$((n % 41 == 0)),\"match\":\"$match\"}}"
+		((n % 100 == 99)) || continue
+		ovsdb-client transact "$(socket 1 sb)" "[\"OVN_Southbound\"$operations]" >/dev/null || return
+		operations=
+	done
+}
+
+# Each transaction gives the same 49 flows the next priority, and moves them to another table_id.
+move_flows() {
+	until [[ -e $work/enough ]]; do # load: a client that never pauses
+		ovsdb-client transact "$(socket 1 sb)" '["OVN_Southbound", {"op": "mutate", "table": "Logical_Flow",
+			"where": [["priority", ">", 0]], "mutations": [["priority", "+=", 1], ["table_id", "%=", 7], ["table_id", "*=", 3]]}]' >/dev/null
+	done
+}
+
+count_in_backup() { # COLUMN: its different values in Logical_Flow
+	ovsdb-tool query "$work/C/ovnsb_db.db" '["OVN_Southbound", {"op": "select", "table": "Logical_Flow", "where": [],
+		"columns": ["'"$1"'"]}]' | grep -o "\"$1\":" | wc -l
+}
+
+ok "Southbound gets 1 MB of flows" add_flows
+ctl 1 sb vlog/set jsonrpc:file:dbg
+ctl 1 sb vlog/disable-rate-limit jsonrpc
+ok "they are backed up" ovnha backup --to "$work/C"
+ctl 1 sb vlog/set jsonrpc:file:info
+longest=$(wc -L </var/log/ovn/ovsdb-server-sb.log)
+ok "[outage] no reply blocks the server with a quarter of them" test "$longest" -gt 50000 -a "$longest" -lt 250000
+rm -r "$work/C"
+move_flows &
+mover=$!
+ok "they are backed up while a client changes them" ovnha backup --to "$work/C"
+touch "$work/enough"
+wait "$mover"
+is "[data-loss] the backup has each of them" "$(count_in_backup _uuid)" "$FLOWS"
+is "[data-loss] ... as of one transaction" "$(count_in_backup priority)" 2
+rm -r "$work/C"
+sbctl 1 --all destroy Logical_Flow
+
 # --- unattended -----------------------------------------------------------------------------
 
 is_empty() { [[ ! $(ls -A "$1") ]] || { ls -A "$1"; return 1; }; } # DIRECTORY
 
-mkdir "$work/shared" "$work/left"
+mkdir "$work/shared"
 ok "a PATH without the programs does not matter" env PATH=/nonexistent OVNHA_STATE_DIR="$work/run" \
 	LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" "$command" backup --to "$work/cron"
 
 # Nine backups cannot all have a second of their own.  None ends before all have begun.
-together=()
-for n in {1..9}; do
-	# fault: all dumps end together.
-	FILTER="cat; touch $work/begun.$n; until [ \$(ls $work/begun.* | wc -l) = 9 ]; do sleep 0.1; done" \
-		PATH=$work/bin:$PATH ovnha backup --to "$work/shared/" >/dev/null &
-	together+=($!)
-done
-failed=0
-for pid in "${together[@]}"; do wait "$pid" || failed=$((failed + 1)); done
-is "backups that begin together succeed" "$failed" 0
+together() { begin_backups "$work/shared" 9 && end_backups; }
+ok "backups that begin together succeed" together
 is "each has a directory" "$(find "$work/shared" -name manifest.json | wc -l)" 9
 
-# The filter's grandparent is the command.
-signalled() { # SIGNAL
-	# fault: a signal during the dump.
-	FILTER="cat; kill -$1 \$(ps -o ppid= -p \$PPID); sleep 1" PATH=$work/bin:$PATH \
-		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
-		env --default-signal "$command" backup --to "$work/left/"
-}
+signal_backup() { kill "-$1" "${begun[0]}"; } # SIGNAL
+signalled() { interrupted "$work/left" signal_backup "$1"; } # SIGNAL
 for signal in INT HUP TERM; do
 	refused "SIG$signal ends a backup" signalled $signal
 	ok "... and nothing is left" is_empty "$work/left"

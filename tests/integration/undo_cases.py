@@ -228,10 +228,10 @@ def a_tag_returns_with_the_request_that_replaced_it(lab, node):
 
 
 def race(node, window, command):
-    """The command follows the backup, which lies between the plan and the transaction."""
+    """The command follows the backup, which asks for the version at its end, and lies between the plan and the transaction."""
     os.mkdir(node.home + "/bin")
     with open(os.open(node.home + "/bin/ovsdb-client", os.O_WRONLY | os.O_CREAT, 0o700), "w") as file:
-        file.write('#!/bin/sh\n%s "$@" && if [ "$1" = backup ]; then ovn-nbctl --no-leader-only --db=%s %s; fi\n'
+        file.write('#!/bin/sh\n%s "$@" && if [ "$1" = --version ]; then ovn-nbctl --no-leader-only --db=%s %s; fi\n'
                    % (shutil.which("ovsdb-client"), node.method, command))
     node.undo(*window, "--yes", codes=[1], PATH=node.home + "/bin:" + os.environ["PATH"])
 

@@ -5,8 +5,9 @@
 #include "agent/host/verify/content_monitor.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 
-#define ECHO  "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}"
-#define REPLY "{\"id\":0,\"result\":{},\"error\":null}"
+#define ECHO   "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}"
+#define SCHEMA "{\"id\":0,\"result\":{\"tables\":{}},\"error\":null}"
+#define REPLY  "{\"id\":0,\"result\":{},\"error\":null}"
 
 /* Sends `text`, and exits with 1 unless the client's next message has the member `key`.
  */
@@ -22,6 +23,24 @@ static void exchange(struct jsonrpc_socket *client, const char *text, const char
     json_decref(message);
 }
 
+static struct jsonrpc_socket accept_request(const struct peer *peer)
+{
+    struct jsonrpc_socket client = {.fd = accept(peer->listener, NULL, NULL),
+                                    .stream = ovnha_json_stream_new()};
+
+    exchange(&client, "", "method");
+    return client;
+}
+
+static void send_empty_schema(const struct peer *peer)
+{
+    struct jsonrpc_socket client = accept_request(peer);
+
+    if (jsonrpc_send(&client, SCHEMA, generous(), NULL) != OVNHA_OK) {
+        _exit(1);
+    }
+}
+
 /* Sends one echo request before the reply to "monitor", and one after it. */
 static pid_t start_server(struct peer *peer)
 {
@@ -29,11 +48,9 @@ static pid_t start_server(struct peer *peer)
 
     assert_true(pid >= 0);
     if (pid == 0) {
-        struct jsonrpc_socket client = {.fd = accept(peer->listener, NULL, NULL),
-                                        .stream = ovnha_json_stream_new()};
+        send_empty_schema(peer);
+        struct jsonrpc_socket client = accept_request(peer);
 
-        exchange(&client, "", "method");
-        exchange(&client, REPLY, "method"); /* an empty schema */
         exchange(&client, ECHO, "result");
         exchange(&client, REPLY ECHO, "result");
         _exit(0);

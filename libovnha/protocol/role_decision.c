@@ -871,6 +871,7 @@ static bool is_score_due(struct turn *t)
     struct ovnha_role_memory *memory = t->memory;
     const enum ovnha_condition servers = f->node.condition;
     const bool is_between = servers == OVNHA_COPY_MIXED || f->hides_roles;
+    const bool changes_role = f->is_promoting || f->is_demoting || f->node.hands_over;
     const bool is_unsucceeded = servers == OVNHA_COPY_BACKUP && f->node.is_recorded &&
                                 !f->record->attempt_node[0];
 
@@ -885,7 +886,7 @@ static bool is_score_due(struct turn *t)
         .published = f->published.score,
         .known = f->published.is_known,
         .score = t->out->score.score,
-        .converting = (is_between && (f->is_promoting || f->node.hands_over)) ||
+        .converting = (is_between && changes_role) ||
                       (servers == OVNHA_COPY_SELF_PROMOTED && f->is_promoting),
         .left_out = servers == OVNHA_COPY_BACKUP && f->holder.is_present &&
                     !t->successor && !(t->better_node && f->holder.knows_generation),

@@ -179,6 +179,7 @@ struct ovnha_role_facts {
     bool may_be_busy_active; /* busy_rule.h */
     bool hides_roles;     /* all servers run, and those that do not respond may be busy */
     bool is_promoting;    /* a promote is due or running, or its record is the newest */
+    bool is_demoting;     /* a demote is running */
     bool is_recovering;   /* from a crash */
     bool is_stopping;     /* the instance */
     bool awaits_quorum;   /* it was active, and is read-only until quorum returns */

@@ -27,7 +27,7 @@ struct field {
 static const struct field general[] = {
     FACT(FLAG, awaits_view), FACT(FLAG, awaits_peers), FACT(FLAG, is_unmanaged),
     FACT(FLAG, is_barred), FACT(FLAG, is_synchronous), FACT(FLAG, is_only_busy),
-    FACT(FLAG, may_be_busy_active), FACT(FLAG, hides_roles), FACT(FLAG, is_promoting),
+    FACT(FLAG, may_be_busy_active), FACT(FLAG, hides_roles), FACT(FLAG, is_promoting), FACT(FLAG, is_demoting),
     FACT(FLAG, is_recovering), FACT(FLAG, is_stopping), FACT(FLAG, awaits_quorum),
     FACT(FLAG, awaits_handover), FACT(FLAG, awaits_check), FACT(FLAG, cannot_write),
     FACT(FLAG, is_unbroken), FACT(FLAG, has_kept_power), FACT(FLAG, has_completed),

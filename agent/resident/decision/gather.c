@@ -107,6 +107,8 @@ static void gather_instance(const struct resident *r, struct ovnha_role_facts *f
     facts->is_promoting =
         ovnha_pacemaker_is_promote_called(r) ||
         (ovnha_repl_exists(promotion) && ovnha_repl_same(promotion, facts->record));
+    facts->is_demoting = ovnha_pacemaker_job(r) == RESIDENT_OPERATION &&
+                         ovnha_pacemaker_operation(r)->action == OVNHA_DEMOTE;
     facts->is_recovering = ovnha_resident_is_dying(r) ||
                            ovnha_roles_recovery_postponed(r) ||
                            ovnha_resident_is_restarting(r) ||

@@ -42,6 +42,10 @@ struct replica {
     bool is_late;
     ovnha_msec late_ms, late_updated_at;
 
+    /* The server's output that no round has confirmed, and the part of it that follows
+     * the current round's request. */
+    uint64_t owed_bytes, later_bytes;
+
     /* The completed rounds, and the sum of that time. */
     int64_t rounds, waited_ms;
 };
@@ -185,6 +189,8 @@ static void count_round(struct replica *replica, uint64_t confirmed_before)
             (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
         replica->is_late = false;
         replica->late_ms = 0;
+        replica->owed_bytes = replica->later_bytes;
+        replica->later_bytes = 0;
     }
 }
 
@@ -225,6 +231,8 @@ static bool from_server(struct gate_session *session, const char *bytes, size_t 
     const bool defer = has_rounds(replica) && replica->round.stage == stage &&
                        peer->output.length < MAX_DEFERRED;
 
+    replica->owed_bytes += size;
+    replica->later_bytes += stage == GATE_ASKED_REPLICA ? size : 0;
     peer->held = defer ? peer->output.length - sendable : 0;
     count_round(replica, before);
     return check_input(replica, valid, "the server did not send JSON-RPC");
@@ -475,7 +483,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
 
     /* clang-format off */
     return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:b, s:b, s:I, s:b, s:I,"
-                     " s:I, s:I, s:I}",
+                     " s:I, s:I, s:I, s:I}",
                      "id", (json_int_t)replica->id,
                      "peer_address", replica->peer.host,
                      "peer_port", (int)replica->peer.port,
@@ -489,6 +497,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
                      "confirmed", (json_int_t)confirmed,
                      "caught_up", confirmed > 0 && confirmed >= released,
                      "late_ms", (json_int_t)replica->late_ms,
+                     "owed_bytes", (json_int_t)replica->owed_bytes,
                      "rounds", (json_int_t)replica->rounds,
                      "waited_ms", (json_int_t)replica->waited_ms,
                      "lost_packets",

@@ -265,11 +265,11 @@ const struct ovnha_param ovnha_params_table[] = {
             "Maximum replication lag at which a replica can still be promoted (0 to 1h; "
             "units ms, s, min or h). The lag is the age of the oldest acknowledged write "
             "that the replica lacks; doc/guarantees.md states what a failover can lose. "
-            "To keep a replica promotable after a restart in place or a switchover, set "
-            "max_lag above the time that a resync takes. With 0, an asynchronous replica "
+            "To keep an asynchronous replica promotable after a role change, set "
+            "max_lag above the time that a resync takes. With 0, such a replica "
             "cannot be promoted once its connection ends; one with a stalled connection "
             "still stays promotable for at least 3 s. In synchronous mode, the last "
-            "replica is excluded when a write has waited this long for it, but at "
+            "replica is excluded when it has stalled a write this long, but at "
             "least 1 s. A switchover loses nothing with any value. Requires guard=yes.",
     },
     {

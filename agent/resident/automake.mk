@@ -36,6 +36,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/instance/look.c \
 	agent/resident/instance/marks.c \
 	agent/resident/instance/northd.c \
+	agent/resident/instance/northd_download.c \
 	agent/resident/instance/private.h \
 	agent/resident/instance/reconnect.c \
 	agent/resident/instance/replica_restart.c \
@@ -78,6 +79,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/peers/knowledge_file.c \
 	agent/resident/peers/lag.c \
 	agent/resident/peers/lag_file.c \
+	agent/resident/peers/late_rounds.c \
 	agent/resident/peers/listeners.c \
 	agent/resident/peers/members.c \
 	agent/resident/peers/own_stream.c \

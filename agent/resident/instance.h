@@ -107,6 +107,9 @@ enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
 void ovnha_resident_release_northd(struct resident *r);
 /* Whether ovn-northd has work left that it can do before a promotion. */
 bool ovnha_instance_northd_is_cold(const struct resident *r);
+/* Whether this replica is loading, or about to load, for longer than clients should wait.
+ */
+bool ovnha_instance_is_loading(const struct resident *r);
 /* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
 void ovnha_instance_warm_northd(struct resident *r);
 

@@ -32,6 +32,13 @@ struct resident_stream {
     bool is_fed; /* the local feeder has the connection, and is ahead of the server */
 };
 
+/* The CPU time that a replica's server has used since the replica was told that it is
+ * late with a round.  A round is named by the last confirmed epoch plus one, and 0 is
+ * none. */
+struct resident_computation {
+    int64_t round, ms;
+};
+
 /* A peer's last heartbeat, and what was derived from it. */
 struct resident_peer_beat {
     bool serves;
@@ -55,6 +62,9 @@ struct resident_peer_beat {
     bool lacks_proof;             /* it reports that it has none (storage.h) */
     int64_t waiting_gate;         /* that lacks this node's session, or 0 */
     ovnha_msec waiting_since;
+    bool is_loading;                  /* its ovnha_instance_is_loading() */
+    int64_t late_round[OVNHA_DB_MAX]; /* for which its clients wait for this node */
+    struct resident_computation computed[OVNHA_DB_MAX];
     uint64_t claim;           /* its ovnha_pacemaker_claim() */
     ovnha_msec at;            /* of the last heartbeat, or 0 */
     ovnha_msec storing_until; /* it is saving a replication state */
@@ -148,6 +158,13 @@ bool ovnha_peers_owes_streams(const struct resident *r);
 /* Nonzero while a gate of the active node has only just begun to wait for this replica's
  * session.  A new gate gives another number. */
 int64_t ovnha_peers_waiting_gate(const struct resident *r);
+/* Whether the active node reports that clients wait for a confirmation of this replica.
+ */
+bool ovnha_peers_delays_clients(const struct resident *r);
+/* The member "computed" of a heartbeat, as a new reference, or NULL. */
+json_t *ovnha_peers_computed_to_json(const struct resident *r);
+/* Whether the last heartbeat of `peer` is recent enough to act on at once. */
+bool ovnha_peer_is_heard(const struct resident_peer *peer);
 /* max_lag, or the smallest lag that heartbeats can measure. */
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
 /* Whether its last heartbeat is recent. */

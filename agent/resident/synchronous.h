@@ -35,6 +35,9 @@ json_t *ovnha_synchronous_to_json(const struct resident *r);
 /* A new object {NODE: NUMBER} of the listed replicas that have not returned to a gate.
  * The number changes when a gate is replaced. */
 json_t *ovnha_synchronous_missing_to_json(const struct resident *r);
+/* A new object {NODE: [ROUND...]} with the round of each database for which clients wait
+ * for that replica (struct resident_computation). */
+json_t *ovnha_synchronous_late_rounds_to_json(const struct resident *r);
 /* The age of the oldest reply that a gate holds, or 0. */
 int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* Whether the gates hold the reply to a write until a replica has confirmed it. */

@@ -11,6 +11,14 @@
  * PROMPT_MS adds up to this limit, and half of all other time is subtracted. */
 #define DEBT_MAX_MS 3000
 
+/* A server that has computed for longer than this is not applying the updates that it
+ * owes.  The time for each megabyte is several times what that takes. */
+#define OTHER_WORK_MS        150
+#define OTHER_WORK_MS_PER_MB 1000
+
+/* A replica needs more than half a second to resume a file of this size. */
+#define LONG_LOAD_BYTES 25'000'000
+
 /* A replica that is late again and again is awaited less and less often. */
 #define PAUSE_MIN_MS 500
 #define PAUSE_MAX_MS 16000
@@ -57,18 +65,61 @@ static bool has_waited(const struct ovnha_gate_coverage_facts *facts, size_t p,
     return ovnha_deadline_passed(since + limit_ms, facts->now);
 }
 
+static bool holds_clients(const struct ovnha_gate_facts *gate, size_t p)
+{
+    const struct ovnha_session_facts *session = &gate->session[p];
+
+    return session->awaited && gate->is_holding && !session->lacks_nothing;
+}
+
+bool ovnha_gate_coverage_asks(const struct ovnha_gate_coverage_facts *facts,
+                              const struct ovnha_gate_facts *gate, size_t p)
+{
+    return !facts->strict && holds_clients(gate, p) &&
+           gate->session[p].late_ms >= PROMPT_MS;
+}
+
+static bool does_other_work(const struct ovnha_session_facts *session)
+{
+    const int64_t applying_ms = session->owed_bytes * OTHER_WORK_MS_PER_MB / 1'000'000;
+
+    return session->owed_bytes > 0 && session->computed_ms >= OTHER_WORK_MS + applying_ms;
+}
+
+static bool must_load_long(const struct ovnha_gate_facts *gate, size_t p)
+{
+    const struct ovnha_session_facts *session = &gate->session[p];
+
+    return gate->file_bytes >= LONG_LOAD_BYTES && !session->has_confirmed &&
+           !session->owes_only_flush;
+}
+
+/* A replica that is heard can store its removal, and this node's own cable works.  In
+ * strict mode, clients would wait for the replica all the same. */
+static bool is_occupied(const struct ovnha_gate_coverage_facts *facts,
+                        const struct ovnha_gate_facts *gate, size_t p)
+{
+    if (facts->strict || !facts->is_heard[p]) {
+        return false;
+    }
+    return does_other_work(&gate->session[p]) || must_load_long(gate, p);
+}
+
 /* Without the last replica, no failover is possible, so clients wait up to max_lag for
- * it.  In strict mode, excluding it would release no client. */
+ * it, unless it is occupied.  In strict mode, excluding it would release no client. */
 static bool is_late(const struct ovnha_gate_coverage_facts *facts,
                     const struct ovnha_gate_facts *gate,
                     const struct ovnha_replica_coverage *replicas, size_t p)
 {
     const struct ovnha_session_facts *session = &gate->session[p];
 
-    if (!session->awaited || session->late_ms < OVNHA_GATE_LATE_MS) {
+    if (!holds_clients(gate, p)) {
         return false;
     }
-    if (!gate->is_holding || session->lacks_nothing) {
+    if (is_occupied(facts, gate, p)) {
+        return session->late_ms >= PROMPT_MS;
+    }
+    if (session->late_ms < OVNHA_GATE_LATE_MS) {
         return false;
     }
     return !facts->in_sync[p] || a_replica_keeps_up(facts, gate, replicas) ||
@@ -153,7 +204,7 @@ static bool is_overdue(const struct ovnha_gate_coverage_facts *facts,
                        const struct ovnha_gate_facts *gate,
                        const struct ovnha_replica_coverage *replicas, size_t p)
 {
-    if (a_replica_keeps_up(facts, gate, replicas)) {
+    if (is_occupied(facts, gate, p) || a_replica_keeps_up(facts, gate, replicas)) {
         return true;
     }
     if (facts->strict) {
@@ -210,7 +261,10 @@ void ovnha_gate_coverage_update(const struct ovnha_gate_coverage_facts *facts,
         replicas[p].is_late || replicas[p].is_slow || replicas[p].is_overdue;
     bool covered = true;
 
+    replicas[p].is_asked = replicas[p].is_occupied = false;
     for (size_t g = 0; g < facts->n_gates; g++) {
+        replicas[p].is_asked |= ovnha_gate_coverage_asks(facts, &facts->gate[g], p);
+        replicas[p].is_occupied |= is_occupied(facts, &facts->gate[g], p);
         covered = covered && is_covered(&facts->gate[g].session[p]);
     }
     replicas[p].coverage = stalled   ? OVNHA_GATE_STALLED
@@ -241,15 +295,16 @@ bool ovnha_gate_coverage_releases(const struct ovnha_gate_coverage_facts *facts,
 }
 
 /* A replica has read back its token only when it has loaded every database.  One that
- * cannot write could not store its next removal, for which clients would wait. */
+ * cannot write could not store its next removal, for which clients would wait, so it is
+ * unready, like one whose ovn-northd is about to block its server. */
 bool ovnha_gate_coverage_joins(const struct ovnha_replica_coverage *replica,
                                const struct ovnha_session_facts *session,
-                               const struct ovnha_partner *peer, bool is_unwritable,
+                               const struct ovnha_partner *peer, bool is_unready,
                                ovnha_msec now)
 {
     return peer->present && !peer->late && !peer->leaves && peer->attachment[0] &&
            strcmp(peer->attachment, peer->confirmed) == 0 && !replica->is_late &&
-           !replica->is_slow && !is_unwritable &&
+           !replica->is_slow && !is_unready &&
            ovnha_deadline_passed(replica->late_at + replica->pause_ms, now) &&
            (session->awaited || (session->has_confirmed && session->late_ms < PROMPT_MS));
 }

@@ -14,13 +14,17 @@
 
 /* A replica's session at one gate. */
 struct ovnha_session_facts {
-    bool is_open; /* the gate reports it; otherwise the next five are zero */
+    bool is_open; /* the gate reports it; otherwise the next seven are zero */
     bool awaited, caught_up, has_confirmed;
     int64_t late_ms;
-    bool has_epoch;     /* it has confirmed the gate's present epoch */
-    bool is_ordered;    /* the last gate/await names it */
+    int64_t owed_bytes;  /* of updates that it has not confirmed; 0: unknown */
+    int64_t computed_ms; /* the CPU time of the replica's server while it was late */
+    bool has_epoch;      /* it has confirmed the gate's present epoch */
+    bool is_ordered;     /* the last gate/await names it */
     bool lacks_nothing; /* the replica has every write of a client, even without a session
                          */
+    bool owes_only_flush; /* that will be so when it reports its flush after a switchover
+                           */
 };
 
 struct ovnha_gate_coverage_facts {
@@ -37,9 +41,11 @@ struct ovnha_gate_coverage_facts {
     bool in_sync[OVNHA_NODES_MAX];      /* or lagging */
     bool is_returning[OVNHA_NODES_MAX]; /* nothing is known to keep it from connecting */
     bool is_present[OVNHA_NODES_MAX];   /* its daemon */
+    bool is_heard[OVNHA_NODES_MAX];     /* its last heartbeat is recent */
     size_t n_gates;
     struct ovnha_gate_facts {
         bool has_status, is_holding;
+        uint64_t file_bytes; /* of its database */
         struct ovnha_session_facts session[OVNHA_NODES_MAX];
     } gate[OVNHA_DB_MAX];
 };
@@ -47,6 +53,8 @@ struct ovnha_gate_coverage_facts {
 /* What is remembered about a replica, across all gates.  It starts as zeros. */
 struct ovnha_replica_coverage {
     enum ovnha_gate_coverage coverage;
+    bool is_asked;      /* ovnha_gate_coverage_asks(), at any gate */
+    bool is_occupied;   /* it is not ready: clients would wait for its long work */
     bool is_late;       /* it keeps clients waiting */
     size_t late_gate;   /* where it last began to */
     ovnha_msec late_at; /* and when */
@@ -62,6 +70,11 @@ struct ovnha_replica_coverage {
 void ovnha_gate_coverage_update(const struct ovnha_gate_coverage_facts *facts,
                                 struct ovnha_replica_coverage *replicas, size_t p);
 
+/* Whether clients wait for this session, so that its replica is to report `computed_ms`.
+ */
+bool ovnha_gate_coverage_asks(const struct ovnha_gate_coverage_facts *facts,
+                              const struct ovnha_gate_facts *gate, size_t p);
+
 /* Whether to release the present epoch of `gate`, which a listed replica has not
  * confirmed. That is safe if it has no write of a client that a promotable node lacks. */
 bool ovnha_gate_coverage_releases(const struct ovnha_gate_coverage_facts *facts,
@@ -70,7 +83,7 @@ bool ovnha_gate_coverage_releases(const struct ovnha_gate_coverage_facts *facts,
 /* Whether a replica can be awaited without delaying clients. */
 bool ovnha_gate_coverage_joins(const struct ovnha_replica_coverage *replica,
                                const struct ovnha_session_facts *session,
-                               const struct ovnha_partner *peer, bool is_unwritable,
+                               const struct ovnha_partner *peer, bool is_unready,
                                ovnha_msec now);
 
 #endif

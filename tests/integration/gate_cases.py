@@ -236,6 +236,22 @@ def updates_that_the_server_has_deferred_are_confirmed_too(lab):
 
 
 @case
+def the_status_has_the_size_of_what_a_replica_owes(lab):
+    gate, replica = lab.start()
+    local = Session(lab.active.unix)
+    replica.pause()
+    local.transact(insert("first", 20000))
+    client = lab.write("row")
+    wait_for(lambda: gate.replica(replica.id)["late_ms"] > 0)
+    local.transact(insert("second", 30000))
+    wait_for(lambda: gate.replica(replica.id)["owed_bytes"] > 50000)
+    replica.resume()
+    client.reply()
+    lab.write("last").reply()
+    same(gate.replica(replica.id)["owed_bytes"], 0)
+
+
+@case
 def a_replica_with_a_full_disk_confirms_nothing(lab):
     """Fails if the gate does not pad the echo."""
     gate, replica = lab.start()

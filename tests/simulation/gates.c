@@ -16,6 +16,8 @@
 #define REPLY_MS 1
 #define TASK_MS  15
 
+#define UPDATE_BYTES 300
+
 enum synchronous_mode synchronous_mode;
 bool is_durable, is_acknowledged[DATABASES][WRITES_MAX];
 
@@ -265,13 +267,15 @@ struct gate_link {
 static json_t *session_to_json(const struct modelled_gate *gate, size_t i, size_t h)
 {
     const struct modelled_session *session = &gate->session[h];
+    const int owed_bytes = UPDATE_BYTES + hosts[h].update_bytes;
 
     return json_pack(
-        "{s:I,s:s,s:i,s:s,s:i,s:b,s:b,s:i,s:I}", "id", session->id, "peer_address",
+        "{s:I,s:s,s:i,s:s,s:i,s:b,s:b,s:i,s:i,s:I}", "id", session->id, "peer_address",
         hosts[h].addr, "peer_port", (int)session->number, "local_address", "active",
         "local_port", (int)i, "awaited", is_listed(gate->awaited, session->id),
         "caught_up", session->confirmed > 0 && session->confirmed >= gate->released,
-        "confirmed", (int)session->confirmed, "late_ms",
+        "confirmed", (int)session->confirmed, "owed_bytes",
+        session->owed_since ? owed_bytes : 0, "late_ms",
         (json_int_t)(session->owed_since ? ovnha_now() - session->owed_since : 0));
 }
 

@@ -76,7 +76,8 @@ struct modelled_northd {
     pid_t pid; /* 0: it does not run */
     bool is_busy;
     enum ovnha_northd_status before; /* it fell silent */
-    int n_waiting;                   /* for its answer, since then */
+    ovnha_msec loaded_at;
+    int n_waiting; /* for its answer, since then */
 };
 
 /* The state of follow_flushes().  All zeros: nothing is flushed or awaited. */
@@ -204,6 +205,8 @@ struct host {
     int dropped_score;     /* the CIB has lost it, but attrd has not; or 0 */
     int write_ms;          /* what a state file needs; flushes stall if it is not 0 */
     int flush_ms;          /* what the last flushes that ended have taken */
+    int download_ms;       /* for which a new ovn-northd blocks its Southbound server */
+    int update_bytes;      /* that it owes a gate when it is late, if they are many */
     int confirm_ms;        /* how long it takes to confirm, as a replica */
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */

@@ -84,6 +84,10 @@ void begin_northd(struct host *host, enum ovnha_northd_status before)
     }
     if (status != OVNHA_NORTHD_ABSENT && !host->northd.pid) {
         host->northd.pid = new_pid();
+        host->northd.loaded_at = ovnha_now() + host->download_ms;
+        if (host->download_ms) {
+            silence_server(host, 1, true, host->download_ms);
+        }
     }
 }
 
@@ -114,6 +118,14 @@ MOCK(bool, ovnha_cpu_clock_used, pid_t pid, uint64_t *used_ms)
     const struct modelled_northd *northd = &here->northd;
     const bool is_silent = here->world.northd == OVNHA_NORTHD_SILENT;
 
+    for (size_t i = 0; i < DATABASES; i++) {
+        if (pid > 0 && pid == here->pid[i]) {
+            *used_ms = here->is_busy && here->world.server[i].process == HUNG
+                           ? (uint64_t)ovnha_now()
+                           : 0;
+            return true;
+        }
+    }
     *used_ms = is_silent && northd->is_busy ? (uint64_t)ovnha_now() : 0;
     return pid > 0 && pid == northd->pid;
 }
@@ -142,16 +154,16 @@ MOCK(enum ovnha_result, ovnha_run_northd_send, const struct ovnha_context *conte
 static int32_t deliver(int32_t fd, int32_t events, void *aux)
 {
     const struct ovnha_control_link *link = aux;
+    const bool has_loaded = ovnha_now() >= here->northd.loaded_at;
+    const char *memory = has_loaded ? "idl-cells-OVN_Southbound:9" : "";
     char reply[32];
 
     (void)fd;
     (void)events;
     snprintf(reply, sizeof reply, "Status: %s\n",
              ovnha_northd_status_to_str(here->world.northd));
-    link->callback(
-        OVNHA_OK,
-        strcmp(link->sent.method, "status") == 0 ? reply : "idl-cells-OVN_Southbound:9",
-        link->aux);
+    link->callback(OVNHA_OK, strcmp(link->sent.method, "status") == 0 ? reply : memory,
+                   link->aux);
     return 0;
 }
 

@@ -634,10 +634,126 @@ static void a_failed_probe_is_reported(void **state)
     assert_reports(&hosts[2], "probe", "absent");
 }
 
+/*
+ * A replica that is not ready.
+ */
+
+/* As in a compaction.  The delays vary the phase of the daemons' timers. */
+static void a_replica_that_does_other_work_leaves_and_returns(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    for (int round = 0; round < 5; round++) {
+        pass(1000 + 170 * round);
+        silence_server(others[0], round % DATABASES, true, 8000);
+        assert_in_range(longest_pause(7000), 250, 900);
+        assert_false(is_in_sync(active, others[0]));
+        assert_in_range(longest_pause(3000), 0, 100);
+        assert_true(is_in_sync(active, others[0]));
+    }
+    assert_reports(active, "exclusions", "0");
+    assert_all_is_well();
+}
+
+static void a_replica_that_has_left_for_other_work_is_not_promoted(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    silence_server(others[0], 1, true, 3000);
+    pass(2000);
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    power_on(active);
+    assert_all_is_well();
+}
+
+static void assert_stays_while_silent(bool is_busy)
+{
+    put_off_monitors();
+    silence_server(others[0], 1, is_busy, 4000);
+    for (int passed = 0; passed < 6000; passed += STEP_MS) {
+        pass(STEP_MS);
+        assert_true(is_in_sync(active, others[0]));
+    }
+    assert_all_is_well();
+}
+
+static void a_replica_that_applies_a_large_update_stays(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    others[0]->update_bytes = 20'000'000;
+    assert_stays_while_silent(true);
+}
+
+static void a_replica_that_is_only_stopped_stays(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    assert_stays_while_silent(false);
+}
+
+static void a_busy_replica_stays_in_strict_mode(void **)
+{
+    start_in(STRICTLY_SYNCHRONOUS, 2);
+    assert_stays_while_silent(true);
+}
+
+static void a_busy_replica_stays_while_no_client_writes(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    clients_rest = true;
+    pass(1000);
+    silence_server(others[0], 1, true, 4000);
+    pass(3000);
+    assert_true(is_in_sync(active, others[0]));
+    clients_rest = false;
+    assert_all_is_well();
+}
+
+static int pause_of_switchover(uint64_t bytes)
+{
+    start_in(SYNCHRONOUS, 2);
+    database_bytes = bytes;
+    active->is_refused[1] = true;
+    active->managed.is_banned = true;
+    const int pause = longest_pause(4000);
+
+    active->is_refused[1] = active->managed.is_banned = false;
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), others[0]);
+    return pause;
+}
+
+/* The former active node does not return to the gate of Southbound for a while. */
+static void clients_do_not_wait_for_a_large_resume(void **)
+{
+    assert_in_range(pause_of_switchover(20'000'000), 2500, 4000);
+    assert_in_range(pause_of_switchover(80'000'000), 0, 1000);
+}
+
+static void a_returning_replica_joins_when_its_northd_has_loaded(void **)
+{
+    start_in(SYNCHRONOUS, 2);
+    database_bytes = 20'000'000;
+    power_off(others[0]);
+    pass(SETTLE_MS);
+    others[0]->download_ms = 4000;
+    power_on(others[0]);
+    assert_in_range(longest_pause(20000), 0, 100);
+    assert_true(is_in_sync(active, others[0]));
+    assert_all_is_well();
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(a_stall_before_a_host_loss_loses_nothing_acknowledged),
     STORY(a_stalled_replica_is_excluded_and_returns),
     STORY(clients_wait_max_lag_for_the_last_replica),
+    STORY(a_replica_that_does_other_work_leaves_and_returns),
+    STORY(a_replica_that_has_left_for_other_work_is_not_promoted),
+    STORY(a_replica_that_applies_a_large_update_stays),
+    STORY(a_replica_that_is_only_stopped_stays),
+    STORY(a_busy_replica_stays_in_strict_mode),
+    STORY(a_busy_replica_stays_while_no_client_writes),
+    STORY(clients_do_not_wait_for_a_large_resume),
+    STORY(a_returning_replica_joins_when_its_northd_has_loaded),
     STORY(a_node_with_a_new_disk_does_not_await_itself),
     STORY(a_crashed_replica_stalls_clients_for_at_most_max_lag),
     STORY(a_busy_active_server_excludes_no_replica),

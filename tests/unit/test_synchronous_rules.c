@@ -90,6 +90,34 @@ static void the_last_replica_has_max_lag_and_stays_in_strict_mode(void **state)
     assert_int_equal(after(10), OVNHA_GATE_COVERED);
 }
 
+static void a_large_resume_is_awaited_only_for_a_reason(void **)
+{
+    facts.in_sync[1] = false;
+    facts.gate[0].file_bytes = 25'000'000;
+    *first = (struct ovnha_session_facts){};
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED); /* a cable may be out */
+    facts.is_heard[0] = true;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+    first->owes_only_flush = true; /* clients have only read */
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+    first->owes_only_flush = false;
+    facts.strict = true;
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+}
+
+/* A gate of 1.4.0 does not report the size. */
+static void other_work_needs_the_size_of_the_updates(void **)
+{
+    facts.in_sync[1] = false;
+    facts.is_heard[0] = true;
+    first->late_ms = first->computed_ms = 1000;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    first->owed_bytes = 1'000'000;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    first->computed_ms = 1150;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+}
+
 static void the_time_of_the_last_replica_begins_when_corosync_delivers(void **)
 {
     facts.in_sync[1] = false;
@@ -293,6 +321,8 @@ int main(void)
         cmocka_unit_test_setup(a_late_replica_is_excluded_if_another_keeps_up, set_up),
         cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode,
                                set_up),
+        cmocka_unit_test_setup(a_large_resume_is_awaited_only_for_a_reason, set_up),
+        cmocka_unit_test_setup(other_work_needs_the_size_of_the_updates, set_up),
         cmocka_unit_test_setup(the_time_of_the_last_replica_begins_when_corosync_delivers,
                                set_up),
         cmocka_unit_test_setup(a_replica_that_has_left_the_others_gets_no_more_time,

@@ -23,6 +23,7 @@ struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t i
                 .owes_flush = ovnha_gate_status_flag(session, "owes_flush"),
                 .confirmed = ovnha_gate_status_number(session, "confirmed"),
                 .late_ms = ovnha_gate_status_number(session, "late_ms"),
+                .owed_bytes = ovnha_gate_status_number(session, "owed_bytes"),
                 .rounds = ovnha_gate_status_number(session, "rounds"),
                 .waited_ms = ovnha_gate_status_number(session, "waited_ms"),
                 .lost_packets = ovnha_gate_status_number(session, "lost_packets"),

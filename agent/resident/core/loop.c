@@ -40,7 +40,8 @@ static bool is_awaiting(const struct resident *r)
     return ovnha_roles_promotion_pending(r) || r->core->exit.request ||
            awaits_confirmation || ovnha_resident_awaits_handover(r) ||
            ovnha_resident_awaits_clients(r) || ovnha_synchronous_is_recovering(r) ||
-           ovnha_peers_owes_streams(r) || ovnha_sync_is_storing(r);
+           ovnha_peers_owes_streams(r) || ovnha_peers_delays_clients(r) ||
+           ovnha_sync_is_storing(r);
 }
 
 static int until_next_look(struct resident *r, bool busy)

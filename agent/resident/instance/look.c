@@ -292,6 +292,14 @@ static bool is_still_blocked(const struct resident *r)
     return false;
 }
 
+/* The clients of the active node continue only when this daemon has stored its removal. */
+static int look_ms(const struct resident *r)
+{
+    const bool is_urgent = some_server_is_silent(r) && ovnha_peers_delays_clients(r);
+
+    return is_urgent || is_still_blocked(r) ? BLOCKED_LOOK_MS : LOOK_MS;
+}
+
 static void look(struct resident *r, bool may_keep_marks)
 {
     r->instance->looked_at = ovnha_now();
@@ -299,9 +307,7 @@ static void look(struct resident *r, bool may_keep_marks)
         r->instance->marks_due =
             ovnha_deadline_after(r->instance->looked_at, KEEP_MARKS_MS);
     }
-    ovnha_core_blocking_call_begins(
-        r, ovnha_deadline_after(r->instance->looked_at,
-                                is_still_blocked(r) ? BLOCKED_LOOK_MS : LOOK_MS));
+    ovnha_core_blocking_call_begins(r, ovnha_deadline_after(r->instance->looked_at, look_ms(r)));
     ovnha_gather_local(r->context, OVNHA_MONITOR, &r->instance->facts);
     ovnha_storage_check_open_files(r);
     look_at_stalls(r);

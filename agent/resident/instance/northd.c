@@ -40,9 +40,6 @@
 /* From the last request for a paused ovn-northd until the switchover has surely ended. */
 #define REQUESTED_MS 120000
 
-/* From the end of a resume until the replica is in sync, with a margin. */
-#define POSTPONED_MS 10000
-
 static const struct ovnha_restart_rate restart_rate = {.max = NORTHD_RESTARTS_MAX,
                                                        .within_ms = 60000};
 
@@ -266,20 +263,6 @@ static void start_paused(struct resident *r, const char *why)
     }
 }
 
-/* After that time, it is left to the monitors. */
-static bool was_postponed(const struct resident *r)
-{
-    bool has_resumed = false;
-
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        has_resumed = has_resumed || ovnha_feeders_has_resumed(r, i);
-    }
-    return has_resumed && !r->instance->facts.memory.northd &&
-           ovnha_facts_northd_waits_hot(&r->instance->facts) &&
-           ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
-           !ovnha_deadline_passed(ovnha_instance_attached_at(r) + POSTPONED_MS, ovnha_now());
-}
-
 static void find(struct resident *r)
 {
     const struct ovnha_daemon_paths paths = ovnha_context_northd(r->context);
@@ -312,7 +295,7 @@ void ovnha_resident_keep_northd(struct resident *r)
     if (r->instance->facts.memory.role == OVNHA_ROLE_BACKUP) {
         r->instance->northd.standby_since = r->instance->northd.standby_until = 0;
     }
-    if (was_postponed(r)) {
+    if (ovnha_instance_northd_is_due(r)) {
         start_paused(r, "now that this replica has resumed");
     }
     if (is_only_shown(r) || (ovnha_standby_owes_resume(r) && !is_to_be_kept(r))) {

@@ -214,6 +214,8 @@ void ovnha_feeder_link_close(struct resident_feeder *feeder);
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);
 json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char *key);
 
+/* Whether to start the paused ovn-northd that a resume has postponed. */
+bool ovnha_instance_northd_is_due(const struct resident *r);
 /* Drops an outstanding request to ovn-northd.  The next turn sends another one. */
 void ovnha_instance_ask_northd_again(struct resident *r);
 

@@ -358,6 +358,7 @@ void ovnha_resident_beat(struct resident *r)
     notice_exclusion(r);
     ovnha_resident_measure_lag(r, is_beat);
     ovnha_periods_run(r);
+    ovnha_peers_time_late_rounds(r);
     if (is_beat) {
         r->peers->beat.due = ovnha_deadline_after(ovnha_now(), BEAT_MS);
         take_sample(r);
@@ -508,6 +509,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
             ovnha_peers_take_missing(r, peer, beat);
+            ovnha_peers_take_late_rounds(r, peer, beat);
             take_durability(r, i, beat);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));

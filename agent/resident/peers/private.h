@@ -26,6 +26,8 @@ struct resident_beat {
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
     struct ovnha_withdrawal withdrawal;
+    struct resident_computation computed[OVNHA_DB_MAX];
+    uint64_t computed_from_ms[OVNHA_DB_MAX]; /* each server's CPU time when that began */
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 
@@ -101,6 +103,12 @@ void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
                               const json_t *beat);
 /* Whether the last sample has other connections than the last heartbeat. */
 bool ovnha_peers_streams_differ(const struct resident *r);
+
+/* late_rounds.c */
+void ovnha_peers_take_late_rounds(struct resident *r, struct resident_peer *peer,
+                                  const json_t *beat);
+/* Call on every turn. */
+void ovnha_peers_time_late_rounds(struct resident *r);
 
 /* evidence.c.  Call them after the peer's state has been updated. */
 void ovnha_peers_note_heard(struct resident *r, struct resident_peer *peer);

@@ -32,13 +32,18 @@ void ovnha_peers_take_missing(struct resident *r, struct resident_peer *peer,
     const int64_t gate = json_integer_value(
         json_object_get(json_object_get(beat, "missing"), ovnha_instance_node(r)));
     const bool stays_away = json_is_true(json_object_get(beat, "stays-away"));
+    const bool is_loading = json_is_true(json_object_get(beat, "loading"));
 
+    if (is_loading != peer->beat.is_loading) {
+        ovnha_resident_wake(r);
+    }
     if (gate != peer->beat.waiting_gate || stays_away != peer->beat.stays_away) {
         peer->beat.waiting_since = ovnha_now();
         ovnha_resident_wake(r);
     }
     peer->beat.waiting_gate = gate;
     peer->beat.stays_away = stays_away;
+    peer->beat.is_loading = is_loading;
 }
 
 int64_t ovnha_peers_waiting_gate(const struct resident *r)

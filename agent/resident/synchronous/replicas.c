@@ -6,7 +6,9 @@
 
 #include <qb/qblog.h>
 
+#include "agent/host/database/database_file.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 
 static struct gate_session session_of(const struct resident_gate *gate, size_t p)
 {
@@ -38,6 +40,13 @@ static bool lacks_nothing(const struct resident_gate *gate, size_t p)
     return ovnha_gate_status_flag(gate->connection.status, "releases") &&
            ovnha_peer_has_stamp(ovnha_peers_at(gate->r, p), gate->i,
                                 gate->connection.stamp);
+}
+
+static bool owes_only_flush(const struct resident_gate *gate, size_t p)
+{
+    const uint64_t unflushed = ovnha_peers_at(gate->r, p)->lag.unflushed[gate->i];
+
+    return unflushed && unflushed == gate->connection.stamp;
 }
 
 void ovnha_synchronous_sample_stamps(struct resident *r)
@@ -81,6 +90,19 @@ static bool is_returning(const struct resident_peer *peer)
     return !peer->beat.stays_away && !(peer->impediments & OVNHA_IS_UNWRITABLE);
 }
 
+static int64_t name_round(const struct resident_gate *gate, size_t p)
+{
+    return session_of(gate, p).confirmed + 1;
+}
+
+static int64_t computed_ms(const struct resident_gate *gate, size_t p)
+{
+    const struct resident_computation *computed =
+        &ovnha_peers_at(gate->r, p)->beat.computed[gate->i];
+
+    return computed->round == name_round(gate, p) ? computed->ms : 0;
+}
+
 static struct ovnha_session_facts gather_session(const struct resident_gate *gate,
                                                  size_t p)
 {
@@ -92,10 +114,13 @@ static struct ovnha_session_facts gather_session(const struct resident_gate *gat
         .caught_up = session.caught_up,
         .has_confirmed = session.confirmed > 0,
         .late_ms = session.late_ms,
+        .owed_bytes = session.owed_bytes,
+        .computed_ms = computed_ms(gate, p),
         .has_epoch = session.confirmed >=
                      ovnha_gate_status_number(gate->connection.status, "epoch"),
         .is_ordered = gate->connection.sent.awaited.id[p] == session.id,
-        .lacks_nothing = lacks_nothing(gate, p)};
+        .lacks_nothing = lacks_nothing(gate, p),
+        .owes_only_flush = owes_only_flush(gate, p)};
 }
 
 /*
@@ -119,14 +144,19 @@ static void gather(const struct resident *r, struct ovnha_gate_coverage_facts *f
         .n_replicas = ovnha_peers_count(r),
         .n_gates = r->synchronous->n_gates};
     for (size_t p = 0; p < facts->n_replicas; p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
         facts->in_sync[p] = is_in_sync(r, p);
-        facts->is_returning[p] = is_returning(ovnha_peers_at(r, p));
-        facts->is_present[p] = ovnha_peers_at(r, p)->state.present;
+        facts->is_returning[p] = is_returning(peer);
+        facts->is_present[p] = peer->state.present;
+        facts->is_heard[p] = ovnha_peer_is_heard(peer);
     }
     for (size_t g = 0; g < facts->n_gates; g++) {
         const struct resident_gate *gate = &r->synchronous->gate[g];
 
         facts->gate[g].has_status = gate->connection.status != NULL;
+        facts->gate[g].file_bytes =
+            ovnha_database_file_size(ovnha_storage_file(r, gate->i));
         facts->gate[g].is_holding =
             ovnha_gate_status_flag(gate->connection.status, "holding");
         for (size_t p = 0; p < facts->n_replicas; p++) {
@@ -141,6 +171,14 @@ static void report_exclusion(struct resident *r, size_t p,
     const struct ovnha_replica_coverage *replica = &r->synchronous->replica[p];
     const char *node = ovnha_peers_at(r, p)->state.node;
 
+    if (replica->is_occupied) {
+        if (replica->coverage == OVNHA_GATE_STALLED &&
+            before->coverage != replica->coverage) {
+            qb_log(LOG_NOTICE, "%s is %s: clients continue without it until it is ready",
+                   node, replica->is_missing ? "loading" : "busy with other work");
+        }
+        return;
+    }
     if (replica->is_slow && !before->is_slow) {
         r->synchronous->n_exclusions += is_in_sync(r, p);
         qb_log(LOG_WARNING,
@@ -198,7 +236,8 @@ bool ovnha_synchronous_assess(struct resident *r)
         ovnha_gate_coverage_update(&facts, replicas, p);
         report_exclusion(r, p, &before);
         changed = changed || replicas[p].coverage != before.coverage ||
-                  replicas[p].is_missing != before.is_missing;
+                  replicas[p].is_missing != before.is_missing ||
+                  replicas[p].is_asked != before.is_asked;
     }
     return changed;
 }
@@ -216,6 +255,43 @@ json_t *ovnha_synchronous_missing_to_json(const struct resident *r)
         if (r->synchronous->replica[p].is_missing) {
             json_object_set_new(nodes, ovnha_peers_at(r, p)->state.node,
                                 json_integer(pids));
+        }
+    }
+    return nodes;
+}
+
+/* Returns NULL if no client waits for the replica. */
+static json_t *list_late_rounds(const struct resident *r,
+                                const struct ovnha_gate_coverage_facts *facts, size_t p)
+{
+    json_auto_t *rounds = json_array();
+    bool is_late = false;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        json_array_append_new(rounds, json_integer(0));
+    }
+    for (size_t g = 0; g < facts->n_gates; g++) {
+        const struct resident_gate *gate = &r->synchronous->gate[g];
+
+        if (ovnha_gate_coverage_asks(facts, &facts->gate[g], p)) {
+            json_integer_set(json_array_get(rounds, gate->i), name_round(gate, p));
+            is_late = true;
+        }
+    }
+    return is_late ? json_incref(rounds) : nullptr;
+}
+
+json_t *ovnha_synchronous_late_rounds_to_json(const struct resident *r)
+{
+    struct ovnha_gate_coverage_facts facts;
+    json_t *nodes = json_object();
+
+    gather(r, &facts);
+    for (size_t p = 0; p < facts.n_replicas; p++) {
+        json_t *rounds = list_late_rounds(r, &facts, p);
+
+        if (rounds) {
+            json_object_set_new(nodes, ovnha_peers_at(r, p)->state.node, rounds);
         }
     }
     return nodes;
@@ -243,10 +319,12 @@ json_int_t ovnha_gate_find_release(const struct resident_gate *gate)
 static bool joins(const struct resident_gate *gate, size_t p)
 {
     const struct ovnha_session_facts session = gather_session(gate, p);
+    const struct resident_peer *peer = ovnha_peers_at(gate->r, p);
+    const bool is_unready =
+        peer->beat.is_loading || (peer->impediments & OVNHA_IS_UNWRITABLE);
 
-    return ovnha_gate_coverage_joins(
-        &gate->r->synchronous->replica[p], &session, &ovnha_peers_at(gate->r, p)->state,
-        ovnha_peers_at(gate->r, p)->impediments & OVNHA_IS_UNWRITABLE, ovnha_now());
+    return ovnha_gate_coverage_joins(&gate->r->synchronous->replica[p], &session,
+                                     &peer->state, is_unready, ovnha_now());
 }
 
 /* While the mode changes, a replica can run without durable mode.  Its copy in memory is

@@ -160,6 +160,28 @@ static void a_large_killed_server_is_restarted_in_place(void **state)
     assert_is_back_in_place();
 }
 
+/* Pacemaker starts the recurring monitor of a demoted instance while it moves the virtual
+ * IP, and the promotion has yet to begin. */
+static void a_crash_is_not_reported_before_the_successor_can_be_promoted(void **)
+{
+    start_in(SYNCHRONOUS);
+    database_bytes = 20'000'000;
+    pass(10000);
+    put_off_monitors();
+    replica->managed.is_left_alone = true;
+    kill_server(active, SB);
+    while (active->managed.role == ROLE_PROMOTED) {
+        pass(1);
+    }
+    active->managed.monitor_at = 0;
+    pass(2500);
+    assert_int_equal(n_failed_operations, 0);
+    pass(1500);
+    assert_int_equal(n_failed_operations, 1);
+    replica->managed.is_left_alone = false;
+    assert_all_is_well();
+}
+
 static void on_crash_move_does_not_wait_for_a_busy_server(void **state)
 {
     (void)state;
@@ -254,6 +276,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_request_that_begins_during_the_restart_costs_one_try),
     STORY(a_request_that_blocks_the_marker_is_ended),
     STORY(a_large_killed_server_is_restarted_in_place),
+    STORY(a_crash_is_not_reported_before_the_successor_can_be_promoted),
     STORY(on_crash_move_does_not_wait_for_a_busy_server),
     STORY(no_server_is_killed_in_maintenance),
     STORY(a_server_with_an_unreliable_file_is_not_killed),

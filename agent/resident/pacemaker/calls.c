@@ -19,6 +19,7 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 #include "libovnha/base/cleanup.h"
+#include "libovnha/rules/busy_rule.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
  * wait longer, because its own check is quick. */
@@ -37,6 +38,10 @@
 
 /* From the start of the daemon to a heartbeat of the active node, at most. */
 #define FIRST_BEAT_MS 3000
+
+/* From the end of a demote until the successor has begun its promotion, on a busy host.
+ */
+#define SUCCESSION_MS 3000
 
 /* The time limit of a demote that another node has asked for. */
 #define YIELD_MS 50000
@@ -344,6 +349,36 @@ static bool waits_for_listeners(const struct resident *r, enum ovnha_action acti
            !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
 }
 
+static bool has_offered_peer(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_peers_at(r, p)->state.present && ovnha_peers_at(r, p)->offered) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The monitor that follows the demote of a crashed server fails.  If that aborts the
+ * transition, the next one restarts this instance, and loads its databases, before it
+ * promotes the successor. */
+static bool waits_for_successor(const struct resident *r,
+                                const struct resident_call *call)
+{
+    const bool is_unsucceeded = r->pacemaker->calls.was_demoted &&
+                                ovnha_resident_is_recorded(r) &&
+                                !ovnha_sync_record(r)->attempt_node[0];
+
+    if (call->operation.action != OVNHA_MONITOR || !call->is_order) {
+        return false;
+    }
+    if (ovnha_deadline_passed(call->called_at + SUCCESSION_MS, ovnha_now())) {
+        return false;
+    }
+    return is_unsucceeded && ovnha_has_dead_server(ovnha_instance_facts(r)) &&
+           has_offered_peer(r);
+}
+
 /* Returns false if call `i` has been answered, or must wait. */
 static bool passes_review(struct resident *r, size_t i)
 {
@@ -363,6 +398,9 @@ static void begin_first(struct resident *r)
     struct resident_call *call = r->pacemaker->calls.call[0];
     struct ovnha_helper_facts *known = &call->operation.helper;
 
+    if (waits_for_successor(r, call)) {
+        return;
+    }
     if (waits_for_listeners(r, call->operation.action) ||
         ovnha_pacemaker_waits_for_ports(r, call) || !passes_review(r, 0)) {
         return;

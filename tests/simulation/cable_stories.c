@@ -112,6 +112,16 @@ static void an_interruption_that_corosync_survives_moves_nothing(void **)
     }
 }
 
+/* A token of 5 s and the default consensus add up to 12.4 s. */
+static void the_active_node_outlasts_a_slow_change_of_the_ring(void **)
+{
+    start_site(false);
+    must_serve = active;
+    interrupt_and_pass(others[0], 14000, SETTLE_MS);
+    assert_true(acknowledges_within(1000));
+    assert_all_is_well();
+}
+
 static void a_replica_that_stays_stuck_after_an_interruption_is_excluded(void **)
 {
     start_site(true);
@@ -221,6 +231,7 @@ static const struct CMUnitTest stories[] = {
     STORY(the_cable_of_the_active_node_flaps_and_dies),
     STORY(any_interruptions_leave_a_successor),
     STORY(an_interruption_that_corosync_survives_moves_nothing),
+    STORY(the_active_node_outlasts_a_slow_change_of_the_ring),
     STORY(a_replica_that_stays_stuck_after_an_interruption_is_excluded),
     STORY(the_winner_keeps_its_peer_away_until_it_is_fenced),
     STORY(the_rings_do_not_merge_before_the_vote),

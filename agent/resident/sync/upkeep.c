@@ -102,10 +102,22 @@ static void note_progress(struct resident *r, const struct ovnha_duty_facts *fac
     r->sync->awaited = facts->record;
 }
 
+/* No voter can answer while Corosync forms a ring.  The gates hold the clients meanwhile.
+ */
+static bool awaits_corosync(const struct resident *r)
+{
+    const ovnha_msec since = r->sync->abandoned.since;
+
+    return since && ovnha_peers_silent_at(r) > since && ovnha_peers_lag_never_bars(r);
+}
+
 static void watch_members(struct resident *r, const struct ovnha_duty_facts *facts)
 {
     const bool matters = facts->serving && r->sync->record.voters.n > 0;
 
+    if (awaits_corosync(r)) {
+        r->sync->abandoned.since = 0;
+    }
     note_progress(r, facts);
     measure(r, &r->sync->abandoned,
             matters && ovnha_repl_is_abandoned(facts, r->sync->shortfall));

@@ -8,6 +8,8 @@ feeder_libfeeder_a_SOURCES = \
 	feeder/adapter.h \
 	feeder/adapter_link.c \
 	feeder/adapter_link.h \
+	feeder/announcement.c \
+	feeder/announcement.h \
 	feeder/answer.c \
 	feeder/answer.h \
 	feeder/answer_command.c \

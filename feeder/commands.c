@@ -89,12 +89,26 @@ static void run_apply(struct ovnha_request *request, const json_t *args)
     }
 }
 
+static void run_receipt(struct ovnha_request *request, const json_t *args)
+{
+    int64_t number;
+
+    if (!gate_parse_number(gate_argument(args, 0), (int64_t)GATE_MAX_ID, &number)) {
+        gate_refuse_argument(request, gate_argument(args, 0),
+                             "the number of an announcement");
+        return;
+    }
+    feeder_session_link_send_receipt(number);
+    run_status(request, args);
+}
+
 static const struct gate_command commands[] = {
     {"feeder/status", "usage: feeder/status", 0, 0, run_status},
     {"feeder/wait", "usage: feeder/wait SERIAL [MS]", 1, 2, run_wait},
     {"feeder/answer", "usage: feeder/answer [ANSWER]", 0, 1, run_answer},
     {"feeder/postpone", "usage: feeder/postpone", 0, 0, run_postpone},
     {"feeder/apply", "usage: feeder/apply SESSION", 1, 1, run_apply},
+    {"feeder/receipt", "usage: feeder/receipt NUMBER", 1, 1, run_receipt},
     {"exit", "usage: exit", 0, 0, gate_control_exit},
 };
 
@@ -103,7 +117,7 @@ void feeder_commands_open(const struct feeder_options *options, const char *data
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
         "unknown command: use feeder/status, feeder/wait, feeder/answer, "
-        "feeder/postpone, feeder/apply or exit"};
+        "feeder/postpone, feeder/apply, feeder/receipt or exit"};
 
     database_name = database;
     active_name = options->active;

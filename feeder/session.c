@@ -33,18 +33,24 @@ static void replace(json_t **variable, json_t *value)
     *variable = json_incref(value);
 }
 
-static void pass_rest(struct gate_buffer *output, struct feeder_input *input)
+typedef void relay_fn(struct feeder_session *session, const char *bytes, size_t size);
+
+static void pass_rest(struct feeder_session *session, struct feeder_input *input,
+                      relay_fn *relay)
 {
-    gate_buffer_move(output, &input->message);
-    gate_buffer_move(output, &input->bytes);
+    gate_buffer_move(&input->message, &input->bytes);
+    if (input->message.length > 0) {
+        relay(session, gate_buffer_data(&input->message), input->message.length);
+    }
+    clear(&input->message);
 }
 
 static void start_relaying(struct feeder_session *session)
 {
-    gate_buffer_move(session->config.to_replica, &session->deferred);
-    pass_rest(session->config.to_replica, &session->active);
-    pass_rest(session->config.to_active, &session->replica);
     session->state = FEEDER_STATE_REPLICATING;
+    gate_buffer_move(session->config.to_replica, &session->deferred);
+    pass_rest(session, &session->active, feeder_session_from_active);
+    pass_rest(session, &session->replica, feeder_session_from_replica);
 }
 
 /*
@@ -337,24 +343,29 @@ bool feeder_session_work(struct feeder_session *session)
 void feeder_session_from_active(struct feeder_session *session, const char *bytes,
                                 size_t size)
 {
-    gate_buffer_append(session->state == FEEDER_STATE_REPLICATING
-                           ? session->config.to_replica
-                           : &session->active.bytes,
-                       bytes, size);
+    if (session->state != FEEDER_STATE_REPLICATING) {
+        gate_buffer_append(&session->active.bytes, bytes, size);
+        return;
+    }
+    feeder_announcements_from_active(&session->announcements, bytes, size);
+    gate_buffer_append(session->config.to_replica, bytes, size);
 }
 
 void feeder_session_from_replica(struct feeder_session *session, const char *bytes,
                                  size_t size)
 {
-    gate_buffer_append(session->state == FEEDER_STATE_REPLICATING
-                           ? session->config.to_active
-                           : &session->replica.bytes,
-                       bytes, size);
+    if (session->state != FEEDER_STATE_REPLICATING) {
+        gate_buffer_append(&session->replica.bytes, bytes, size);
+        return;
+    }
+    feeder_announcements_from_replica(&session->announcements, bytes, size);
+    gate_buffer_append(session->config.to_active, bytes, size);
 }
 
 void feeder_session_free(struct feeder_session *session)
 {
     feeder_resume_free(session->resume);
+    feeder_announcements_free(&session->announcements);
     feeder_input_reset(&session->active);
     feeder_input_reset(&session->replica);
     clear(&session->deferred);

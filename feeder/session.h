@@ -2,6 +2,7 @@
 #ifndef OVNHA_FEEDER_SESSION_H
 #define OVNHA_FEEDER_SESSION_H
 
+#include "announcement.h"
 #include "input.h"
 #include "resume.h"
 
@@ -31,8 +32,9 @@ struct feeder_session {
     struct feeder_input active, replica;
     struct gate_buffer deferred; /* messages that must follow the reply */
     json_t *server_id_request, *schema_request;
-    json_t *server_id, *schema;   /* of the active server */
-    struct feeder_resume *resume; /* or NULL */
+    json_t *server_id, *schema;                /* of the active server */
+    struct feeder_resume *resume;              /* or NULL */
+    struct feeder_announcements announcements; /* while it relays */
 };
 
 /* These queue input.  Call feeder_session_work() afterwards. */

@@ -305,8 +305,14 @@ static void on_active_ready(struct gate_socket *socket, uint32_t events)
     if (events & (EPOLLOUT | EPOLLHUP)) {
         link->active.blocked = false;
     }
+    const json_int_t announced =
+        feeder_announcements_number(&link->session.announcements);
+
     if (may_read_active(link)) {
         receive_from_active(link);
+    }
+    if (feeder_announcements_number(&link->session.announcements) != announced) {
+        notify();
     }
     run(link);
 }
@@ -510,6 +516,18 @@ void feeder_session_link_postpone(void)
 {
     if (current) {
         current->question_at = ovnha_now();
+    }
+}
+
+void feeder_session_link_send_receipt(json_int_t number)
+{
+    if (current) {
+        struct gate_buffer *output = &current->active.output;
+        const size_t before = output->length;
+
+        feeder_announcements_answer(&current->session.announcements, number, output);
+        hold_answer(current, output->length - before);
+        run(current);
     }
 }
 

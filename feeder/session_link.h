@@ -21,7 +21,7 @@ struct feeder_view {
 #define FEEDER_QUEUE_LIMIT (256 * (size_t)1024)
 
 /* `changed` is called after anything that may have changed the view of a session that
- * does not merely relay.  The arguments must remain valid. */
+ * does not merely relay, and after an announcement.  The arguments must remain valid. */
 void feeder_session_link_open(const struct feeder_options *options, const char *database,
                               void (*changed)(void));
 
@@ -46,6 +46,9 @@ void feeder_session_link_answer(const char *text);
 
 /* Restarts the wait for the answer to the open question. */
 void feeder_session_link_postpone(void);
+
+/* As feeder_announcements_answer(). */
+void feeder_session_link_send_receipt(json_int_t number);
 
 /* Returns false unless the session `id` is ready. */
 bool feeder_session_link_apply(uint64_t id);

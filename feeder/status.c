@@ -44,7 +44,7 @@ uint64_t feeder_status_serial(void)
     static struct {
         const char *state, *relay;
         uint64_t id;
-        json_int_t question;
+        json_int_t question, announced;
         enum feeder_failure failure;
     } last;
     static uint64_t serial;
@@ -53,9 +53,13 @@ uint64_t feeder_status_serial(void)
     const char *relay = feeder_adapter_link_condition();
     const json_int_t question =
         question_of(view.session) ? view.session->resume->compare.question.id : 0;
+    const json_int_t announced =
+        view.session ? feeder_announcements_number(&view.session->announcements) : 0;
 
+    serial += announced != last.announced;
     serial += state != last.state || view.id != last.id || question != last.question ||
               view.failure != last.failure || relay != last.relay;
+    last.announced = announced;
     last.relay = relay;
     last.state = state;
     last.id = view.id;
@@ -106,7 +110,7 @@ char *feeder_status_text(const char *database, const char *active)
     /* clang-format off */
     return feeder_json_to_line(json_pack(
         "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:I, "
-        "s:o*, s:b, s:s}",
+        "s:o*, s:O*, s:b, s:s}",
         "pid", (json_int_t)getpid(),
         "database", database,
         "active", json_string(active),
@@ -124,6 +128,7 @@ char *feeder_status_text(const char *database, const char *active)
         "relay", feeder_adapter_link_condition(),
         "canceled", (json_int_t)feeder_adapter_link_canceled(),
         "key", key_to_json(session),
+        "announcement", session ? session->announcements.open : NULL,
         "durable", gate_flusher_is_open(),
         "last_error", gate_last_warning()));
     /* clang-format on */

@@ -81,6 +81,12 @@ static void run_exempt(struct ovnha_request *request, const json_t *args)
     }
 }
 
+static void run_announce(struct ovnha_request *request, const json_t *args)
+{
+    gate_replicas_announce(gate_argument(args, 0));
+    run_status(request, args);
+}
+
 static void run_release(struct ovnha_request *request, const json_t *args)
 {
     const char *text = gate_argument(args, 0);
@@ -137,6 +143,7 @@ static const struct gate_command commands[] = {
     {"gate/await", "usage: gate/await [--hold] [ID...]", 0, SIZE_MAX, run_await},
     {"gate/track", "usage: gate/track [ID...]", 0, SIZE_MAX, run_track},
     {"gate/exempt", "usage: gate/exempt ID...", 1, SIZE_MAX, run_exempt},
+    {"gate/announce", "usage: gate/announce TEXT", 1, 1, run_announce},
     {"gate/release", "usage: gate/release EPOCH", 1, 1, run_release},
     {"gate/drain", "usage: gate/drain [MS]", 0, 1, run_drain},
     {"gate/load-tls", "usage: gate/load-tls KEY CERT CA [CONTROL-CA]", 3, 4,
@@ -150,7 +157,7 @@ void gate_commands_open(const char *path, const char *database)
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
         "unknown command: use gate/status, gate/await, gate/track, gate/exempt, "
-        "gate/release, gate/drain, gate/load-tls, gate/set-probe or exit"};
+        "gate/announce, gate/release, gate/drain, gate/load-tls, gate/set-probe or exit"};
 
     database_name = database;
     gate_drain_init();

@@ -2,6 +2,7 @@
 #include "replica.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "flusher.h"
 #include "inactivity.h"
@@ -57,6 +58,11 @@ static uint64_t next_id;
 static size_t max_sessions;
 static int probe_ms;
 static struct ovnha_loop_timer *probe_timer;
+
+static struct {
+    uint64_t number; /* random, so that no receipt is valid at two gates; 0: none */
+    char *text;
+} announcement;
 
 static bool is_backlogged(const struct replica *replica)
 {
@@ -334,6 +340,33 @@ void gate_replicas_exempt(const struct gate_ids *ids)
     }
 }
 
+void gate_replicas_announce(const char *text)
+{
+    free(announcement.text);
+    announcement.text = gate_check_memory(strdup(text));
+    announcement.number = 1 + gate_random() % (GATE_MAX_ID - 1);
+}
+
+/* A feeder watches for it only once it relays.  Returns false if the session has ended.
+ */
+static bool send_announcement(struct replica *replica)
+{
+    if (replica->round.announced == announcement.number) {
+        return true;
+    }
+    if (replica->round.confirmed == 0) {
+        return true;
+    }
+    gate_round_announce(&replica->round, announcement.number, announcement.text);
+    replica->session.peer.held = 0;
+    return gate_session_run(&replica->session);
+}
+
+static bool has_receipt(const struct replica *replica)
+{
+    return replica->round.has_receipt && replica->round.announced == announcement.number;
+}
+
 static bool is_open(const struct replica *replica)
 {
     return !replica->session.peer.eof && !replica->session.server.eof;
@@ -432,7 +465,9 @@ bool gate_replicas_run(uint64_t epoch, bool postpone)
     }
     qb_list_for_each_entry_safe(replica, next, &replicas, node)
     {
-        postponed |= run(replica, epoch, postpone, now);
+        if (send_announcement(replica)) {
+            postponed |= run(replica, epoch, postpone, now);
+        }
     }
     return postponed;
 }
@@ -483,7 +518,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
 
     /* clang-format off */
     return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:b, s:b, s:I, s:b, s:I,"
-                     " s:I, s:I, s:I, s:I}",
+                     " s:I, s:I, s:I, s:b, s:I}",
                      "id", (json_int_t)replica->id,
                      "peer_address", replica->peer.host,
                      "peer_port", (int)replica->peer.port,
@@ -500,6 +535,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
                      "owed_bytes", (json_int_t)replica->owed_bytes,
                      "rounds", (json_int_t)replica->rounds,
                      "waited_ms", (json_int_t)replica->waited_ms,
+                     "has_receipt", has_receipt(replica),
                      "lost_packets",
                      (json_int_t)gate_tcp_lost_packets(replica->session.peer.socket.fd));
     /* clang-format on */

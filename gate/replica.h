@@ -40,6 +40,10 @@ void gate_replicas_track(const struct gate_ids *ids);
 /* Lets the listed sessions confirm without a flush, for as long as they last. */
 void gate_replicas_exempt(const struct gate_ids *ids);
 
+/* Sends `text` to each session once it has confirmed a round, and voids the receipts for
+ * an earlier one. */
+void gate_replicas_announce(const char *text);
+
 /* Starts a round in each awaited or tracked session that is behind `epoch`.  With
  * `postpone`, starts none, and returns true if it must be called again with `postpone`
  * false. */

@@ -70,6 +70,16 @@ void gate_round_probe(struct gate_round *round)
     send_inserted(&round->from_server);
 }
 
+void gate_round_announce(struct gate_round *round, uint64_t number, const char *text)
+{
+    round->announced = number;
+    round->has_receipt = false;
+    gate_buffer_append_json(&round->from_server.inserted,
+                            json_pack("{s:s, s:[s, I, s]}", "id", "echo", "result",
+                                      GATE_ANNOUNCEMENT, (json_int_t)number, text));
+    send_inserted(&round->from_server);
+}
+
 void gate_round_clear(struct gate_round *round)
 {
     gate_buffer_consume(&round->from_server.inserted, round->from_server.inserted.length);
@@ -161,6 +171,15 @@ static bool answers_monitor(const struct gate_round *round,
            gate_token_is_null(&members[GATE_METHOD]);
 }
 
+static bool is_receipt(const struct gate_round *round, const struct gate_token *members)
+{
+    char result[GATE_TOKEN_SIZE];
+
+    snprintf(result, sizeof result, "[\"" GATE_RECEIPT "\",%" PRIu64 "]",
+             round->announced);
+    return round->announced && gate_token_is(&members[GATE_RESULT], result);
+}
+
 /* An open round still ends, but confirms nothing. */
 static void stop_monitoring(struct gate_round *round)
 {
@@ -193,6 +212,8 @@ static bool handle_replica_message(struct gate_round *round,
         stop_monitoring(round);
     } else if (gate_token_is(&members[GATE_RESULT], GATE_FLUSH_PROMISE)) {
         round->flushes = true;
+    } else if (is_receipt(round, members)) {
+        round->has_receipt = true;
     }
     return false;
 }

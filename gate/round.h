@@ -28,6 +28,11 @@
 #define GATE_FLUSH_PROMISE         "\"ovnha-flushes\""
 #define GATE_FLUSH_PROMISE_MESSAGE "{\"id\":\"echo\",\"result\":" GATE_FLUSH_PROMISE "}"
 
+/* The results of two more such messages begin with these words, and continue with the
+ * number of an announcement.  The first also has its text. */
+#define GATE_ANNOUNCEMENT "ovnha-state"
+#define GATE_RECEIPT      "ovnha-stored"
+
 /* Queues a request that a replica answers only after it has written everything before it.
  * `id` is JSON. */
 void gate_ask_for_confirmation(struct gate_buffer *to_replica, const char *id);
@@ -68,6 +73,9 @@ struct gate_round {
 
     /* The server's messages since its last answer to a round, and before that answer. */
     uint64_t n_updates, n_previous_updates;
+
+    uint64_t announced; /* the number of the last announcement, or 0 */
+    bool has_receipt;   /* for that one */
 };
 
 void gate_round_init(struct gate_round *round, const char *database,
@@ -101,6 +109,9 @@ bool gate_round_is_in_message(const struct gate_round *round);
  * first empties `messages`, and the second sends an inactivity probe. */
 void gate_round_insert(struct gate_round *round, struct gate_buffer *messages);
 void gate_round_probe(struct gate_round *round);
+
+/* Likewise sends an announcement. */
+void gate_round_announce(struct gate_round *round, uint64_t number, const char *text);
 
 void gate_round_clear(struct gate_round *round);
 

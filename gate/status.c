@@ -29,7 +29,7 @@ char *gate_status_text(const char *database)
     /* clang-format off */
     json_auto_t *status = json_pack(
         "{s:i, s:s, s:I, s:I, s:b, s:b, s:I, s:I, s:I, s:I, s:I, s:b, s:b, s:o, s:s, s:s,"
-        " s:o, s:b, s:i, s:o}",
+        " s:o, s:b, s:b, s:i, s:o}",
         "pid", (int)getpid(),
         "database", database,
         "epoch", (json_int_t)gate_epoch(),
@@ -48,6 +48,7 @@ char *gate_status_text(const char *database)
         "last_error", gate_last_warning(),
         "unbound", gate_listeners_unbound(),
         "durable", gate_flusher_is_open(),
+        "announces", true,
         "probe_ms", gate_replicas_probe_ms(),
         "replicas", gate_replicas_to_json(released));
     /* clang-format on */

@@ -2,6 +2,7 @@
 """In durable mode, output waits for a flush on every node.  tests/field/test-durable cuts the power."""
 
 import contextlib
+import json
 import os
 import shutil
 import signal
@@ -96,6 +97,51 @@ def an_exempt_replica_confirms_without_a_flush(lab):
     gate.ctl("gate/exempt", session["id"])
     client.reply()
     assert_write_waits_for(lab, gate, "local")
+
+
+def has_receipt(gate):
+    (session,) = gate.status()["replicas"]
+    return session["has_receipt"]
+
+
+def announce(gate, feeder, text):
+    assert not any(session["has_receipt"] for session in json.loads(gate.ctl("gate/announce", text))["replicas"])
+    return feeder.until(lambda status: status.get("announcement", {}).get("text") == text)["announcement"]["number"]
+
+
+@case
+def only_the_receipt_for_the_last_announcement_counts(lab):
+    gate = start_alone(lab)
+    feeder = await_feeder(lab, "--durable", lab.path("replica.state"))
+    lab.write("before").reply()
+    first = announce(gate, feeder, '{"node":"n\\u00e9}"}')
+    second = announce(gate, feeder, "x" * 30000)
+    feeder.ctl("feeder/receipt", first)
+    lab.write("large", 1000000).reply()
+    assert not has_receipt(gate)
+    feeder.ctl("feeder/receipt", second)
+    wait_for(lambda: has_receipt(gate))
+    assert "announcement" not in feeder.status()
+    announce(gate, feeder, "third")
+    lab.write("after").reply()
+    assert not has_receipt(gate)
+
+
+@case
+def a_later_session_gets_the_announcement(lab):
+    gate = start_alone(lab)
+    gate.ctl("gate/announce", "early")
+    feeder = await_feeder(lab, "--durable", lab.path("replica.state"))
+    assert feeder.until(lambda status: "announcement" in status)["announcement"]["text"] == "early"
+
+
+@case
+def a_replica_without_a_feeder_ignores_an_announcement(lab):
+    lab.start()
+    lab.write("before").reply()
+    lab.gate.ctl("gate/announce", "ignored")
+    lab.write("after").reply()
+    assert not has_receipt(lab.gate)
 
 
 @case

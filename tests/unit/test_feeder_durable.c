@@ -174,6 +174,45 @@ static void a_feeder_without_a_flusher_promises_nothing(void **state)
         json_is_true(json_object_get(wire_command("feeder/status", NULL), "durable")));
 }
 
+static json_int_t announced_number(void)
+{
+    const json_t *status = wire_command("feeder/status", NULL);
+
+    return json_integer_value(
+        json_object_get(json_object_get(status, "announcement"), "number"));
+}
+
+static void an_announcement_is_found_wherever_the_reads_end(void **)
+{
+    static const char message[] = " {'id':'echo','result':['ovnha-state',7,'{}']}";
+
+    start_feeder(true);
+    begin_replicating();
+    wire_send(active, "{'id':null,'method':'update','params':[%s]}", message);
+    for (size_t i = 0; message[i]; i++) {
+        assert_int_equal(announced_number(), 0);
+        wire_send(active, "%c", message[i]);
+    }
+    assert_int_equal(announced_number(), 7);
+    wire_expect(replica, "id", "echo");
+}
+
+static void a_receipt_is_sent_between_two_messages_of_the_replica(void **)
+{
+    start_feeder(true);
+    begin_replicating();
+    wire_send(active, "{'id':'echo','result':['ovnha-state',7,'text']}");
+    wire_send(replica, "{'id':'split',");
+    assert_non_null(wire_command("feeder/receipt", "7"));
+    assert_int_equal(announced_number(), 7);
+    wire_send(replica, "'result':[],'error':null}");
+    wire_expect(active, "id", "split");
+    assert_null(wire_command("feeder/receipt", "seven"));
+    assert_non_null(wire_command("feeder/receipt", "7"));
+    assert_int_equal(announced_number(), 0);
+    wire_expect(active, "id", "echo");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -182,6 +221,8 @@ int main(void)
         TEST(each_answer_waits_for_a_flush_that_begins_later),
         TEST(a_flush_for_an_earlier_session_does_not_count),
         TEST(a_failed_flush_holds_answers_until_the_file_is_rewritten),
+        TEST(an_announcement_is_found_wherever_the_reads_end),
+        TEST(a_receipt_is_sent_between_two_messages_of_the_replica),
         TEST(held_answers_are_lost_with_the_replica),
         TEST(a_feeder_without_a_flusher_promises_nothing),
     };

@@ -330,6 +330,7 @@ tests_model_test_model_SOURCES = \
 	tests/model/protocol.c \
 	tests/model/protocol.h \
 	tests/model/records.c \
+	tests/model/silence.c \
 	tests/model/replication.c \
 	tests/model/test_model.c \
 	tests/model/world.c \
@@ -385,6 +386,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/disputes.h \
 	tests/simulation/durable_stories.c \
 	tests/simulation/evidence_stories.c \
+	tests/simulation/exclusion_stories.c \
 	tests/simulation/false_fencing_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \

@@ -182,6 +182,7 @@ tests_simulation_test_simulation_LDADD = $(cli_libs) $(wrap_ldadd)
 tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=clock_gettime \
 	-Wl,--wrap=unlink \
+	-Wl,--wrap=ovnha_ask_daemon \
 	-Wl,--wrap=ovnha_atomic_file_replace \
 	-Wl,--wrap=ovnha_disk_probe \
 	-Wl,--wrap=ovnha_feeder_is_wanted \

@@ -164,6 +164,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/storage/state_disk.c \
 	agent/resident/storage/storage.c \
 	agent/resident/sync.h \
+	agent/resident/sync/announced.c \
 	agent/resident/sync/failed_promotion.c \
 	agent/resident/sync/histories.c \
 	agent/resident/sync/judge.c \
@@ -178,6 +179,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/sync/upkeep.c \
 	agent/resident/sync/withdrawal_file.c \
 	agent/resident/synchronous.h \
+	agent/resident/synchronous/announce.c \
 	agent/resident/synchronous/audit.c \
 	agent/resident/synchronous/control.c \
 	agent/resident/synchronous/flush.c \

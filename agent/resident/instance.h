@@ -145,6 +145,10 @@ void ovnha_feeder_hashes_hear(struct resident *r, const json_t *message, uint32_
                               bool is_own);
 /* Passes on the active node's answer, if a group message has one. */
 void ovnha_feeders_hear(struct resident *r, const json_t *message);
+/* The replication state that the active node has announced to the feeder of database `i`,
+ * as text; or NULL if none awaits a receipt. */
+const char *ovnha_feeders_announcement(const struct resident *r, size_t i);
+void ovnha_feeders_send_receipt(struct resident *r, size_t i);
 void ovnha_feeders_supervise(struct resident *r);
 /* Makes the servers replicate without feeders and exclusions. */
 void ovnha_feeders_release(struct resident *r);

@@ -91,6 +91,8 @@ ovnha_resident_open_record(struct resident *r, const struct ovnha_repl_state *fr
 void ovnha_sync_hear_peer(struct resident *r, const struct resident_peer *peer);
 /* Call on every turn.  The same for all peers. */
 void ovnha_sync_review_peers(struct resident *r);
+/* Likewise for the feeders (protocol/announcement.h), which get the receipts. */
+void ovnha_sync_obey_announcements(struct resident *r);
 /* Whether such a record is not on disk yet.  Nothing may then build on this node's. */
 bool ovnha_sync_is_superseded(const struct resident *r);
 /* Whether its write is running and making progress. */

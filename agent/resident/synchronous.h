@@ -19,6 +19,8 @@ void ovnha_synchronous_stop(struct resident *r);
 
 /* What the gates report about the peer with index `p`. */
 enum ovnha_gate_coverage ovnha_synchronous_coverage(const struct resident *r, size_t p);
+/* Whether a gate has its receipt for the present record (protocol/announcement.h). */
+bool ovnha_synchronous_has_receipt(const struct resident *r, size_t p);
 /* Whether a gate is being started or stopped outside a plan, so that no job may begin. */
 bool ovnha_synchronous_is_busy(const struct resident *r);
 /* Adds the failures of a gate and of a flush. */

@@ -98,6 +98,10 @@ void ovnha_view_read_saved(struct resident *r);
 [[nodiscard]] enum ovnha_result
 ovnha_view_swap_record(struct resident *r, const struct ovnha_repl_state *fresh,
                        struct ovnha_err *err);
+/* The same without waiting for the result, which a later view shows. */
+[[nodiscard]] enum ovnha_result
+ovnha_view_begin_swap(struct resident *r, const struct ovnha_repl_state *fresh,
+                      struct ovnha_err *err);
 
 /* Quorum, taking no-quorum-policy=ignore into account. */
 enum ovnha_tristate ovnha_resident_quorum(const struct resident *r);

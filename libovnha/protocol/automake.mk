@@ -2,6 +2,8 @@
 # The replication protocol: pure functions with private headers.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/protocol/announcement.c \
+	libovnha/protocol/announcement.h \
 	libovnha/protocol/awaited.c \
 	libovnha/protocol/awaited.h \
 	libovnha/protocol/dispute.c \

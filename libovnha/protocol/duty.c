@@ -66,10 +66,27 @@ static const struct ovnha_partner *partner_of(const struct ovnha_duty_facts *fac
  * Whether the record is committed.
  */
 
-/* A node that stores a later attempt of the same generation also honors this record. */
-static bool stores(const struct ovnha_partner *partner,
-                   const struct ovnha_repl_state *record)
+/* Only its daemon's reports tie a session to a voter. */
+static bool has_receipt(const struct ovnha_duty_facts *facts,
+                        const struct ovnha_partner *partner)
 {
+    for (size_t i = 0; i < facts->n_partners; i++) {
+        if (facts->partner[i] == partner) {
+            return partner->present && facts->has_receipt[i];
+        }
+    }
+    return false;
+}
+
+/* A node that stores a later attempt of the same generation also honors this record. */
+static bool stores(const struct ovnha_duty_facts *facts,
+                   const struct ovnha_partner *partner)
+{
+    const struct ovnha_repl_state *record = &facts->record;
+
+    if (has_receipt(facts, partner)) {
+        return true;
+    }
     return ovnha_repl_same(&partner->kept, record) ||
            (strcmp(partner->kept.generation.uuid, record->generation.uuid) == 0 &&
             ovnha_repl_supersedes(&partner->kept, record, false));
@@ -113,7 +130,7 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
         const struct ovnha_partner *partner = partner_of(facts, voter);
 
         if (ovnha_voter_is(voter, facts->self, facts->id) ||
-            (partner && stores(partner, &facts->record))) {
+            (partner && stores(facts, partner))) {
             tally.with++;
         } else if (partner) {
             tally.off += partner->blank || counts_as_off(facts, partner, final);
@@ -179,7 +196,7 @@ static bool are_mostly_off(const struct ovnha_duty_facts *facts,
     for (size_t i = 0; i < voters->n; i++) {
         const struct ovnha_partner *partner = partner_of(facts, &voters->voter[i]);
 
-        if (!partner || stores(partner, &facts->record)) {
+        if (!partner || stores(facts, partner)) {
             continue;
         }
         at_best.with -= counts_as_off(facts, partner, true);
@@ -399,7 +416,7 @@ static bool is_dispensable(const struct ovnha_duty_facts *facts,
 {
     const struct ovnha_tally tally = count(facts, &facts->record.voters, true);
 
-    return 2 * (tally.with - stores(partner, &facts->record)) > tally.members;
+    return 2 * (tally.with - stores(facts, partner)) > tally.members;
 }
 
 /* Unlike a host with an empty disk, it is not admitted in the place of its former ID. */

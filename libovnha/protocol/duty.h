@@ -57,9 +57,10 @@ struct ovnha_duty_facts {
     bool synchronous; /* a database is synchronous */
     bool strict;      /* ... and its clients wait until a replica is in sync */
     enum ovnha_gate_coverage coverage[OVNHA_NODES_MAX]; /* of each partner, if so */
-    bool is_impeded[OVNHA_NODES_MAX]; /* that partner could not take over */
-    struct ovnha_voters configured;   /* all nodes: the voters in format 1 */
-    struct ovnha_voters candidates;   /* those that can run the resource */
+    bool is_impeded[OVNHA_NODES_MAX];  /* that partner could not take over */
+    bool has_receipt[OVNHA_NODES_MAX]; /* from it, for `record` (announcement.h) */
+    struct ovnha_voters configured;    /* all nodes: the voters in format 1 */
+    struct ovnha_voters candidates;    /* those that can run the resource */
     struct ovnha_repl_state record;
     size_t n_partners;
     const struct ovnha_partner *partner[OVNHA_NODES_MAX];

@@ -7,6 +7,10 @@
 /* A replica that answers within this time keeps up. */
 #define PROMPT_MS 250
 
+/* How long clients wait for a replica that a failover does not need.  TCP repeats a lost
+ * packet twice within that time. */
+#define SPARE_MS 700
+
 /* A replica that is never late can still slow every write down.  The time beyond
  * PROMPT_MS adds up to this limit, and half of all other time is subtracted. */
 #define DEBT_MAX_MS 3000
@@ -119,11 +123,28 @@ static bool is_late(const struct ovnha_gate_coverage_facts *facts,
     if (is_occupied(facts, gate, p)) {
         return session->late_ms >= PROMPT_MS;
     }
+    if (session->late_ms < SPARE_MS) {
+        return false;
+    }
+    if (a_replica_keeps_up(facts, gate, replicas)) {
+        return true;
+    }
     if (session->late_ms < OVNHA_GATE_LATE_MS) {
         return false;
     }
-    return !facts->in_sync[p] || a_replica_keeps_up(facts, gate, replicas) ||
+    return !facts->in_sync[p] ||
            (!facts->strict && has_waited(facts, p, facts->now - session->late_ms));
+}
+
+/* Then its delays count even while it is not awaited, or each return would cost a pause.
+ */
+static bool is_suspect(const struct ovnha_replica_coverage *replica, ovnha_msec now)
+{
+    if (replica->is_slow) {
+        return true;
+    }
+    return replica->pause_ms > PAUSE_MIN_MS &&
+           !ovnha_deadline_passed(replica->late_at + FORGIVEN_MS, now);
 }
 
 static bool delays_clients(const struct ovnha_gate_coverage_facts *facts,
@@ -133,8 +154,9 @@ static bool delays_clients(const struct ovnha_gate_coverage_facts *facts,
         const struct ovnha_gate_facts *gate = &facts->gate[g];
 
         if (gate->session[p].late_ms >= PROMPT_MS &&
-            (replicas[p].is_slow || (gate->session[p].awaited && gate->is_holding &&
-                                     a_replica_keeps_up(facts, gate, replicas)))) {
+            (is_suspect(&replicas[p], facts->now) ||
+             (gate->session[p].awaited && gate->is_holding &&
+              a_replica_keeps_up(facts, gate, replicas)))) {
             return true;
         }
     }

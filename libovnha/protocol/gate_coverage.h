@@ -9,7 +9,7 @@
 /* Which replicas keep the clients of a synchronous database waiting, and which may be
  * awaited.  Replicas are numbered like the daemon's peers. */
 
-/* How long clients wait for a replica while another one keeps up. */
+/* How long clients wait at least for the last replica. */
 #define OVNHA_GATE_LATE_MS 1000
 
 /* A replica's session at one gate. */

@@ -6,6 +6,8 @@
 
 #include <ovnha/text.h>
 
+#include "announcement.h"
+
 /*
  * Sets of members.
  */
@@ -294,7 +296,7 @@ void ovnha_repl_leave(struct ovnha_repl_state *record, const char *node)
     const struct ovnha_member *member = ovnha_members_find(&record->in_sync, node);
 
     if (member) {
-        record->revision++;
+        record->revision += ovnha_may_announce(record) ? OVNHA_REMOVAL_STRIDE : 1;
         put_member(&record->leaving, node, member->attachment);
         remove_member(&record->in_sync, node);
     }

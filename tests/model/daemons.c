@@ -44,6 +44,7 @@ bool on_revive(const struct config *config, struct world *world, struct step ste
     if (step.c && host->gap != GAP_NEW_RING) {
         return false;
     }
+    end_silence(world);
     change_standing(host, ovnha_standing_judge_gap(&gap));
     host->daemon = RUNNING;
     host->gap = 0;
@@ -61,7 +62,7 @@ bool on_revive(const struct config *config, struct world *world, struct step ste
 bool on_hear(const struct config *config, struct world *world, struct step step)
 {
     struct host *host = &world->host[step.a];
-    const record_id record = world->host[step.b].file;
+    const record_id record = reported_file(world, step.a, step.b);
     const struct small_record *own = protocol_record(host->file);
 
     if (!has(present(config, world, step.a), step.b) || record == host->heard) {

@@ -65,6 +65,20 @@ static inline uint8_t unheeded(struct rivals rivals)
     return rivals.hosts & (uint8_t)~rivals.superseding;
 }
 
+/* The record of `h`, as far as Corosync has told `a`. */
+static inline record_id reported_file(const struct world *world, unsigned a, unsigned h)
+{
+    const bool is_outdated = h != a && world->silent & (bit(a) | bit(h));
+
+    return is_outdated ? world->host[h].told : world->host[h].file;
+}
+
+/* The others have formed a ring without `h`, which has yet to notice. */
+static inline bool is_left_out(const struct world *world, unsigned h)
+{
+    return world->silent == bit(h);
+}
+
 /* hosts.c: power, network, quorum and administration. */
 event_fn on_power_off, on_blackout, on_boot, on_crash, on_cut, on_heal, on_demote,
     on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_revert;
@@ -148,6 +162,16 @@ event_fn on_await, on_acknowledge, on_stall, on_gate_restart, on_daemon_restart;
 void update_gates(const struct config *config, struct world *world);
 /* The replicas of `a` that its gate awaits, and that have caught up. */
 uint8_t find_covered(const struct config *config, const struct world *world, unsigned a);
+
+/* silence.c: revisions that are committed while Corosync delivers nothing. */
+event_fn on_silence, on_leave_out, on_deliver, on_heed;
+/* No daemon joins the group before that. */
+void end_silence(struct world *world);
+/* The replicas that have sent a receipt for the record of `a`. */
+uint8_t find_receipts(const struct config *config, const struct world *world, unsigned a);
+/* The revision that `a` makes in place of `fresh`. */
+record_id mutate_stride(const struct config *config, const struct world *world,
+                        unsigned a, record_id fresh);
 
 /* promotion.c */
 event_fn on_begin, on_attempt, on_mark, on_open, on_listen;

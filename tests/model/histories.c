@@ -49,7 +49,7 @@ void gather_reports(const struct config *config, const struct world *world, unsi
         if (!has(reported, h)) {
             continue;
         }
-        reports->file[h] = as_read(config, host, peer->file);
+        reports->file[h] = as_read(config, host, reported_file(world, a, h));
         reports->id[h] = peer->id;
         /* The clock starts at 1, because 0 stands for an unknown time. */
         reports->written_at[h] = knows_histories(peer) ? peer->memory.written_at + 1 : 0;

@@ -174,7 +174,8 @@ const char *check_relations(const struct config *config, const struct world *wor
         if (find_side(config, world, rivals.hosts, line_of(host))) {
             return "a host takes another host of its history for a rival";
         }
-        if (is_own_cib && !shares_history(config, world, a)) {
+        /* A real CIB does not overtake the reports, because both need Corosync. */
+        if (is_own_cib && !world->silent && !shares_history(config, world, a)) {
             return "a host takes its own history in the CIB for another";
         }
     }

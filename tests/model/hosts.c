@@ -177,6 +177,7 @@ bool on_boot(const struct config *config, struct world *world, struct step step)
     record_id *cib = &world->cib[side(world, step.a)];
     const record_id brought = step.c == 1 ? host->file : 0;
 
+    end_silence(world);
     host->on = 1;
     find_unclean(config, world, step.a);
     if (step.c) {
@@ -222,6 +223,7 @@ bool on_heal(const struct config *config, struct world *world, struct step step)
     if (!world->isolated || (step.c && world->cib[0] == world->cib[1])) {
         return false;
     }
+    end_silence(world);
     world->cib[0] = world->cib[step.c];
     world->cib[1] = 0;
     world->isolated = 0;
@@ -278,6 +280,7 @@ bool on_start(const struct config *config, struct world *world, struct step step
                                            .is_alone = is_alone(config, world, step.a),
                                            .has_same_ring = !host->gap};
 
+    end_silence(world);
     change_standing(host, ovnha_standing_judge_gap(&gap));
     host->gap = 0;
     host->daemon = RUNNING;

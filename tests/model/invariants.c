@@ -4,6 +4,7 @@
 
 void all_receive(const struct config *config, struct world *world)
 {
+    end_silence(world);
     for (unsigned h = 0; h < config->n; h++) {
         if (world->host[h].on && world->host[h].daemon != DEAD) {
             (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
@@ -52,6 +53,9 @@ static bool has_two_active_hosts(const struct config *config, const struct world
 {
     for (unsigned a = 0; a < config->n; a++) {
         for (unsigned b = 0; b < a && world->host[a].role == ACTIVE; b++) {
+            if (is_left_out(world, a) || is_left_out(world, b)) {
+                continue;
+            }
             if (world->host[b].role == ACTIVE && connected(world, a, b) &&
                 quorate(config, world, a)) {
                 return true;
@@ -327,6 +331,8 @@ const char *world_violation(const struct config *config, const struct world *bef
                             struct step step, const struct world *after)
 {
     const bool lacks_write = misses_write(after, step.a);
+    /* On outdated reports, any host may begin a promotion that it cannot complete. */
+    const bool is_informed_choice = step.event == BEGIN && !before->silent;
     const char *displaced = check_lines(config, before, step, after);
     const char *lost = check_acknowledged(config, after, step);
     const char *unavailable = check_availability(config, before, step, after);
@@ -343,11 +349,11 @@ const char *world_violation(const struct config *config, const struct world *bef
     if (step.event == LISTEN && before->protected_ && lacks_write) {
         return "a host serves without the protected write";
     }
-    if (step.event == BEGIN && (before->in_memory || before->acknowledged) &&
+    if (is_informed_choice && (before->in_memory || before->acknowledged) &&
         lacks_write && has_better_candidate(config, before, step)) {
         return "a host that lost the write is chosen over one that has it";
     }
-    if (step.event == BEGIN && overtakes_current_host(config, before, step)) {
+    if (is_informed_choice && overtakes_current_host(config, before, step)) {
         return "a lagging host is chosen over one that is in sync";
     }
     return has_two_active_hosts(config, after)
@@ -371,6 +377,7 @@ bool world_is_served(const struct config *config, const struct world *world)
 
 static void bring_all_up(const struct config *config, struct world *world, record_id cib)
 {
+    end_silence(world);
     world->isolated = 0;
     world->cib[0] = cib;
     world->cib[1] = 0;

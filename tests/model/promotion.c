@@ -181,12 +181,15 @@ static bool is_blocked(const struct config *config, const struct world *world, u
     for (unsigned h = 0; h < config->n; h++) {
         const uint8_t role = world->host[h].role;
 
+        if (is_left_out(world, h)) {
+            continue;
+        }
         if (role != BACKUP && connected(world, a, h) &&
             (role >= OPENED || !(resumes(world, a) || resumes(world, h)))) {
             return true;
         }
     }
-    return world->host[a].unclean;
+    return world->host[a].unclean || is_left_out(world, a);
 }
 
 static bool begin(const struct config *config, struct world *world, struct step step)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "absence.h"
+#include "libovnha/protocol/announcement.h"
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/reinit_request.h"
@@ -247,7 +248,7 @@ static record_id shrink(const struct ovnha_repl_state *record, unsigned line)
         .history = shrink_history(&record->history),
         .generation = number(record->generation.uuid),
         .counter = (uint8_t)record->generation.counter,
-        .revision = (uint8_t)record->revision,
+        .revision = (uint16_t)record->revision,
         .active = number(record->active),
         .attempt = number(record->attempt.uuid),
         .attempt_counter = (uint8_t)record->attempt.counter,
@@ -710,6 +711,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
                 has(query->stalled, h)   ? OVNHA_GATE_STALLED
                 : has(query->covered, h) ? OVNHA_GATE_COVERED
                                          : OVNHA_GATE_UNCOVERED;
+            facts->has_receipt[facts->n_partners] = has(query->receipts, h);
             facts->partner[facts->n_partners++] = &partners[h];
         }
     }
@@ -795,6 +797,18 @@ bool protocol_is_committed(const struct duty_query *query)
 uint8_t protocol_released(const struct duty_query *query)
 {
     return find_duty(query)->released;
+}
+
+bool protocol_heeds(record_id announced, record_id own, unsigned host, unsigned id)
+{
+    static struct ovnha_repl_state stored;
+    char node[OVNHA_NODE_SIZE], voter[OVNHA_UUID_SIZE];
+
+    name_host(node, host);
+    name_id(voter, host, id);
+    expand(announced, &one);
+    expand(own, &stored);
+    return ovnha_heeds_announcement(&one, &stored, node, voter);
 }
 
 struct await protocol_await(const struct await_query *query)

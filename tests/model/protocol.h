@@ -32,12 +32,14 @@ struct small_history {
 };
 
 struct small_record {
-    uint8_t generation, counter, revision, active; /* active: 1 + host */
+    uint16_t revision;
+    uint8_t generation, counter, active; /* active: 1 + host */
     uint8_t in_sync, leaving;
     uint8_t in_sync_entry[HOSTS_MAX], leaving_entry[HOSTS_MAX];
     uint8_t attempt, attempt_counter, attempt_host; /* attempt_host: 1 + host */
     uint8_t voters, before;                         /* no voters: format 1 */
     uint8_t voter_id[HOSTS_MAX], before_id[HOSTS_MAX];
+    uint8_t unused[3];
     uint8_t line; /* enum line, which the protocol code never sees */
     struct small_history history;
 };
@@ -60,6 +62,8 @@ bool protocol_same(record_id a, record_id b);
 int protocol_compare(record_id a, record_id b);
 bool protocol_share_history(record_id a, record_id b);
 bool protocol_supersedes(record_id received, record_id own, bool served);
+
+bool protocol_heeds(record_id announced, record_id own, unsigned host, unsigned id);
 
 record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
                            unsigned counter);
@@ -126,7 +130,7 @@ struct duty_query {
     uint8_t failed_disk, is_quorate;
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self;
-    uint8_t rivals, unused;
+    uint8_t rivals, receipts;
     uint8_t present, leaves, removed, within_lag;
     uint8_t has_fencing, absence[HOSTS_MAX]; /* enum absence */
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];

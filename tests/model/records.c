@@ -190,7 +190,8 @@ static void receive_from_peers(const struct config *config, struct world *world,
             leave_discarded_voters(config, host, a, world->host[h].file);
         }
         if (has(peers & ~(unsigned)unheeded(rivals), h)) {
-            receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
+            receive(config, host, reported_file(world, a, h),
+                    world->host[h].role == ACTIVE);
         }
         if (host->file != before) {
             rivals = find_rivals(config, world, a);
@@ -283,6 +284,7 @@ static struct duty_query describe_peers(const struct config *config,
         .is_quorate = quorate(config, world, a),
         .present = present(config, world, a),
         .leaves = world->host[a].leavers,
+        .receipts = find_receipts(config, world, a),
         .has_fencing = config->options & FENCING && config->mutation != ABSENT_IS_OFF,
     };
 
@@ -290,7 +292,7 @@ static struct duty_query describe_peers(const struct config *config,
         query.rivals = unheeded(find_rivals(config, world, a));
     }
     for (unsigned h = 0; h < config->n; h++) {
-        query.file[h] = as_read(config, &world->host[a], world->host[h].file);
+        query.file[h] = as_read(config, &world->host[a], reported_file(world, a, h));
         query.heard[h] = world->host[h].heard;
         if (has(query.present, h)) {
             query.id[h] = world->host[h].id;
@@ -401,5 +403,6 @@ bool on_duty(const struct config *config, struct world *world, struct step step)
         widen_loss_window(world, step.a, &duty);
     }
     return duty.revision &&
-           publish(config, world, step, world->host[step.a].file, duty.revision, true);
+           publish(config, world, step, world->host[step.a].file,
+                   mutate_stride(config, world, step.a, duty.revision), true);
 }

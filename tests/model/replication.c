@@ -161,6 +161,9 @@ bool on_attach(const struct config *config, struct world *world, struct step ste
 {
     struct host *host = &world->host[step.a];
 
+    if (is_left_out(world, step.b)) {
+        return false; /* Pacemaker names only a member as the source */
+    }
     if (host->source || !connected(world, step.a, step.b) ||
         world->host[step.b].role != ACTIVE) {
         return false;

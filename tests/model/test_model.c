@@ -262,6 +262,13 @@ static const struct row synchronous[] = {
 #define RIVAL_ATTEMPTS                                                                   \
     "write A, sync A, crash A, begin A, begin B, attempt A 3, attempt B 3"
 
+#define SILENT    (SILENCES | SLOW_CIB | DEFAULT_MODE)
+#define C_IS_LATE "write A, replicate B, sync A, sync B, silence, stall A C, leave A C 3"
+#define C_IS_EXCLUDED      C_IS_LATE ", heed B, await A 1, acknowledge A"
+#define C_ATTEMPTS_UNAWARE C_IS_EXCLUDED ", power-off A, begin C, attempt C 3, crash C"
+#define C_RIVALS_EXCLUSION                                                               \
+    "write A, replicate B, sync A, sync B, leave-out A, begin C, attempt C, receive B, mark C, notice A C, leave A C 3"
+
 /* The CIB does not order the revisions and attempts, so only the voters do. */
 static const struct row slow_cib[] = {
     {"slow CIB, 2 hosts", {2, SLOW | TWO_NODE, 0, 0}, SERVING, RIVAL_ATTEMPTS},
@@ -286,6 +293,34 @@ static const struct row slow_cib[] = {
      {3, SLOW | GATED | NETWORK | LAG, 0, 0},
      SERVING,
      "write A, replicate C, stall A B, leave A B 3"},
+    {"silence, 3 hosts",
+     {3, SILENT | NETWORK, 0, 0},
+     SERVING,
+     "write A, sync A, silence"},
+    {"silence, 3 hosts, in an exclusion",
+     {3, SILENT | NETWORK | STOPS | LAG, 0, 0},
+     SERVING,
+     C_IS_LATE},
+    {"silence, 3 hosts, after an exclusion",
+     {3, SILENT | NETWORK | DAEMONS | DISKS | FENCING, 0, 0},
+     SERVING,
+     C_IS_EXCLUDED},
+    {"silence, 3 hosts, the excluded host attempts a promotion",
+     {3, SILENT | NETWORK, 0, 0},
+     SERVING,
+     C_ATTEMPTS_UNAWARE},
+    {"silence, 3 hosts, the active host is left out",
+     {3, SILENT | LOST_CIB | LAG, 0, 0},
+     SERVING,
+     "write A, replicate B, sync A, sync B, leave-out A"},
+    {"silence, 3 hosts, a promotion and an exclusion at once",
+     {3, SILENT | LOST_CIB, 0, 0},
+     SERVING,
+     C_RIVALS_EXCLUSION},
+    {"silence, 4 hosts and a witness",
+     {4, SILENT | LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING,
+     C_IS_LATE ", replicate D, sync D, heed B, heed D, await A 1, acknowledge A"},
 };
 
 #define CHOOSING (CHOICES | FENCING | LOST_CIB)
@@ -571,6 +606,18 @@ static const struct row mutations[] = {
      {2, GATED | PARTITIONS | FENCING, 1, ABSENT_IS_OFF},
      SERVING,
      "write A, cut B, leave A B"},
+    {"silence, a removal raises the revision by one",
+     {3, SILENT, 1, NO_STRIDE},
+     SERVING,
+     C_ATTEMPTS_UNAWARE ", begin C, attempt C 3, deliver, receive B, mark C, open C"},
+    {"silence, a receipt precedes the write to the disk",
+     {3, SILENT, 1, RECEIPT_BEFORE_STORING},
+     SERVING,
+     C_IS_LATE},
+    {"silence, an announcement breaks a promise",
+     {3, SILENT, 1, ANNOUNCEMENT_BREAKS_PROMISE},
+     SERVING,
+     C_RIVALS_EXCLUSION},
     {"standing, the ring is ignored",
      {2, RETURNING | PARTITIONS | FENCING, 2, RING_IGNORED},
      SERVING,

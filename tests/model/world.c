@@ -120,6 +120,14 @@ static const struct {
                "boots after its disk has run in a test cluster"},
     [SWITCH_VERSION] = {"switch", on_switch_version, IS_OFF | IS_STOPPED, PLAIN, MIXED,
                         true, "changes to or from 1.3.0"},
+    [SILENCE] = {"silence", on_silence, 0, PLAIN, SILENCES, true,
+                 "Corosync stops delivering"},
+    [LEAVE_OUT] = {"leave-out", on_leave_out, IS_ACTIVE, PLAIN, SILENCES, true,
+                   "is left out of a new ring, and does not notice"},
+    [DELIVER] = {"deliver", on_deliver, 0, PLAIN, SILENCES, false,
+                 "Corosync delivers again"},
+    [HEED] = {"heed", on_heed, IS_BACKUP, PLAIN, SILENCES | SYNCHRONOUS, false,
+              "stores the revision that its source has announced"},
 };
 
 /* Scenes and traces name a duty by its kind. */

@@ -65,6 +65,7 @@ struct host {
     record_id base, seen; /* in a promotion: its record, and the CIB's at the judgement */
     record_id late, late_seen; /* a swap that a slow CIB has yet to process */
     record_id heard; /* a record without it, which it has reported but not saved */
+    record_id told;  /* while Corosync is silent: the record in its last report */
     uint8_t counter; /* the highest counter at the judgement */
     uint8_t on, role, daemon;
     uint8_t id;       /* voter ID */
@@ -105,7 +106,7 @@ struct world {
     uint8_t line;                       /* that an administrator has chosen last */
     uint8_t write_line;                 /* to which the write belongs */
     uint8_t overruled[CHOICES_MAX + 1]; /* the lines that each choice knew of */
-    uint8_t unused;
+    uint8_t silent;                     /* the hosts whose Corosync delivers nothing */
     struct host host[HOSTS_MAX];
 };
 
@@ -173,6 +174,9 @@ enum mutation {
     FORK_NOT_STORED,
     REINIT_KEEPS_STATE,
     SUPERSEDED_KEEPS_ID,
+    NO_STRIDE,
+    RECEIPT_BEFORE_STORING,
+    ANNOUNCEMENT_BREAKS_PROMISE,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -186,6 +190,7 @@ enum option {
     STOPS = 1U << 6U,         /* clean stops */
     DISKS = 1U << 7U,         /* one disk or voter ID can be lost */
     REMOVALS = 1U << 8U,      /* one host can be removed from the cluster */
+    SILENCES = 1U << 9U,      /* Corosync can stand still while replication works */
     LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
     SYNCHRONOUS = 1U << 11U,
     STRICT = 1U << 12U, /* synchronous_strict */
@@ -254,6 +259,10 @@ enum event {
     FOREIGN_DISK,
     CLONE,
     SWITCH_VERSION,
+    SILENCE,
+    LEAVE_OUT,
+    DELIVER,
+    HEED,
     N_EVENTS
 };
 

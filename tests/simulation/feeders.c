@@ -7,9 +7,11 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/database/ask.h"
 #include "agent/host/listeners/stream.h"
 #include "agent/host/service/feeder_process.h"
 #include "agent/loop/control_link.h"
+#include "agent/state/record_file.h"
 #include "stories.h"
 
 #define REPLY_MS 1
@@ -86,10 +88,12 @@ MOCK(bool, ovnha_instance_reconnect, const struct resident *r, size_t i,
  * The control socket.
  */
 
-/* It changes whenever a session begins or ends. */
+/* It changes whenever a session begins or ends, and with each announcement. */
 static unsigned find_serial(const struct host *host, size_t i)
 {
-    return 2 * host->session[i] + !host->world.server[i].linked;
+    const unsigned announced = (unsigned)host->feeder[i].announcement.number % 1024;
+
+    return 1024 * (2 * host->session[i] + !host->world.server[i].linked) + announced;
 }
 
 static char *format_status(size_t i)
@@ -104,6 +108,13 @@ static char *format_status(size_t i)
         server->linked ? "replicating" : unlinked, "active", server->source, "durable",
         true, "serial", (int)find_serial(here, i), "session", (int)here->session[i],
         "stream", stream, "read", (int)here->copy[i].version);
+    const struct modelled_announcement *announcement = &here->feeder[i].announcement;
+
+    if (announcement->number) {
+        json_object_set_new(status, "announcement",
+                            json_pack("{s:i,s:s}", "number", announcement->number, "text",
+                                      announcement->text));
+    }
     char *text = json_dumps(status, JSON_COMPACT);
 
     json_decref(status);
@@ -139,6 +150,9 @@ void run_feeder(struct host *host, size_t i)
 {
     struct modelled_feeder *feeder = &host->feeder[i];
 
+    if (!host->world.server[i].linked) {
+        feeder->announcement.number = 0;
+    }
     if (feeder->backs_off) {
         host->is_refused[i] = !host->world.server[i].linked;
     }
@@ -195,4 +209,33 @@ void send_to_feeder(const struct ovnha_control_link *link,
 
     here->feeder[i].is_waiting = waits;
     deliver_after(here, i, waits ? (int)strtol(command->args[1], NULL, 10) : REPLY_MS);
+}
+
+static void assert_is_on_disk(const char *text)
+{
+    struct ovnha_repl_state announced, stored;
+
+    assert_int_equal(ovnha_repl_parse(text, &announced, nullptr), OVNHA_OK);
+    assert_int_equal(
+        ovnha_record_file_read(here->helper->context->paths.record, &stored, nullptr),
+        OVNHA_OK);
+    assert_true(ovnha_repl_same(&stored, &announced));
+}
+
+MOCK(enum ovnha_result, ovnha_ask_daemon, const char *control,
+     const struct ovnha_unixctl_command *commands, size_t n, char **reply,
+     ovnha_msec deadline, struct ovnha_err *err)
+{
+    if (strcmp(commands->method, "feeder/receipt") != 0) {
+        return real_ovnha_ask_daemon(control, commands, n, reply, deadline, err);
+    }
+    struct modelled_feeder *feeder =
+        &here->feeder[strstr(control, "/sb-feeder.ctl") != nullptr];
+
+    if (strtol(commands->args[0], nullptr, 10) == feeder->announcement.number) {
+        assert_is_on_disk(feeder->announcement.text);
+        feeder->receipt = feeder->announcement.number;
+        feeder->announcement.number = 0;
+    }
+    return OVNHA_OK;
 }

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <ovnha/text.h>
+
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
@@ -23,6 +25,7 @@ bool is_durable, is_acknowledged[DATABASES][WRITES_MAX];
 
 static bool is_northbound_only, wants_durable;
 static json_int_t last_id;
+static int last_announcement;
 
 /*
  * The mode.
@@ -107,6 +110,24 @@ static void pass_confirmation(struct host *replica, size_t i,
         session->confirmed =
             follow_flushes(replica, i, &session->flush, session->written);
     }
+}
+
+static void pass_announcement(const struct modelled_gate *gate, struct host *replica,
+                              size_t i, struct modelled_session *session)
+{
+    struct modelled_feeder *feeder = &replica->feeder[i];
+
+    if (!session->id || !session->confirmed || is_stuck(replica, i)) {
+        return;
+    }
+    if (!has_feeder(replica, i) || replica->lacks_announcements) {
+        return;
+    }
+    if (session->announced != gate->announcement.number) {
+        session->announced = gate->announcement.number;
+        feeder->announcement = gate->announcement;
+    }
+    session->receipt = feeder->receipt;
 }
 
 static void run_session(struct host *host, size_t i, size_t h)
@@ -224,6 +245,7 @@ void run_gate(struct host *host, size_t i)
     }
     for (size_t h = 0; h < n_hosts; h++) {
         run_session(host, i, h);
+        pass_announcement(gate, &hosts[h], i, &gate->session[h]);
     }
     if (!host->world.server[i].clients) {
         close_clients(gate);
@@ -267,15 +289,18 @@ struct gate_link {
 static json_t *session_to_json(const struct modelled_gate *gate, size_t i, size_t h)
 {
     const struct modelled_session *session = &gate->session[h];
+    const bool has_receipt =
+        session->receipt && session->receipt == gate->announcement.number;
     const int owed_bytes = UPDATE_BYTES + hosts[h].update_bytes;
 
     return json_pack(
-        "{s:I,s:s,s:i,s:s,s:i,s:b,s:b,s:i,s:i,s:I}", "id", session->id, "peer_address",
-        hosts[h].addr, "peer_port", (int)session->number, "local_address", "active",
-        "local_port", (int)i, "awaited", is_listed(gate->awaited, session->id),
-        "caught_up", session->confirmed > 0 && session->confirmed >= gate->released,
-        "confirmed", (int)session->confirmed, "owed_bytes",
-        session->owed_since ? owed_bytes : 0, "late_ms",
+        "{s:I,s:b,s:s,s:i,s:s,s:i,s:b,s:b,s:i,s:i,s:I}", "id", session->id, "has_receipt",
+        has_receipt, "peer_address", hosts[h].addr, "peer_port", (int)session->number,
+        "local_address", "active", "local_port", (int)i, "awaited",
+        is_listed(gate->awaited, session->id), "caught_up",
+        session->confirmed > 0 && session->confirmed >= gate->released, "confirmed",
+        (int)session->confirmed, "owed_bytes", session->owed_since ? owed_bytes : 0,
+        "late_ms",
         (json_int_t)(session->owed_since ? ovnha_now() - session->owed_since : 0));
 }
 
@@ -289,10 +314,11 @@ static char *format_status(const struct host *host, size_t i)
             json_array_append_new(sessions, session_to_json(gate, i, h));
         }
     }
-    json_t *status = json_pack("{s:i,s:b,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid,
-                               "durable", is_durable, "epoch", (int)host->copy[i].version,
-                               "releases", true, "hold", !gate->is_open, "holding",
-                               gate->n_held > 0, "replicas", sessions);
+    json_t *status =
+        json_pack("{s:i,s:b,s:b,s:i,s:b,s:b,s:b,s:o}", "pid", gate->pid, "announces",
+                  !host->lacks_announcements, "durable", is_durable, "epoch",
+                  (int)host->copy[i].version, "releases", true, "hold", !gate->is_open,
+                  "holding", gate->n_held > 0, "replicas", sessions);
     char *text = json_dumps(status, JSON_COMPACT);
 
     json_decref(status);
@@ -394,6 +420,11 @@ bool ovnha_gate_link_send(struct gate_link *link,
         parse_ids(command->args[0], gate->tracked);
     } else if (strcmp(command->method, "gate/release") == 0 && command->args[0]) {
         gate->exempt = (unsigned)strtoul(command->args[0], NULL, 10);
+    } else if (strcmp(command->method, "gate/announce") == 0) {
+        assert_false(link->host->lacks_announcements);
+        gate->announcement.number = ++last_announcement;
+        ovnha_text_copy(gate->announcement.text, sizeof gate->announcement.text,
+                        command->args[0]);
     }
     link->reply = format_status(link->host, link->db);
     deliver_later(link);

@@ -86,11 +86,18 @@ struct flush_wait {
     unsigned flush;            /* the number of the one that is awaited; 0: none */
 };
 
+struct modelled_announcement {
+    int number; /* 0: none */
+    char text[4096];
+};
+
 struct modelled_feeder {
     bool is_wanted;
     bool is_waiting; /* in feeder/wait */
     bool backs_off;  /* its server connects only when the daemon tells it to */
     unsigned told_serial;
+    struct modelled_announcement announcement; /* that awaits its receipt */
+    int receipt;                               /* the number in the last one */
     uintptr_t n_requests; /* a delivery for an earlier number is void */
     struct ovnha_control_link *link;
 };
@@ -108,6 +115,7 @@ struct modelled_session {
     struct flush_wait flush; /* of its feeder, which holds that answer */
     unsigned confirmed;
     ovnha_msec owed_since; /* 0: it owes no confirmation */
+    int announced, receipt;
 };
 
 struct modelled_gate {
@@ -122,6 +130,7 @@ struct modelled_gate {
     unsigned exempt;           /* by gate/release */
     unsigned held[WRITES_MAX]; /* the epoch of each write whose reply is held, or 0 */
     int n_held, first_held;    /* no earlier write is held */
+    struct modelled_announcement announcement;
     struct gate_link *link;
 };
 
@@ -189,6 +198,7 @@ struct host {
     const char *version;                   /* that its daemon reports, or NULL for ours */
     int protocol;                          /* likewise, or 0 */
     bool ignores_witness;                  /* its heartbeats do not mention one */
+    bool lacks_announcements;              /* its gates and feeders, as in 1.4.0 */
     pid_t pid[DATABASES];
     unsigned session[DATABASES]; /* counts those of a replica, and ... */
     pid_t source[DATABASES];     /* ... with whom the last one is */

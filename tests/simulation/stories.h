@@ -55,7 +55,7 @@ extern const struct stories host_stories, server_stories, record_stories, person
 extern const struct stories address_stories, return_stories;
 extern const struct stories durable_stories, vote_stories, pair_tests;
 extern const struct stories withdrawal_stories, witness_stories, cable_stories;
-extern const struct stories false_fencing_stories, journal_stories;
+extern const struct stories false_fencing_stories, journal_stories, exclusion_stories;
 
 void power_on_all(void);
 void power_off_all(void);

@@ -101,7 +101,7 @@ static void a_stalled_replica_is_excluded_and_returns(void **state)
     (void)state;
     start_in(SYNCHRONOUS, 3);
     others[0]->is_stuck = true;
-    assert_in_range(longest_pause(10000), 900, 1400);
+    assert_in_range(longest_pause(10000), 700, 1000);
     assert_false(is_in_sync(active, others[0]));
     assert_true(is_in_sync(active, others[1]));
     assert_reports(active, "exclusions", "1");

@@ -42,6 +42,7 @@ static const struct {
     {"withdrawal", &withdrawal_stories},
     {"witness", &witness_stories},
     {"cable", &cable_stories},
+    {"exclusion", &exclusion_stories},
     {"dispute", &dispute_stories},
     {"choice", &choice_tests},
 };

@@ -61,9 +61,7 @@ enum ovnha_result ovnha_view_reader_send(struct resident *r,
     } else {
         ovnha_view_execute(r->cluster, r->viewer->request);
     }
-    if (ms > 0) {
-        later(here, ms, deliver, (void *)view->n_requests);
-    }
+    later(here, ms, deliver, (void *)view->n_requests);
     return OVNHA_OK;
 }
 

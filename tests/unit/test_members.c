@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/protocol/announcement.h"
 #include "libovnha/protocol/duty.h"
 
 /* Node a serves generation g1; b and c follow it, and all three are members. */
@@ -375,6 +376,46 @@ static void a_record_is_read_as_it_was_written(void **state)
     free(text);
 }
 
+static void a_receipt_of_a_present_voter_is_a_vote(void **)
+{
+    ovnha_repl_leave(&facts.record, "c");
+    assert_false(ovnha_repl_is_committed(&facts));
+    facts.has_receipt[0] = true;
+    assert_true(ovnha_repl_is_committed(&facts));
+    partner[0].present = false;
+    assert_false(ovnha_repl_is_committed(&facts));
+}
+
+static void attempts_of_a_removed_node_do_not_replace_its_removal(void **)
+{
+    struct ovnha_repl_state unaware = facts.record;
+
+    ovnha_repl_leave(&facts.record, "c");
+    for (int i = 1; i < OVNHA_REMOVAL_STRIDE; i++) {
+        ovnha_repl_attempt(&unaware, "c", "g2");
+        assert_false(ovnha_repl_supersedes(&unaware, &facts.record, false));
+    }
+}
+
+static void only_a_voter_of_the_generation_heeds_an_announcement(void **)
+{
+    struct ovnha_repl_state other = facts.record;
+
+    assert_true(ovnha_heeds_announcement(&other, &facts.record, "b", "id-b"));
+    assert_false(ovnha_heeds_announcement(&other, &facts.record, "b", "id-new"));
+    ovnha_repl_attempt(&other, "a", "g2");
+    assert_false(ovnha_heeds_announcement(&other, &facts.record, "b", "id-b"));
+    ovnha_repl_open(&other);
+    assert_false(ovnha_heeds_announcement(&other, &facts.record, "b", "id-b"));
+
+    other = facts.record;
+    other.before = other.voters;
+    assert_false(ovnha_may_announce(&other));
+    ovnha_repl_dismiss(&other, "c");
+    ovnha_repl_settle(&other);
+    assert_false(ovnha_may_announce(&other));
+}
+
 #define TEST(NAME) cmocka_unit_test_setup(NAME, set_up)
 
 int main(void)
@@ -397,6 +438,9 @@ int main(void)
         TEST(a_renamed_host_is_the_same_member),
         TEST(members_are_named_once_all_have_reported),
         TEST(a_witness_is_no_member),
+        TEST(a_receipt_of_a_present_voter_is_a_vote),
+        TEST(attempts_of_a_removed_node_do_not_replace_its_removal),
+        TEST(only_a_voter_of_the_generation_heeds_an_announcement),
         TEST(two_records_in_one_place_need_what_both_need),
         TEST(a_record_is_read_as_it_was_written),
     };

@@ -99,6 +99,10 @@ static void share_record(void)
     read_view();
     r->viewer->asked_at = r->viewer->view.read_at;
     ovnha_resident_share_record(r);
+    if (r->viewer->sent_at) { /* the next turn takes the result of the swap */
+        ovnha_view_keep(r);
+        ovnha_resident_share_record(r);
+    }
 }
 
 void ovnha_resident_tell(struct resident *resident)
@@ -616,9 +620,6 @@ static void test_who_joins_then_comes_to_the_cib_with_that(void **state)
 
     r->sync->share_at = 0;
     share_record();
-    assert_everywhere(&fresh);
-    ovnha_repl_join(&fresh, "b", "t3");
-    assert_int_equal(ovnha_resident_add_to_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
 

@@ -72,9 +72,9 @@ static void covered_needs_the_status_and_the_orders(void **state)
 static void a_late_replica_is_excluded_if_another_keeps_up(void **state)
 {
     (void)state;
-    first->late_ms = 999;
+    first->late_ms = 699;
     assert_int_equal(after(10), OVNHA_GATE_COVERED);
-    first->late_ms = 1000;
+    first->late_ms = 700;
     assert_int_equal(after(10), OVNHA_GATE_STALLED);
 }
 

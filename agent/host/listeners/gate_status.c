@@ -21,6 +21,7 @@ struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t i
                 .caught_up = ovnha_gate_status_flag(session, "caught_up"),
                 .backlogged = ovnha_gate_status_flag(session, "backlogged"),
                 .owes_flush = ovnha_gate_status_flag(session, "owes_flush"),
+                .has_receipt = ovnha_gate_status_flag(session, "has_receipt"),
                 .confirmed = ovnha_gate_status_number(session, "confirmed"),
                 .late_ms = ovnha_gate_status_number(session, "late_ms"),
                 .owed_bytes = ovnha_gate_status_number(session, "owed_bytes"),

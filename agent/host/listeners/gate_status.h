@@ -8,7 +8,7 @@
 
 struct gate_session {
     json_int_t id; /* 0: there is no such session */
-    bool awaited, caught_up, backlogged, owes_flush;
+    bool awaited, caught_up, backlogged, owes_flush, has_receipt;
     json_int_t confirmed, late_ms;
     json_int_t owed_bytes; /* 0 also from a gate of 1.4.0 */
     json_int_t rounds, waited_ms, lost_packets;

@@ -125,6 +125,7 @@ static void learn_of_others(struct resident *r)
     ovnha_resident_check_ring(r);
     ovnha_membership_watch_witness(r);
     ovnha_sync_review_peers(r);
+    ovnha_sync_obey_announcements(r);
     ovnha_takeover_watch_carrier(r);
     ovnha_takeover_watch_readiness(r);
     ovnha_reachability_run(r);

@@ -103,6 +103,32 @@ void ovnha_feeders_hear(struct resident *r, const json_t *message)
 }
 
 /*
+ * Announcements.
+ */
+
+static json_t *announced(const struct resident_feeder *feeder, const char *key)
+{
+    return json_object_get(json_object_get(feeder->status, "announcement"), key);
+}
+
+const char *ovnha_feeders_announcement(const struct resident *r, size_t i)
+{
+    return json_string_value(announced(&r->instance->feeder[i], "text"));
+}
+
+/* If the feeder does not take it, its next status has the announcement again. */
+void ovnha_feeders_send_receipt(struct resident *r, size_t i)
+{
+    struct resident_feeder *feeder = &r->instance->feeder[i];
+    char number[24];
+
+    snprintf(number, sizeof number, "%lld",
+             (long long)json_integer_value(announced(feeder, "number")));
+    json_object_del(feeder->status, "announcement");
+    send_command(feeder, "feeder/receipt", number);
+}
+
+/*
  * The status.
  */
 

@@ -34,6 +34,7 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         facts->partner[i] = &ovnha_peers_at(r, i)->state;
         facts->coverage[i] = ovnha_synchronous_coverage(r, i);
+        facts->has_receipt[i] = ovnha_synchronous_has_receipt(r, i);
         facts->is_impeded[i] = ovnha_decision(r)->is_impeded[i];
     }
 }

@@ -117,7 +117,7 @@ void ovnha_sync_watch_promotion(struct resident *r);
 
 /* Whether the next update of the CIB is not due yet. */
 bool ovnha_sync_postpones_sharing(const struct resident *r);
-/* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
+/* Like ovnha_resident_change_record(), but the CIB is updated later. */
 [[nodiscard]] enum ovnha_result
 ovnha_resident_add_to_record(struct resident *r, const struct ovnha_repl_state *fresh,
                              struct ovnha_err *err);

@@ -197,8 +197,9 @@ enum ovnha_result ovnha_resident_replace_record(struct resident *r,
     return result == OVNHA_OK ? put(r, fresh, err) : result;
 }
 
-static enum ovnha_result
-put_ahead(struct resident *r, const struct ovnha_repl_state *fresh, struct ovnha_err *err)
+enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
+                                               const struct ovnha_repl_state *fresh,
+                                               struct ovnha_err *err)
 {
     enum ovnha_result result = may_change(r, fresh, err);
 
@@ -217,7 +218,7 @@ enum ovnha_result ovnha_resident_open_record(struct resident *r,
                                              const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err)
 {
-    const enum ovnha_result result = put_ahead(r, fresh, err);
+    const enum ovnha_result result = ovnha_resident_add_to_record(r, fresh, err);
 
     if (result == OVNHA_OK) {
         r->sync->share_at = ovnha_deadline_after(ovnha_now(), OPEN_SHARED_MS);
@@ -238,15 +239,6 @@ bool ovnha_sync_postpones_sharing(const struct resident *r)
 {
     return r->sync->unshared &&
            (!ovnha_deadline_passed(r->sync->share_at, ovnha_now()) || awaits_address(r));
-}
-
-enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
-                                               const struct ovnha_repl_state *fresh,
-                                               struct ovnha_err *err)
-{
-    return ovnha_sync_postpones_sharing(r)
-               ? put_ahead(r, fresh, err)
-               : ovnha_resident_change_record(r, fresh, err);
 }
 
 /* Whether the CIB has this node's record, an older one or a foreign one. */
@@ -316,9 +308,9 @@ void ovnha_resident_share_record(struct resident *r)
     if (!shared_is_ours(r) || ovnha_repl_same(ovnha_sync_shared(r), &r->sync->record)) {
         r->sync->unshared = false;
     } else if (is_to_be_shared(r) && ovnha_view_await(r) == OVNHA_YES) {
-        if (ovnha_view_swap_record(r, &r->sync->record, &err) == OVNHA_OK) {
-            r->sync->unshared = false;
-        } else if (!ovnha_view(r)->is_slow) {
+        /* A swap needs Corosync, and an exclusion must not wait behind it. */
+        if (ovnha_view_begin_swap(r, &r->sync->record, &err) != OVNHA_OK &&
+            !ovnha_view(r)->is_slow) {
             qb_log(LOG_WARNING, "%s", err.text);
         }
     }

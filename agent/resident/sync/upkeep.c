@@ -13,6 +13,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/synchronous.h"
 #include "agent/resident/view.h"
+#include "libovnha/protocol/announcement.h"
 
 static bool may_be_postponed(const struct ovnha_duty *task)
 {
@@ -20,12 +21,40 @@ static bool may_be_postponed(const struct ovnha_duty *task)
            task->can_wait;
 }
 
-/* The loop waits for a swap, so none begins before the CIB has shown that it responds. */
-static bool awaits_view(struct resident *r, const struct ovnha_duty *task)
+/* Such a revision may be committed while Corosync, and so the CIB, stands still. */
+static bool will_be_announced(const struct ovnha_duty_facts *facts,
+                              const struct ovnha_duty *task)
 {
-    return task->kind != OVNHA_DUTY_WRITE_TOKEN &&
-           !(may_be_postponed(task) && ovnha_sync_postpones_sharing(r)) &&
-           ovnha_view_await(r) == OVNHA_UNKNOWN;
+    struct ovnha_repl_state fresh;
+
+    if (!facts->synchronous || !ovnha_duty_fulfil(facts, task, &fresh)) {
+        return false;
+    }
+    return ovnha_may_announce(&fresh);
+}
+
+static bool precedes_cib(const struct resident *r, const struct ovnha_duty_facts *facts,
+                         const struct ovnha_duty *task)
+{
+    if (will_be_announced(facts, task)) {
+        return true;
+    }
+    return may_be_postponed(task) && ovnha_sync_postpones_sharing(r);
+}
+
+/* The loop waits for a swap, so none begins before the CIB has shown that it responds.
+ * The read also reveals a promotion attempt, whose voters would refuse the revision.  It
+ * needs no Corosync, unless it is queued behind the swap for an earlier revision. */
+static bool awaits_view(struct resident *r, const struct ovnha_duty_facts *facts,
+                        const struct ovnha_duty *task)
+{
+    if (task->kind == OVNHA_DUTY_WRITE_TOKEN) {
+        return false;
+    }
+    if (r->sync->unshared && precedes_cib(r, facts, task)) {
+        return false;
+    }
+    return ovnha_view_await(r) == OVNHA_UNKNOWN;
 }
 
 static enum ovnha_result write_token(struct resident *r, const struct ovnha_duty *task,
@@ -51,8 +80,8 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
     if (!ovnha_duty_fulfil(facts, task, &fresh)) {
         return OVNHA_OK;
     }
-    return may_be_postponed(task) ? ovnha_resident_add_to_record(r, &fresh, err)
-                                  : ovnha_resident_change_record(r, &fresh, err);
+    return precedes_cib(r, facts, task) ? ovnha_resident_add_to_record(r, &fresh, err)
+                                        : ovnha_resident_change_record(r, &fresh, err);
 }
 
 /* The decision gets the duration as of this observation, because a daemon that has stood
@@ -195,7 +224,7 @@ bool ovnha_resident_keep_up(struct resident *r)
         watch_leaving(r, &task, OVNHA_OK);
         return false;
     }
-    if (awaits_view(r, &task)) {
+    if (awaits_view(r, &facts, &task)) {
         watch_leaving(r, &task, OVNHA_ERR_UNAVAILABLE);
         return false;
     }

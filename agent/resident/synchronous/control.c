@@ -10,6 +10,7 @@
 
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/gate_requests.h"
+#include "libovnha/base/cleanup.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
 #define POLL_MS      200
@@ -120,6 +121,17 @@ static void send_release(struct resident_gate *gate)
     }
 }
 
+static bool send_announcement(struct resident_gate *gate)
+{
+    OVNHA_AUTO_FREE char *text = ovnha_gate_take_announcement(gate);
+
+    if (text) {
+        send_command(gate, &(struct ovnha_unixctl_command){"gate/announce", {text}});
+        be_eager(gate->r);
+    }
+    return text;
+}
+
 static void send_orders(struct resident_gate *gate)
 {
     struct gate_connection *connection = &gate->connection;
@@ -140,7 +152,7 @@ static void send_orders(struct resident_gate *gate)
         send_sessions(gate, "gate/track", false, &orders.tracked);
     } else if (!same_sessions(&orders.exempt, &(struct gate_sessions){})) {
         send_sessions(gate, "gate/exempt", false, &orders.exempt);
-    } else {
+    } else if (!send_announcement(gate)) {
         send_release(gate);
     }
 }
@@ -168,6 +180,9 @@ static void take_status(struct resident_gate *gate, json_t *status)
     json_decref(gate->connection.status);
     gate->connection.status = json_incref(status);
     ovnha_gate_take_confirmations(gate);
+    if (ovnha_gate_take_receipts(gate)) {
+        ovnha_resident_wake(gate->r);
+    }
     if (held_clients != ovnha_synchronous_holds_clients(gate->r)) {
         ovnha_resident_wake(gate->r);
     }
@@ -257,6 +272,8 @@ void ovnha_synchronous_record_changed(struct resident *r,
     if (!ovnha_synchronous_is_on(r)) {
         return;
     }
+    r->synchronous->is_uncommitted =
+        ovnha_resident_is_recorded(r) && !ovnha_repl_is_committed(facts);
     if (ovnha_resident_is_recorded(r)) {
         ovnha_awaited_update(&r->synchronous->awaited, facts);
     } else {

@@ -40,6 +40,8 @@ struct gate_connection {
     json_int_t released;        /* the epoch of the last gate/release */
     uint64_t tls_stamp;         /* of the TLS files that were sent, or 0 */
     bool tls_rejected;
+    struct ovnha_repl_state announced; /* by the last gate/announce */
+    uint64_t receipts;                 /* for it: a bit for each peer */
 };
 
 struct resident_gate {
@@ -108,6 +110,7 @@ struct resident_synchronous {
     struct resident_local_clients local_clients[OVNHA_DB_MAX]; /* likewise */
     struct ovnha_replica_coverage replica[OVNHA_NODES_MAX];    /* written in replicas.c */
     struct ovnha_awaited awaited;
+    bool is_uncommitted; /* the record, as of the last update of `awaited` */
     struct resident_flush flush;
     struct resident_probe probe;
     ovnha_msec assessed_at;
@@ -148,6 +151,12 @@ bool ovnha_synchronous_assess(struct resident *r);
 /* Returns false if the gate must keep the orders of an earlier daemon for now. */
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,
                               struct gate_orders *orders);
+
+/* announce.c */
+/* The text for gate/announce, which the caller frees; or NULL if none is due. */
+char *ovnha_gate_take_announcement(struct resident_gate *gate);
+/* Call when a status has arrived.  Returns true if it has a new receipt. */
+bool ovnha_gate_take_receipts(struct resident_gate *gate);
 
 /* supervise.c */
 /* Whether a task may start or stop a gate now. */

@@ -298,9 +298,9 @@ void ovnha_view_read_saved(struct resident *r)
     ovnha_view_consult_file(r->cluster, &r->viewer->view);
 }
 
-enum ovnha_result ovnha_view_swap_record(struct resident *r,
-                                         const struct ovnha_repl_state *fresh,
-                                         struct ovnha_err *err)
+enum ovnha_result ovnha_view_begin_swap(struct resident *r,
+                                        const struct ovnha_repl_state *fresh,
+                                        struct ovnha_err *err)
 {
     struct resident_viewer *self = r->viewer;
     const struct ovnha_repl_state old = self->view.record;
@@ -317,6 +317,19 @@ enum ovnha_result ovnha_view_swap_record(struct resident *r,
     }
     if (!self->view.is_known || !send_request(r, fresh)) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s", self->view.error.text);
+    }
+    return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_view_swap_record(struct resident *r,
+                                         const struct ovnha_repl_state *fresh,
+                                         struct ovnha_err *err)
+{
+    const struct resident_viewer *self = r->viewer;
+    const enum ovnha_result begun = ovnha_view_begin_swap(r, fresh, err);
+
+    if (begun != OVNHA_OK) {
+        return begun;
     }
     if (!finish_request(r, OVERDUE_MS)) {
         return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s", self->view.error.text);

@@ -16,6 +16,7 @@ EXTRA_DIST += \
 	bench/cords \
 	bench/crowd_times \
 	bench/durable \
+	bench/exclusions \
 	bench/growth \
 	bench/lib/__init__.py \
 	bench/lib/charts.py \
@@ -25,6 +26,8 @@ EXTRA_DIST += \
 	bench/lib/cords.sh \
 	bench/lib/driver.sh \
 	bench/lib/durable_table.py \
+	bench/lib/exclusion_table.py \
+	bench/lib/exclusions.sh \
 	bench/lib/loopback.py \
 	bench/lib/mode_tables.py \
 	bench/lib/modes.sh \

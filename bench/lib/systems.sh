@@ -30,6 +30,7 @@ ORDER=${BENCH_ORDER:-vip-between}
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-floating],
 # witness[-fast] (the tutorial), [ipmi-]two-nodes (the tutorial without a witness),
 # durable (also on two nodes), earlier[-synchronous|-two-nodes|-witness], stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# [earlier-]three-durable has three nodes, on which both databases are durable.
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
@@ -43,6 +44,8 @@ choose_system() { # NAME
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
 		;;
+	three-durable) family=ours ;;
+	earlier-three-durable) choose_system earlier ;;
 	stock) family=stock ;;
 	raft) family=raft timer= ;;
 	raft-fast) family=raft timer=${BENCH_RAFT_TIMER:?} ;;
@@ -90,6 +93,7 @@ rows() { "${family}_rows" "$@"; }
 print_mode() {
 	case $system in
 	earlier) ;;
+	*three-durable) echo synchronous=nb,sb synchronous_durable=yes ;;
 	durable) echo synchronous=nb ;;
 	strict*) echo synchronous=nb synchronous_durable=no synchronous_strict=yes ;;
 	*synchronous) echo synchronous=nb synchronous_durable=no ;;
@@ -180,7 +184,7 @@ have_reached_relay() {
 	done
 }
 
-is_synchronous() { [[ $system == @(*synchronous|strict*|durable|*two-nodes|*witness*) ]]; }
+is_synchronous() { [[ $system == @(*synchronous|strict*|*durable|*two-nodes|*witness*) ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }

@@ -100,7 +100,7 @@ static void the_last_replica_is_not_excluded_without_corosync(void **)
 {
     start_site();
     interrupt(failed, 30000);
-    pass(2 * PAUSE_MS);
+    pass(2L * PAUSE_MS);
     failed->is_stuck = false;
     healthy->is_stuck = true;
     for (int i = 0; i < 20; i++) {

@@ -226,7 +226,13 @@ static bool is_overdue(const struct ovnha_gate_coverage_facts *facts,
                        const struct ovnha_gate_facts *gate,
                        const struct ovnha_replica_coverage *replicas, size_t p)
 {
-    if (is_occupied(facts, gate, p) || a_replica_keeps_up(facts, gate, replicas)) {
+    /* The replica's last heartbeat may be from before this node lost its cable. */
+    const bool has_cable = facts->heard_at >= replicas[p].missed_since;
+
+    if (has_cable && is_occupied(facts, gate, p)) {
+        return true;
+    }
+    if (a_replica_keeps_up(facts, gate, replicas)) {
         return true;
     }
     if (facts->strict) {

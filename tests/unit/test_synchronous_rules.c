@@ -105,6 +105,17 @@ static void a_large_resume_is_awaited_only_for_a_reason(void **)
     assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
 }
 
+static void a_node_that_has_just_lost_its_cable_awaits_a_large_resume(void **)
+{
+    facts.in_sync[1] = false;
+    facts.gate[0].file_bytes = 25'000'000;
+    *first = (struct ovnha_session_facts){};
+    facts.is_heard[0] = is_cut_off = true;
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+    is_cut_off = false;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+}
+
 /* A gate of 1.4.0 does not report the size. */
 static void other_work_needs_the_size_of_the_updates(void **)
 {
@@ -322,6 +333,8 @@ int main(void)
         cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode,
                                set_up),
         cmocka_unit_test_setup(a_large_resume_is_awaited_only_for_a_reason, set_up),
+        cmocka_unit_test_setup(a_node_that_has_just_lost_its_cable_awaits_a_large_resume,
+                               set_up),
         cmocka_unit_test_setup(other_work_needs_the_size_of_the_updates, set_up),
         cmocka_unit_test_setup(the_time_of_the_last_replica_begins_when_corosync_delivers,
                                set_up),

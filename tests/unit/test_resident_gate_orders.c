@@ -523,14 +523,6 @@ MOCK(enum ovnha_result, ovnha_inheritance_publish,
     return OVNHA_OK;
 }
 
-static bool lacks_fencing;
-
-MOCK(bool, ovnha_view_lacks_fencing, const struct resident *resident)
-{
-    (void)resident;
-    return lacks_fencing;
-}
-
 static bool publishes_confirmed(void)
 {
     ovnha_storage_update_inheritance(r, ovnha_synchronous_awaits_replica(r),
@@ -567,21 +559,6 @@ static void a_leak_ends_the_confirmation_for_the_generation(void **state)
     assert_true(publishes_confirmed());
     r->synchronous->probe.problem = (struct ovnha_err){"a reply came first"};
     assert_false(publishes_confirmed());
-}
-
-static void the_confirmation_needs_a_site_with_one_survivor(void **state)
-{
-    (void)state;
-    follow_quorum();
-    r->membership->configured.quorum.has_device = false;
-    ovnha_storage_publish_inheritance(r, "g1", false);
-    assert_true(publishes_confirmed());
-
-    lacks_fencing = true;
-    assert_false(publishes_confirmed());
-    r->sync->record.voters.n = 3;
-    assert_true(publishes_confirmed());
-    lacks_fencing = false;
 }
 
 static void a_new_daemon_cannot_rule_out_an_earlier_leak(void **state)
@@ -633,7 +610,6 @@ int main(void)
         TEST(a_replica_of_1_4_0_that_never_flushes_is_exempted),
         TEST(a_durable_replica_of_1_4_0_is_not_exempted),
         TEST(a_leak_ends_the_confirmation_for_the_generation),
-        TEST(the_confirmation_needs_a_site_with_one_survivor),
         TEST(a_new_daemon_cannot_rule_out_an_earlier_leak),
         TEST(the_cause_of_a_lost_connection_is_logged_once),
     };

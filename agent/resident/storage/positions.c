@@ -126,18 +126,6 @@ static size_t count_company(const struct resident *r)
     return n;
 }
 
-/* Otherwise two nodes can both continue alone before their files show it. */
-static bool has_one_survivor(const struct resident *r)
-{
-    if (ovnha_sync_record(r)->voters.n > 2) {
-        return true;
-    }
-    if (ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM) {
-        return true;
-    }
-    return !ovnha_view_lacks_fencing(r);
-}
-
 /* Positions are not periodic, because each write wakes ovn-northd. */
 void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica,
                                       bool may_leak)
@@ -161,11 +149,13 @@ void ovnha_storage_update_inheritance(struct resident *r, bool awaits_replica,
     const size_t company = count_company(r);
     const bool was_confirmed = state->is_confirmed;
 
-    state->is_confirmed = state->is_tight && awaits_replica && has_one_survivor(r);
+    /* Elsewhere, two nodes can both continue alone before their files show it. */
+    state->is_confirmed = state->is_tight && awaits_replica &&
+                          ovnha_membership_quorum_obstacle(r) == OVNHA_FOLLOWS_QUORUM;
     if (!state->has_served) {
         /* An earlier daemon may have left a claim that only a new position ends. */
         const bool needs_position = record->in_sync.n < ovnha_membership_nodes(r)->n ||
-                                    r->context->params.synchronous != 0;
+                                    ovnha_membership_site(r).quorum.has_device;
 
         state->has_served = true;
         publish(r, record->generation.uuid, needs_position ? now : 0, false);

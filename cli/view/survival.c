@@ -7,6 +7,7 @@
 
 #include <ovnha/text.h>
 
+#include <ovnha/role.h>
 #include "cluster_parts.h"
 #include "fencing.h"
 #include "judge.h"
@@ -83,13 +84,33 @@ static void explain(const struct ovnha_cli_cluster *cluster,
     append(why, found.finding[0].text);
 }
 
+/* The instance depends on a resource that brings its files, such as a file system. */
+static bool follows_storage(const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_colocations; i++) {
+        const struct ovnha_cli_colocation *colocation = &cluster->colocation[i];
+
+        if (ovnha_cli_score(colocation->score) < OVNHA_CLI_INFINITE) {
+            continue;
+        }
+        if (!ovnha_cli_is_named(cluster->db, colocation->resource)) {
+            continue;
+        }
+        if (strcmp(colocation->role, OVNHA_WORD_PROMOTED) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void judge_data(const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_overview *o, const struct ovnha_cli_node *lost,
                        char why[OVNHA_ERR_SIZE])
 {
     const struct ovnha_members *in_sync = &cluster->record.in_sync;
     /* The only instance of a site with shared storage starts on any node. */
-    const bool shares_storage = o && !o->guarded && o->wanted == 1;
+    const bool is_single = o && !o->guarded && o->wanted == 1;
+    const bool shares_storage = is_single && follows_storage(cluster);
     const unsigned ignored = ovnha_impediment_if(shares_storage, OVNHA_IS_STOPPED);
 
     for (size_t i = 0; i < cluster->n_nodes; i++) {

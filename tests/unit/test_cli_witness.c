@@ -538,6 +538,11 @@ static void test_a_check_that_could_not_run_says_so(void **state)
     "</pacemaker-result>",                                                               \
         "<bans><ban id='ban' resource='clone' node='b' weight='-1000000'/></bans>"       \
         "</pacemaker-result>"
+#define ON_SHARED_DISK                                                                   \
+    "</resources><constraints>",                                                         \
+        "<primitive id='disk' class='ocf' provider='heartbeat' type='Filesystem'/>"      \
+        "</resources><constraints>"                                                      \
+        "<rsc_colocation id='d' rsc='clone' with-rsc='disk' score='INFINITY'/>"
 #define ONE_INSTANCE                                                                     \
     PAIR("notify", "false"), PAIR("clone-max", "1"), INSTANCE("Unpromoted", "b"), ""
 
@@ -548,9 +553,16 @@ static void test_the_status_is_not_ok_without_a_successor(void **state)
           "");
     judge(&(struct site){{ONE_INSTANCE}, "warning no-successor; ", NULL}, "a b", "");
 
+    judge(&(struct site){{ONE_INSTANCE, UNGUARDED},
+                         "warning no-successor; info not-guarded; ",
+                         NULL},
+          "a b", "");
+
     /* With shared storage, the other node starts the only instance. */
-    judge(&(struct site){{ONE_INSTANCE, UNGUARDED}, "info not-guarded; ", NULL}, "a b",
-          "");
+    judge(&(struct site){{ONE_INSTANCE, UNGUARDED, ON_SHARED_DISK},
+                         "info not-guarded; ",
+                         NULL},
+          "a b", "");
     assert_true(ovnha_judge_redundancy(&overview).can_fail_over);
 }
 

@@ -726,7 +726,7 @@ static int pause_of_switchover(uint64_t bytes)
 static void clients_do_not_wait_for_a_large_resume(void **)
 {
     assert_in_range(pause_of_switchover(20'000'000), 2500, 4000);
-    assert_in_range(pause_of_switchover(80'000'000), 0, 1000);
+    assert_in_range(pause_of_switchover(80'000'000), 0, 1500); /* one heartbeat */
 }
 
 static void a_returning_replica_joins_when_its_northd_has_loaded(void **)

@@ -3,6 +3,8 @@
  */
 #include "disputes.h"
 
+#include <errno.h>
+
 #include "commands.h"
 
 /* Enough for a higher generation number than the site's. */
@@ -354,6 +356,9 @@ static void begin_unrecorded_switchover(size_t n)
     start_site();
     hosts[n - 1].is_stuck = true;
     a->has_hung_cib = a->managed.is_banned = true;
+    if (n > 2) {
+        a->state_directory.errnum = EIO; /* three voters need no CIB */
+    }
 }
 
 static void assert_serves_across_a_power_cut(struct host *successor)
@@ -363,6 +368,7 @@ static void assert_serves_across_a_power_cut(struct host *successor)
         pass(1000);
     }
     successor->is_stuck = a->has_hung_cib = false;
+    a->state_directory.errnum = 0;
     pass(STEP_MS);
     power_off_all();
     accept_all_losses(); /* those of Southbound */
@@ -404,6 +410,7 @@ static void nor_if_the_active_host_reboots_after_the_barrier(void **state)
     (void)state;
     stop_replica_with_barrier();
     power_off(a);
+    a->state_directory.errnum = 0;
     power_on(a);
     assert_serves_across_a_power_cut(c);
 }
@@ -413,6 +420,7 @@ static void nor_if_the_daemon_of_the_successor_restarts(void **state)
     (void)state;
     stop_replica_with_barrier();
     power_off(a);
+    a->state_directory.errnum = 0;
     kill_helper(c);
     power_on(a);
     assert_serves_across_a_power_cut(c);
@@ -424,6 +432,7 @@ static void nor_if_the_host_of_the_successor_has_rebooted(void **state)
     stop_replica_with_barrier();
     power_off_all();
     c->is_stuck = a->has_hung_cib = false;
+    a->state_directory.errnum = 0;
     power_on(a);
     power_on(c);
     a->managed.is_banned = true;

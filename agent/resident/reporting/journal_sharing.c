@@ -14,7 +14,7 @@
 #define DIFFERS_MS (BEAT_MS / 2)
 
 /* After this time without a difference, all nodes that are heard agree. */
-#define AGREES_MS (2 * BEAT_MS)
+#define AGREES_MS ((ovnha_msec)2 * BEAT_MS)
 
 static bool agrees(const struct journal_sharing *sharing)
 {

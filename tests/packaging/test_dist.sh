@@ -65,7 +65,7 @@ changed() { # files of the release that are not as they are in the source tree
 is "every file is as it is in the source tree" "$(changed)" ""
 
 # Formats in which there is no place to say it; debian/copyright says it for all.
-without_comments='debian/(changelog|copyright|source/format)|tests/released/([0-9.]+/)?host/.*|tests/fuzz/findings/.+/.*'
+without_comments='debian/(changelog|copyright|source/format)|tests/released/([0-9.]+/)?host/.*|tests/fuzz/findings/.+/.*|.+\.jsonl'
 
 without_license() {
 	local path

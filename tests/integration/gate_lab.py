@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real ovsdb-servers and a gate on loopback, for the tests of the gate."""
 
+import codecs
 import json
 import os
 import resource
@@ -69,6 +70,7 @@ class Session:
         if tls:
             self.socket = tls.wrap_socket(self.socket)
         self.text = ""
+        self.decoder = codecs.getincrementaldecoder("utf-8")()  # a read can end within a character
 
     def __del__(self):
         if hasattr(self, "socket"):
@@ -92,7 +94,7 @@ class Session:
             data = self.socket.recv(1 << 22)
             if not data:
                 raise EOFError
-            self.text += data.decode()
+            self.text += self.decoder.decode(data)
 
     def reply(self):
         while "method" in (message := self.receive()):

@@ -21,7 +21,7 @@ static bool may_be_postponed(const struct ovnha_duty *task)
            task->can_wait;
 }
 
-/* Such a revision may be committed while Corosync, and so the CIB, stands still. */
+/* Such a revision may be committed while Corosync, and so the CIB, is stalled. */
 static bool will_be_announced(const struct ovnha_duty_facts *facts,
                               const struct ovnha_duty *task)
 {
